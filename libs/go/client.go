@@ -149,10 +149,10 @@ func (c *Client) Handler(next http.Handler) http.Handler {
 }
 
 // Transport counts the calls sent through base, or through [http.DefaultTransport] if base is nil.
-// That variable is read for each call, so a mock or a tracer may replace it later.
+// That variable is read only once, so install a mock or a tracer first.
 func (c *Client) Transport(base http.RoundTripper) http.RoundTripper {
 	if base == nil {
-		return c.meter.DefaultTransport()
+		base = http.DefaultTransport
 	}
 	return c.meter.Transport(base)
 }

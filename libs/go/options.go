@@ -151,8 +151,8 @@ func (o Options) validate() error {
 		}
 	}
 	for option, name := range map[string]string{"App": o.App, "Instance": o.Instance, "Group": o.Group} {
-		if !utf8.ValidString(name) || len(encodeName(name)) > maxNameBytes {
-			return fmt.Errorf("%s must be UTF-8 of at most %d bytes when percent-encoded, got %q", option, maxNameBytes, name)
+		if !utf8.ValidString(name) || strings.ContainsRune(name, 0) || len(encodeName(name)) > maxNameBytes {
+			return fmt.Errorf("%s must be UTF-8 of at most %d bytes when percent-encoded, without NUL, got %q", option, maxNameBytes, name)
 		}
 	}
 	for _, key := range slices.AppendSeq(slices.Clone(o.Keys), maps.Keys(o.Defaults)) {

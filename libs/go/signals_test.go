@@ -343,22 +343,17 @@ func mockDefaultTransport(t *testing.T, body string) {
 	})
 }
 
-func TestTransportUsesAMockThatIsInstalledLater(t *testing.T) {
-	c, _, counts := measuredClient(t)
-	mockDefaultTransport(t, "real")
-	client := &http.Client{Transport: c.Transport(nil)}
-	expectEqual(t, must(fetch(client, "http://127.0.0.1")), "real")
-	mockDefaultTransport(t, "mock")
-	expectEqual(t, must(fetch(client, "http://127.0.0.1")), "mock")
-	expectEqual(t, counts().Calls, signals.Count{All: 2})
-}
-
 func TestTransportMayBecomePartOfTheDefaultTransport(t *testing.T) {
 	c, _, counts := measuredClient(t)
 	mockDefaultTransport(t, "real")
-	http.DefaultTransport = roundTripFunc(c.Transport(nil).RoundTrip)
+	counted, wrapperCalls := c.Transport(nil), 0
+	http.DefaultTransport = roundTripFunc(func(r *http.Request) (*http.Response, error) {
+		wrapperCalls++
+		return counted.RoundTrip(r)
+	})
 	for range 2 {
 		expectEqual(t, must(fetch(http.DefaultClient, "http://127.0.0.1")), "real")
 	}
+	expectEqual(t, wrapperCalls, 2)
 	expectEqual(t, counts().Calls, signals.Count{All: 2})
 }

@@ -180,6 +180,7 @@ class Session implements ConfigSession {
       missedChanges = this.values.initialize(initialValues);
     else this.#fallBack();
     this.settings.overrides?.check((key) => this.values.find(key)?.text);
+    if (!initialValues?.isConfirmed) this.#saveMissedChanges();
     this.#startWatching();
     const steps: Promise<void>[] = [];
     if (missedChanges) steps.push(this.#replayOnce(missedChanges));
@@ -243,6 +244,18 @@ class Session implements ConfigSession {
   /** A listener may end the process. If the cache file still had the old values, every start would then end. */
   async #replayOnce(missedChanges: StoredChanges): Promise<void> {
     if (await this.#cache?.flush(this.values)) this.values.replay(missedChanges);
+  }
+
+  /** After a start without confirmed values, the stream delivers the missed changes, which must not recur either. */
+  #saveMissedChanges(): void {
+    const { values } = this;
+    const { clock } = this.runtime;
+    const startedAt = clock.now();
+    let isCatchingUp = true;
+    values.beforeListeners(() => {
+      if (isCatchingUp) this.#cache?.writeBlocking(values);
+      isCatchingUp &&= values.ageMs > clock.now() - startedAt;
+    });
   }
 
   #startWatching(): void {

@@ -10,6 +10,8 @@ from collections.abc import Callable
 from ._pending_restarts import STARTUP_TIME
 from ._workers import find_gunicorn_process
 
+_hooks: dict[tuple[int, object], Callable[[], None]] = {}
+
 
 def is_crash(error: BaseException | None) -> bool:
     if isinstance(error, SystemExit):
@@ -17,8 +19,8 @@ def is_crash(error: BaseException | None) -> bool:
     return error is not None and not isinstance(error, KeyboardInterrupt)
 
 
-def call_at_exit(action: Callable[[bool], object]) -> None:
-    """Passes whether the process has crashed. The action may be called more than once."""
+def call_at_exit(action: Callable[[bool], object], pid: int) -> None:
+    """Passes whether the process has crashed. Registers once, and again if `_bootstrap` has cleared the hooks."""
     started_at = time.monotonic()
     stacks = [frame for top in sys._current_frames().values() for frame, _ in traceback.walk_stack(top)]
     frames = {(frame.f_globals.get("__name__"), frame.f_code.co_name): frame for frame in stacks}
@@ -37,6 +39,8 @@ def call_at_exit(action: Callable[[bool], object]) -> None:
         child_exit = SystemExit(bootstrap.f_locals.get("exitcode")) if bootstrap else None
         action(any(map(is_crash, (uncaught, sys.exc_info()[1], child_exit))) or has_failed_to_load())
 
+    if _hooks.setdefault((pid, bootstrap), on_exit) is not on_exit:
+        return
     atexit.register(on_exit)
     # The children of multiprocessing and Celery end with `os._exit`, which skips `atexit`.
     if util := sys.modules.get("multiprocessing.util"):

@@ -1,6 +1,5 @@
 """Gives each process its own session, and ends it when the process exits."""
 
-import math
 import os
 import sys
 from typing import Literal
@@ -30,11 +29,11 @@ class Lifecycle:
         self._session = session
         self._pid = os.getpid()
         self._claims: dict[int, object] = {}
-        self._resume_at = -math.inf
+        self._resume_at = 0.0
         self._enter("running" if session else "closed")
         if session:
             _open.add(self)
-            call_at_exit(_close_all)
+            call_at_exit(_close_all, self._pid)
 
     def ensure_running(self, counts_work: bool = False) -> None:
         """Starts a session on the first use in a new process. A child takes part in rollouts once it counts work.
@@ -63,7 +62,7 @@ class Lifecycle:
             self._enter("suspended")
 
     def resume(self) -> None:
-        self._resume_at = -math.inf
+        self._resume_at = 0.0
         self.ensure_running(counts_work=True)
 
     def close(self) -> None:
@@ -107,7 +106,7 @@ class Lifecycle:
         self.has_crashed = False
         self._pid = os.getpid()
         self._enter("running")
-        call_at_exit(_close_all)
+        call_at_exit(_close_all, self._pid)
         self._session.resume(previous)
 
     def _end_session(self) -> None:

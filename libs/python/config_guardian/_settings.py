@@ -142,9 +142,9 @@ def parse_name(option: str, name: str | None, default: str | None = None) -> str
     if name is None:
         name = variable(variable_name) or default
     with suppress(UnicodeError):
-        if isinstance(name, str) and 0 < len(encode_name(name)) <= MAX_NAME_BYTES:
+        if isinstance(name, str) and "\0" not in name and 0 < len(encode_name(name)) <= MAX_NAME_BYTES:
             return name
-    expected = f"a name of 1 to {MAX_NAME_BYTES} bytes when percent-encoded"
+    expected = f"a name of 1 to {MAX_NAME_BYTES} bytes when percent-encoded, without NUL"
     raise invalid_option(option, f"{expected}, got {name!r}. Pass one, or set {variable_name}")
 
 

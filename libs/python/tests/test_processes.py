@@ -193,6 +193,15 @@ class ExitTest(ProcessCase):
     def test_a_finished_script_says_goodbye(self) -> None:
         self.assertEqual(self.count_goodbyes("connect()"), 1)
 
+    def test_later_clients_add_no_exit_hooks_and_still_say_goodbye(self) -> None:
+        script = """
+            from unittest.mock import patch
+            connect().close()
+            with patch("atexit.register") as register: connect()
+            register.assert_not_called()
+        """
+        self.assertEqual(self.count_goodbyes(script), 2)
+
     def test_an_uncaught_exception_is_a_crash(self) -> None:
         self.assertEqual(self.count_goodbyes("connect(); 1 / 0", 1), 0)
 

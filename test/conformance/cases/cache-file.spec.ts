@@ -3,6 +3,8 @@ import { existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync } fro
 import type { Options } from '../protocol';
 import { advanceUntil, connectDuringOutage, crashDriver, now, pathOf, sdk, startNode, writeFile } from '../scenario';
 
+type ScriptedNode = Awaited<ReturnType<typeof startNode>>;
+
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 const contains = (file: string, text: string): boolean => existsSync(file) && readFileSync(file, 'utf8').includes(text);
 
@@ -117,12 +119,30 @@ it('is replaced atomically after a change', async () => {
 });
 
 // An SDK need not replay the changes that were made while the service was down.
-it('causes a replay at most once, even if the listener ends the process', async () => {
-  const node = await startNode({ app: 'served' });
+it.each<[string, (node: ScriptedNode, cacheFile: string) => Promise<void>]>([
+  [
+    'the first read',
+    async (_, cacheFile) => {
+      await sdk.connect({ cacheFile });
+      await sdk.listen('app');
+      await sdk.calls(0);
+    },
+  ],
+  [
+    'the stream',
+    async (node, cacheFile) => {
+      await connectDuringOutage(node, { cacheFile });
+      await sdk.listen('app');
+      node.mode = 'healthy';
+      await advanceUntil(async () => (await sdk.calls(0)).length > 0, 200);
+    },
+  ],
+])('lets %s replay a change at most once, even if the listener ends the process', async (_, start) => {
+  const node = await startNode({ app: 'cached' });
+  node.index = 20;
+  node.change({ app: 'served' });
   const cacheFile = writeFile('cache', cacheText());
-  await sdk.connect({ cacheFile });
-  await sdk.listen('app');
-  await sdk.calls(0);
+  await start(node, cacheFile);
   await crashDriver();
 
   await sdk.connect({ cacheFile });

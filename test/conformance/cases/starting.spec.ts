@@ -183,6 +183,7 @@ describe('options', () => {
     ['an API token', { apiKey: 'cgt_hunter2' }],
     ['no app', { app: undefined }],
     ['a name that is too long once encoded', { instance: 'ключ'.repeat(3) }],
+    ['a NUL in a name', { app: 'nul\0x' }],
     ['an invalid config key', { keys: ['a b'] }],
   ])('are rejected with %s', async (_, options) => {
     const node = await startNode();

@@ -263,8 +263,13 @@ function describeApiKeyProblem(key: unknown): string | undefined {
 
 function parseName(option: 'app' | 'instance' | 'group', name: unknown): string {
   const isName =
-    isNonEmptyString(name) && !/\p{Surrogate}/u.test(name) && encodeURIComponent(name).length <= maxNameBytes;
-  return isName ? name : rejectOption(option, name, `a name of 1 to ${maxNameBytes} bytes when percent-encoded`);
+    isNonEmptyString(name) &&
+    !/\p{Surrogate}/u.test(name) &&
+    !name.includes('\0') &&
+    encodeURIComponent(name).length <= maxNameBytes;
+  return isName
+    ? name
+    : rejectOption(option, name, `a name of 1 to ${maxNameBytes} bytes when percent-encoded, without NUL`);
 }
 
 function parseKeys(keys: unknown): readonly string[] {

@@ -1,4 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
+import { renameSync, writeFileSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ApiKey } from '../options/api-key';
@@ -21,6 +22,8 @@ interface CacheHeader {
   readonly hash: string;
 }
 
+type Owner = Required<Pick<CacheHeader, 'apiKey' | 'project'>>;
+
 const writeDelayMs = 1_000;
 const retryDelayMs = 10_000;
 /** A temporary file older than this is abandoned: no write takes that long. */
@@ -37,6 +40,8 @@ export class CacheFile {
   #isFailing = false;
   #writing: Promise<boolean> = Promise.resolve(false);
   #hasRemovedLeftovers = false;
+  /** The API key of the last read or write. A blocking write cannot wait for the key's file. */
+  #lastOwner: Owner | undefined;
 
   constructor(
     private readonly path: string,
@@ -81,6 +86,20 @@ export class CacheFile {
     return this.#writing;
   }
 
+  /** Writes the values before any other code runs. It does nothing unless the file has been read or written before. */
+  writeBlocking(values: LiveValues): void {
+    const text = this.#lastOwner && this.#format(values, this.#lastOwner);
+    if (text === undefined) return;
+    const tempPath = tempPathOf(this.path);
+    try {
+      writeFileSync(tempPath, text, { flag: 'wx', mode: 0o600, flush: true });
+      renameSync(tempPath, this.path);
+    } catch {
+      // The scheduled write that follows each change logs the failure, and retries.
+      void rm(tempPath, { force: true }).catch(() => undefined);
+    }
+  }
+
   async #writeOrRetryLater(values: LiveValues): Promise<boolean> {
     this.#cancelRetry?.();
     try {
@@ -114,26 +133,38 @@ export class CacheFile {
     const configs = parseProject(body).filter(({ key }) => this.keys === null || this.keys.includes(key));
     const { index } = JSON.parse(body) as { readonly index: number };
     const ageMs = Math.max(0, this.clock.date() - header.currentAt);
-    return { index, configs, ageMs, project: await this.apiKey.project() };
+    const { project } = await this.#identify();
+    return { index, configs, ageMs, project };
+  }
+
+  async #identify(): Promise<Owner> {
+    this.#lastOwner = { apiKey: await this.apiKey.hash(), project: await this.apiKey.project() };
+    return this.#lastOwner;
   }
 
   async #write(values: LiveValues): Promise<boolean> {
-    const [apiKey, project] = [await this.apiKey.hash(), await this.apiKey.project()];
+    const text = this.#format(values, await this.#identify());
+    if (text === undefined) return false;
+    await mkdir(dirname(this.path), { recursive: true });
+    await replaceFile(this.path, text);
+    if (!this.#hasRemovedLeftovers) await removeLeftovers(this.path, this.clock.date() - abandonedAfterMs);
+    this.#hasRemovedLeftovers = true;
+    return true;
+  }
+
+  /** Returns undefined if the values must not be cached. */
+  #format(values: LiveValues, { apiKey, project }: Owner): string | undefined {
     // Do not cache defaults, or values that were read with another project's key.
-    if (values.project !== project) return false;
+    if (values.project !== project) return undefined;
     // The next start would mistake a partial state for a complete one.
-    if (values.unavailable.length > 0) return false;
+    if (values.unavailable.length > 0) return undefined;
     const items = [...values.configs].map(
       ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
     );
     const body = `{"index":${values.index},"items":[${items.join()}]}`;
     const currentAt = Math.round(this.clock.date() - values.ageMs);
     const header: CacheHeader = { format: 1, apiKey, project, keys: this.keys, currentAt, hash: hashOf(body) };
-    await mkdir(dirname(this.path), { recursive: true });
-    await replaceFile(this.path, `${JSON.stringify(header)}\n${body}`);
-    if (!this.#hasRemovedLeftovers) await removeLeftovers(this.path, this.clock.date() - abandonedAfterMs);
-    this.#hasRemovedLeftovers = true;
-    return true;
+    return `${JSON.stringify(header)}\n${body}`;
   }
 }
 
@@ -147,9 +178,11 @@ function parseHeader(line: string): CacheHeader | undefined {
   }
 }
 
+const tempPathOf = (path: string): string => `${path}.${randomBytes(6).toString('hex')}.new`;
+
 /** Replaces the file atomically: readers see either the old or the new content, even after a power loss. */
 async function replaceFile(path: string, text: string): Promise<void> {
-  const tempPath = `${path}.${randomBytes(6).toString('hex')}.new`;
+  const tempPath = tempPathOf(path);
   try {
     const file = await open(tempPath, 'wx', 0o600);
     try {

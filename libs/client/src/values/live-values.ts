@@ -68,6 +68,7 @@ export class LiveValues {
   /** A listener can reject a candidate. The other listeners must see the return to the value after the candidate. */
   readonly #queuedCandidateChanges: StoredChanges[] = [];
   readonly #overridden = new WeakMap<ConfigValue, ConfigValue>();
+  #beforeListeners: () => void = () => undefined;
   #onChange: () => void = () => undefined;
 
   constructor(
@@ -104,6 +105,11 @@ export class LiveValues {
 
   get keys(): readonly string[] {
     return this.#store.keys;
+  }
+
+  /** Registers a callback that runs after each change, before the listeners are called. */
+  beforeListeners(callback: () => void): void {
+    this.#beforeListeners = callback;
   }
 
   /** Registers a callback that runs after each change, once the listeners have been called. */
@@ -310,6 +316,7 @@ export class LiveValues {
   }
 
   #announceChanges(changes: StoredChanges): void {
+    if (changes.changes.length > 0) this.#beforeListeners();
     this.#notify(this.#overrideChanges(changes));
     this.#onChange();
   }

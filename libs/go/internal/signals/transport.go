@@ -4,7 +4,6 @@ import (
 	"context"
 	"net/http"
 	"regexp"
-	"sync/atomic"
 	"time"
 )
 
@@ -24,40 +23,9 @@ func (m *Meter) Transport(base http.RoundTripper) http.RoundTripper {
 }
 
 func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
-	return t.meter.countCall(t.base, r)
-}
-
-// CloseIdleConnections keeps the method of that name working on an http.Client.
-func (t *transport) CloseIdleConnections() {
-	(&http.Client{Transport: t.base}).CloseIdleConnections()
-}
-
-// defaultTransport follows http.DefaultTransport. If the service has made it a part of that, it would call itself
-// forever, so it then uses the transport that it has replaced.
-type defaultTransport struct {
-	transport
-	isInstalled atomic.Bool
-}
-
-// DefaultTransport counts the calls that http.DefaultTransport sends, whatever that is at the time of a call.
-func (m *Meter) DefaultTransport() http.RoundTripper {
-	return &defaultTransport{transport: transport{meter: m, base: http.DefaultTransport}}
-}
-
-func (t *defaultTransport) RoundTrip(r *http.Request) (*http.Response, error) {
-	if hasPassedHere := r.Context().Value(t) != nil; hasPassedHere {
-		t.isInstalled.Store(true)
-		return t.base.RoundTrip(r)
-	}
-	if t.isInstalled.Load() {
-		return t.transport.RoundTrip(r)
-	}
-	return t.meter.countCall(http.DefaultTransport, r.WithContext(context.WithValue(r.Context(), t, true)))
-}
-
-func (m *Meter) countCall(base http.RoundTripper, r *http.Request) (*http.Response, error) {
+	m := t.meter
 	startedAt := m.clock.Now()
-	response, err := base.RoundTrip(r)
+	response, err := t.base.RoundTrip(r)
 	if err != nil && isCanceled(r.Context()) && m.clock.Now()-startedAt < minTimeout {
 		return response, err
 	}
@@ -65,6 +33,11 @@ func (m *Meter) countCall(base http.RoundTripper, r *http.Request) (*http.Respon
 	defer m.mu.Unlock()
 	m.totals.calls.add(err != nil || response == nil || isFailedCall(response.StatusCode))
 	return response, err
+}
+
+// CloseIdleConnections keeps the method of that name working on an http.Client.
+func (t *transport) CloseIdleConnections() {
+	(&http.Client{Transport: t.base}).CloseIdleConnections()
 }
 
 func isCanceled(ctx context.Context) bool {

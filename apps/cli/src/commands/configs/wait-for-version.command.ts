@@ -221,7 +221,8 @@ export function listBlockers(
 
 function describeBlocker({ lost, refused, problem }: Instances['items'][number]): string {
   if (refused) return 'is stuck on an older version: its API key is rejected, and it needs a new one';
-  if (lost) return 'is lost: it disconnected without shutting down, and counts for a minute even if restarted';
+  if (lost)
+    return 'is lost: it disconnected without shutting down, and counts for a minute even if restarted (a plain process must turn SIGTERM into an ordinary exit)';
   return problem === undefined ? 'has an older version' : `has not applied it: ${escapeControls(problem)}`;
 }
 

@@ -37,6 +37,11 @@ export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
             {unreachableNodes.length > 0 && (
               <p className="error">Instances on unreachable nodes are not listed: {unreachableNodes.join(', ')}</p>
             )}
+            {items.some(({ lost }) => lost) && (
+              <p className="hint">
+                A plain process must turn SIGTERM into an ordinary exit, or each restart lists it as disconnected.
+              </p>
+            )}
             <Table columns={['Service', 'Instance', 'API key', 'Status', 'Connected']}>
               {groupByInstance(items).map((processes) => (
                 <InstanceRow
