@@ -202,10 +202,19 @@ async function compareChecks(project: Project, contentAt: ContentAt, probe: Prob
 }
 
 const floodName = 'checks: strict writes during 8 dry runs of 900 kB';
+const floodLists: Readonly<Record<string, (step: number) => readonly unknown[]>> = {
+  [floodName]: (step) => times(450_000, () => step),
+  // The reference moves, so the check for secrets has to compare all entries.
+  [`${floodName} with a secret`]: (step) => [...times(450_000 + step, () => step), { $secret: 's' }],
+};
 
 /** Fails if the dry runs of one project keep the strict writes of another from being checked. */
-async function checkDuringFlood(flooded: Project, other: Project): Promise<string> {
-  const listOf = (step: number) => new JsonText(jsonText({ N: times(450_000, () => step) }));
+async function checkDuringFlood(
+  flooded: Project,
+  other: Project,
+  entriesAt: (step: number) => readonly unknown[],
+): Promise<string> {
+  const listOf = (step: number) => new JsonText(jsonText({ N: entriesAt(step) }));
   const contentOf = (step: number) => new JsonText(jsonText({ pin: { $secret: 's' }, step, text: 'x'.repeat(20_000) }));
   const flood = await prepareWriter(flooded, listOf(0));
   const write = await prepareWriter(other, contentOf(0));
@@ -222,7 +231,7 @@ async function checkDuringFlood(flooded: Project, other: Project): Promise<strin
     maxMs = Math.max(maxMs, performance.now() - startedAt);
   }
   const servedCount = (await dryRuns).filter(({ status }) => status === 'fulfilled').length;
-  return `${floodName} (${servedCount} served): all ${count} were checked, the slowest in ${maxMs.toFixed(0)} ms`;
+  return `(${servedCount} served): all ${count} were checked, the slowest in ${maxMs.toFixed(0)} ms`;
 }
 
 interface Results {
@@ -273,7 +282,9 @@ async function measure(cluster: BenchCluster, { rows, checkRows, lines }: Result
     }
     for (const [name, contentAt] of checkedContents)
       if (isSelected(name)) checkRows.push([name, ...(await compareChecks(await createProject(), contentAt, probe))]);
-    if (isSelected(floodName)) lines.push(await checkDuringFlood(await createProject(), await createProject()));
+    for (const [name, entriesAt] of Object.entries(floodLists))
+      if (isSelected(name))
+        lines.push(`${name} ${await checkDuringFlood(await createProject(), await createProject(), entriesAt)}`);
   } finally {
     await Promise.all(probes.map((each) => each.close()));
   }

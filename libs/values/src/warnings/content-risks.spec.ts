@@ -61,6 +61,15 @@ describe('a list whose entries move', () => {
     expect(risksOf(before, after)).toEqual([`secret-replaced ${pointer} db`]);
   });
 
+  it.each<JsonValue>([{ $secret: 'other' }, null])('reports it if a more similar entry has %j', (password) => {
+    const address = { host: 'a', port: 1 };
+    const after = [
+      { ...cache, ...address, password },
+      { ...plainMain, host: 'b', port: 2 },
+    ];
+    expect(risksOf([{ ...main, ...address }], after)).toEqual(['secret-replaced /0/password db']);
+  });
+
   it('reports it from a diff too', () => {
     const { changes } = diffJson([main], [cache, plainMain], { maxBytes: Infinity });
     const risks = findReplacedSecrets({ projectId: 'shop', key: 'app' }, changes, new Set(['db']));
@@ -72,8 +81,22 @@ describe('a list whose entries move', () => {
   });
 
   const plainCache = { ...cache, password: 'old' };
+  const variable = { name: 'DB_PASSWORD', value: secret };
+  const logLevel = { name: 'LOG_LEVEL', value: 'debug' };
 
   it.each<[string, JsonValue, JsonValue]>([
+    ['an unrelated value in another list', { web: [variable] }, { web: [], jobs: [logLevel] }],
+    [
+      'an unrelated value in the list of another entry',
+      [
+        { name: 'web', env: [variable] },
+        { name: 'jobs', env: [] },
+      ],
+      [
+        { name: 'web', env: [] },
+        { name: 'jobs', env: [logLevel] },
+      ],
+    ],
     ['a new order', [main, plainCache], [plainCache, main]],
     ['a new entry with a plain value', [main], [plainCache, main]],
     ['a removed secret beside an edited entry', [main, plainCache], [{ ...cache, password: 'new' }]],

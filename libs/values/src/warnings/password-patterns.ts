@@ -10,6 +10,8 @@ const embeddedSecret =
 /** No ending in `secretName` is longer. A name is tested for each entry of its list, and can be very long. */
 const maxEndingLength = 20;
 
+export const isPasswordName = (name: string): boolean => secretName.test(name.slice(-maxEndingLength));
+
 /** Judges a field's value by its name and by well-known syntax. */
 export const looksLikePassword = (name: string, text: string): boolean =>
-  (secretName.test(name.slice(-maxEndingLength)) && !harmlessValue.test(text)) || embeddedSecret.test(text);
+  (isPasswordName(name) && !harmlessValue.test(text)) || embeddedSecret.test(text);

@@ -8,6 +8,7 @@ import type { JsonValue } from '../json/json-value';
 import { findSecretReferences, isSecretOrTemplate } from '../json/secret-references';
 import type { MaybeJson } from '../merge/merge-documents';
 import { matchEntries } from './list-entries';
+import { isPasswordName, looksLikePassword } from './password-patterns';
 
 /** A value that has changed. It is undefined on the side that lacks it. */
 export interface ChangedValue {
@@ -28,10 +29,18 @@ export interface ReplacedReference {
 interface Leaf {
   readonly pointer: string;
   readonly value: JsonValue;
+  readonly place: Place;
+}
+
+/** Stands for a path by its identity. The entries of one list share their places. */
+interface Place {
+  readonly field: Field;
+  children?: Map<string, Place>;
 }
 
 /** The values that a write removes and adds under one field name, in any part of the config. */
 interface Field {
+  readonly name: string;
   readonly removed: Leaf[];
   readonly added: Leaf[];
 }
@@ -78,12 +87,13 @@ const isPlain = (leaf: JsonValue): boolean =>
 class Comparison {
   readonly #ids = new StructuralIds();
   readonly #fieldsByName = new Map<string, Field>();
+  readonly #root: Place = { field: this.#fieldNamed('') };
   readonly #replacedInPlace: ReplacedReference[] = [];
 
   add({ pointer, before, after }: ChangedValue): void {
     const tokens = tokensOf(pointer) ?? [];
-    const field = tokens.reduce((parent, token) => this.#fieldOf(token, parent), this.#fieldNamed(''));
-    this.#compare(before, after, pointer, field);
+    const place = tokens.reduce((parent, token) => this.#placeOf(token, parent), this.#root);
+    this.#compare(before, after, pointer, place);
   }
 
   finish(): readonly ReplacedReference[] {
@@ -91,68 +101,84 @@ class Comparison {
     return [...this.#replacedInPlace, ...fields.flatMap((field) => this.#findReplacedElsewhere(field))];
   }
 
-  #compare(before: MaybeJson, after: MaybeJson, pointer: string, field: Field): void {
-    if (before === undefined || after === undefined) return this.#recordUnpaired(before, after, pointer, field);
+  #compare(before: MaybeJson, after: MaybeJson, pointer: string, place: Place): void {
+    if (before === undefined || after === undefined) return this.#recordUnpaired(before, after, pointer, place);
     if (this.#ids.isSame(before, after)) return;
     if (isSecretOrTemplate(before) && isLeaf(after)) {
-      if (!isPlain(after)) return;
+      // The entries may have been matched wrongly, so the plain successor can still be elsewhere.
+      if (!isPlain(after)) return this.#recordUnpaired(before, after, pointer, place);
       for (const secret of secretsIn(before)) this.#replacedInPlace.push({ pointer, secret, successor: after });
     } else if (isJsonArray(before) && isJsonArray(after)) {
+      // The lists in two entries of an outer list are different parents.
+      const list: Place = { field: place.field };
       for (const { oldIndex, newIndex } of matchEntries(before, after, this.#ids)) {
         const oldEntry = oldIndex === undefined ? undefined : before[oldIndex];
         const newEntry = newIndex === undefined ? undefined : after[newIndex];
-        this.#compare(oldEntry, newEntry, appendToken(pointer, newIndex ?? oldIndex ?? 0), field);
+        this.#compare(oldEntry, newEntry, appendToken(pointer, newIndex ?? oldIndex ?? 0), list);
       }
     } else if (isJsonObject(before) && isJsonObject(after) && !isSecretOrTemplate(before)) {
       for (const name of new Set([...Object.keys(before), ...Object.keys(after)])) {
         const [oldValue, newValue] = [getOwnField(before, name), getOwnField(after, name)];
-        this.#compare(oldValue, newValue, appendToken(pointer, name), this.#fieldOf(name, field));
+        this.#compare(oldValue, newValue, appendToken(pointer, name), this.#placeOf(name, place));
       }
-    } else if (!isLeaf(before) || !isLeaf(after)) this.#recordUnpaired(before, after, pointer, field);
+    } else if (!isLeaf(before) || !isLeaf(after)) this.#recordUnpaired(before, after, pointer, place);
   }
 
-  #recordUnpaired(before: MaybeJson, after: MaybeJson, pointer: string, field: Field): void {
-    if (before !== undefined) this.#recordLeaves('removed', before, pointer, field);
-    if (after !== undefined) this.#recordLeaves('added', after, pointer, field);
+  #recordUnpaired(before: MaybeJson, after: MaybeJson, pointer: string, place: Place): void {
+    if (before !== undefined) this.#recordLeaves('removed', before, pointer, place);
+    if (after !== undefined) this.#recordLeaves('added', after, pointer, place);
   }
 
-  #recordLeaves(side: keyof Field, value: JsonValue, pointer: string, field: Field): void {
-    if (isLeaf(value)) field[side].push({ pointer, value });
+  #recordLeaves(side: 'removed' | 'added', value: JsonValue, pointer: string, place: Place): void {
+    if (isLeaf(value)) place.field[side].push({ pointer, value, place });
     else if (isJsonArray(value))
-      for (const [index, entry] of value.entries()) this.#recordLeaves(side, entry, appendToken(pointer, index), field);
+      for (const [index, entry] of value.entries()) this.#recordLeaves(side, entry, appendToken(pointer, index), place);
     else if (isJsonObject(value))
       for (const [name, child] of Object.entries(value))
-        this.#recordLeaves(side, child, appendToken(pointer, name), this.#fieldOf(name, field));
+        this.#recordLeaves(side, child, appendToken(pointer, name), this.#placeOf(name, place));
   }
 
   /** A secret or a plain value that is both removed and added has only moved. */
-  #findReplacedElsewhere({ removed, added }: Field): readonly ReplacedReference[] {
+  #findReplacedElsewhere({ name, removed, added }: Field): readonly ReplacedReference[] {
     const references = removed.filter(({ value }) => isSecretOrTemplate(value));
     if (references.length === 0) return [];
     const removedIds = new Set(removed.map(({ value }) => this.#ids.idOf(value)));
-    const successor = added.find(({ value }) => isPlain(value) && !removedIds.has(this.#ids.idOf(value)));
-    if (!successor) return [];
+    const newLeaves = added.filter(({ value }) => isPlain(value) && !removedIds.has(this.#ids.idOf(value)));
+    const successorsByPlace = new Map<Place, Leaf>();
+    for (const leaf of newLeaves) if (!successorsByPlace.has(leaf.place)) successorsByPlace.set(leaf.place, leaf);
+    // Under another parent, a common name such as `value` shows no relation to the reference.
+    const password = newLeaves.find(({ value }) =>
+      typeof value === 'string' ? looksLikePassword(name, value) : isPasswordName(name),
+    );
     const movedCounts = new Map<string, number>();
     for (const secret of added.flatMap(({ value }) => secretsIn(value)))
       movedCounts.set(secret, (movedCounts.get(secret) ?? 0) + 1);
-    return references.flatMap(({ pointer, value }) =>
+    return references.flatMap(({ pointer, value, place }) =>
       secretsIn(value).flatMap((secret) => {
         const movedCount = movedCounts.get(secret) ?? 0;
         movedCounts.set(secret, movedCount - 1);
-        if (movedCount > 0) return [];
+        const successor = successorsByPlace.get(place) ?? password;
+        if (movedCount > 0 || !successor) return [];
         return { pointer, secret, successor: successor.value, successorPointer: successor.pointer };
       }),
     );
   }
 
   /** Spring and .properties files spell a path as one name, so `db[0].password` is a field named `password` too. */
-  #fieldOf(token: string, parent: Field): Field {
-    const name = token.split(/[.[\]]/).findLast((part) => /\D/.test(part));
-    return name === undefined ? parent : this.#fieldNamed(name);
+  #placeOf(token: string, parent: Place): Place {
+    const names = token.split(/[.[\]]/).filter((part) => /\D/.test(part));
+    return names.reduce((place, name) => this.#childOf(place, name), parent);
+  }
+
+  #childOf(parent: Place, name: string): Place {
+    const children = (parent.children ??= new Map<string, Place>());
+    const child = children.get(name) ?? { field: this.#fieldNamed(name) };
+    children.set(name, child);
+    return child;
   }
 
   #fieldNamed(name: string): Field {
-    const field = this.#fieldsByName.get(name) ?? { removed: [], added: [] };
+    const field = this.#fieldsByName.get(name) ?? { name, removed: [], added: [] };
     this.#fieldsByName.set(name, field);
     return field;
   }

@@ -16,6 +16,8 @@ export interface JobOptions {
   readonly alwaysUsesThread?: boolean;
   /** Picks the small inputs that need the thread nevertheless. */
   readonly isCostly?: (input: never) => boolean;
+  /** See `RunOptions.owner`. */
+  readonly ownerOf?: (input: never) => string | undefined;
 }
 
 type PureFunctions = Readonly<Record<string, (input: never) => unknown>>;
@@ -51,7 +53,14 @@ export const lengthOf = (input: unknown): number =>
 export function defineJobs<Functions extends PureFunctions>(
   file: string,
   functions: Functions,
-  { cpuLimitMs = 5_000, wallLimitMs = 8_000, maxWaiting = 32, alwaysUsesThread = false, isCostly }: JobOptions = {},
+  {
+    cpuLimitMs = 5_000,
+    wallLimitMs = 8_000,
+    maxWaiting = 32,
+    alwaysUsesThread = false,
+    isCostly,
+    ownerOf,
+  }: JobOptions = {},
 ): Jobs<Functions> {
   const compute = ({ name, input }: Job): unknown => functions[name]?.(input as never);
   const isOwnThread = workerData === file;
@@ -67,7 +76,7 @@ export function defineJobs<Functions extends PureFunctions>(
     if (!needsThread) return compute(job);
     const pool = poolsByFile.get(file) ?? createPool();
     poolsByFile.set(file, pool);
-    return pool.run(job, [cpuLimitMs], { deadline });
+    return pool.run(job, [cpuLimitMs], { deadline, owner: ownerOf?.(job.input as never) });
   };
   const jobs = Object.keys(functions).map((name) => [
     name,

@@ -59,6 +59,13 @@ describe('WorkerPool', () => {
     await expect(Promise.all([runningJob, nextJob])).resolves.toEqual([1, 1]);
   });
 
+  it("runs another owner's job before the rest of a flood", async () => {
+    const finished: string[] = [];
+    const owners = ['flood', 'flood', 'flood', 'other'];
+    await Promise.all(owners.map((owner) => pool.run([1], [60_000], { owner }).then(() => finished.push(owner))));
+    expect(finished).toEqual(['flood', 'other', 'flood', 'flood']);
+  });
+
   it('starts one thread ahead of its jobs, and no second one for the retry of an expired job', async () => {
     const { Worker } = threads;
     const createWorker = jest.spyOn(threads, 'Worker').mockImplementation((...args) => new Worker(...args));

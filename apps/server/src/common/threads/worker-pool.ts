@@ -40,6 +40,8 @@ export class JobStarvedError extends PoolOverloadedError {}
 export interface RunOptions {
   /** Related jobs share a group. If one exceeds its limits, the whole group is throttled; see `throttledGroups`. */
   readonly group?: string | null;
+  /** After a job, the jobs of other owners go first, so that one owner's flood delays them by one job only. */
+  readonly owner?: string | undefined;
   /** The caller stops waiting at this time, so a job that is still queued then is dropped, and rejects with `timeout`. */
   readonly deadline?: Deadline | undefined;
 }
@@ -79,6 +81,7 @@ export class WorkerPool<Request, Reply> {
    * occupy all threads but one, so that other jobs can still run.
    */
   private readonly throttledGroups = new Set<string>();
+  private lastOwner: string | undefined;
   private isClosed = false;
 
   constructor(private readonly options: WorkerPoolOptions) {}
@@ -132,8 +135,12 @@ export class WorkerPool<Request, Reply> {
   private takeNext(): Job<Request, Reply> | undefined {
     const runningThrottledCount = [...this.threads].filter(({ job }) => job && this.isThrottled(job)).length;
     const canStartThrottled = this.options.size === 1 || runningThrottledCount < this.options.size - 1;
-    const index = this.queue.findIndex((job) => canStartThrottled || !this.isThrottled(job));
-    return index < 0 ? undefined : this.queue.splice(index, 1)[0];
+    const startable = this.queue.filter((job) => canStartThrottled || !this.isThrottled(job));
+    const next = startable.find(({ owner }) => owner !== this.lastOwner) ?? startable[0];
+    if (!next) return undefined;
+    this.queue.splice(this.queue.indexOf(next), 1);
+    this.lastOwner = next.owner;
+    return next;
   }
 
   private isThrottled({ group }: Job<Request, Reply>): boolean {

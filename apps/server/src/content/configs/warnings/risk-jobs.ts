@@ -22,5 +22,8 @@ export const riskJobs = defineJobs(
       capWarnings(findSecretRisks(parseWrite(write), new Set(write.usedSecrets))),
     isRepeat: (configs: readonly HaltedTexts[]) => isRepeat(configs.map(parseHalted)),
   },
-  { maxWaiting: 64 },
+  {
+    maxWaiting: 64,
+    ownerOf: (input: WriteTexts | readonly HaltedTexts[]) => ('projectId' in input ? input.projectId : undefined),
+  },
 );
