@@ -1,6 +1,7 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { counterPeriods } from '../../apps/server/src/delivery/change-health/rule/window.rules';
-import { connect } from '../../libs/client/src';
+import { connectWithRuntime, systemRuntime } from '../../libs/client/src/connect';
+import type { connect } from '../../libs/client/src/connect';
+import { SimulatedClock } from '../../libs/client/test/simulated-clock';
 import { eventually } from '../support/common/eventually';
 import { WebhookReceiver } from '../support/delivery/webhook-receiver';
 import { engines } from './rollouts/engines';
@@ -8,14 +9,43 @@ import { key, startService, stopWithProject, withStagedProject } from './rollout
 import type { StagedProject } from './rollouts/staged-project';
 import { hangTimeoutMs } from './timeout';
 
-/** Starts services whose jobs fail with the emergency value, and waits until they have a baseline. */
+const clockTimers: NodeJS.Timeout[] = [];
+
+// The services need their clock until they have closed.
+afterEach(() => {
+  for (const timer of clockTimers.splice(0)) clearInterval(timer);
+});
+
+/** Returns a clock that keeps pace with real time, and that a test can also advance. */
+function startRunningClock(): SimulatedClock {
+  const clock = new SimulatedClock();
+  let lastTickAt = performance.now();
+  const timer = setInterval(() => {
+    const now = performance.now();
+    clock.advance(now - lastTickAt);
+    lastTickAt = now;
+  }, 20);
+  clockTimers.push(timer);
+  return clock;
+}
+
+/** Starts services whose jobs fail with the emergency value, and advances their clock until they have a baseline. */
 async function startWorkers(staged: StagedProject): Promise<void> {
+  const clock = startRunningClock();
+  const connectWithClock: typeof connect = (options = {}) => connectWithRuntime(options, { ...systemRuntime, clock });
+  const statuses: (() => { readonly ageMs: number })[] = [];
   for (const instance of ['a', 'b', 'c', 'd']) {
-    const { config } = await startService(connect, staged, 'billing', instance);
-    const timer = setInterval(() => config.record('invoices', config.get(key).origin !== 'emergency'), 100);
-    stopWithProject(async () => clearInterval(timer));
+    const { config } = await startService(connectWithClock, staged, 'billing', instance);
+    const work = (): void => {
+      config.record('invoices', config.get(key).origin !== 'emergency');
+      clock.after(100, work);
+    };
+    work();
+    statuses.push(() => config.status);
   }
-  await wait(counterPeriods.warmUpMs + 5_000);
+  clock.advance(counterPeriods.warmUpMs + 5_000);
+  // To the services, their streams have been silent for that long.
+  await eventually('the services have reconnected', () => statuses.every((status) => status().ageMs < 10_000));
 }
 
 async function replaceLeader({ cluster }: StagedProject): Promise<void> {
