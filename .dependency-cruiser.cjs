@@ -135,7 +135,7 @@ module.exports = {
       to: {
         path: '^libs/[^/]+/src/',
         pathNot:
-          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(connect|http/event-parser|http/outgoing-request|options/overrides|options/proxies|signals/signal-source))\\.ts$',
+          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(connect|http/event-parser|http/outgoing-request|options/instance-name|options/overrides|options/proxies|signals/signal-source))\\.ts$',
       },
     },
     {

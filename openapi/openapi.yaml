@@ -19350,6 +19350,11 @@ components:
           items:
             type: string
           x-nullable: true
+        uptimeMs:
+          type: integer
+          minimum: 0
+          description: The time since the client was created. Send it with `unreadKeys`.
+          format: int64
         baseline:
           description: The work of the last ten minutes. Send it with `unreadKeys`.
           allOf:

@@ -36,6 +36,7 @@ type appliedReport struct {
 	Index      int64             `json:"index"`
 	Failures   []failure         `json:"failures,omitempty"`
 	UnreadKeys []string          `json:"unreadKeys,omitempty"`
+	UptimeMs   int64             `json:"uptimeMs,omitempty"`
 	Baseline   *signals.Counters `json:"baseline,omitempty"`
 	Leaving    bool              `json:"leaving,omitempty"`
 }
@@ -106,6 +107,7 @@ func (a *appliedReports) report(id identity, unreadKeys []string, now time.Durat
 func (c *Client) describeApplied() appliedReport {
 	report := c.applied.report(c.identity, c.unreadKeys(c.usages.keys(), pendingDelay), c.clock.Now())
 	if len(report.UnreadKeys) > 0 {
+		report.UptimeMs = c.uptimeMs()
 		report.Baseline = c.baseline()
 	}
 	return report

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { connect } from '../src';
-import { defaultInstanceName, parseOptions } from '../src/options/options';
+import { defaultInstanceName } from '../src/options/instance-name';
+import { parseOptions } from '../src/options/options';
 
 const valid = { urls: 'http://127.0.0.1:1', apiKey: 'cfg_x', app: 'shop' };
 

@@ -104,5 +104,6 @@ class AppliedReports:
             report["failures"] = failures[-MAX_FAILURES:]
         if unread := self._restarts.describe_overdue():
             # The process that replaces this one has no work from before the change to be compared with.
-            report |= unread | self._history.describe_baseline(self._reporter.warming_since + WARM_UP, BASELINE_LENGTH)
+            report |= unread | {"uptimeMs": self._reporter.uptime_ms}
+            report |= self._history.describe_baseline(self._reporter.warming_since + WARM_UP, BASELINE_LENGTH)
         return report

@@ -193,7 +193,9 @@ describe('an applied report', () => {
     const count = reportsTo(node, 'applied').length;
     await passSeconds(node, 120);
     expect(reportsTo(node, 'applied')).toHaveLength(count);
-    expect(await appliedAfter(() => passSeconds(node, 170))).toMatchObject({ unreadKeys: ['a'] });
+    const repeated = await appliedAfter(() => passSeconds(node, 170));
+    expect(repeated).toMatchObject({ unreadKeys: ['a'] });
+    expect(repeated.uptimeMs).toBeGreaterThanOrEqual(300_000);
   });
 
   it('has a baseline of the last ten minutes, without the first 30 s', async () => {

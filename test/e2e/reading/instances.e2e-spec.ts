@@ -43,7 +43,7 @@ describe('GET /v1/projects/{id}/instances', () => {
     );
     await Promise.all(clients.map((client) => client.close()));
     const empty = { items: [], index: expect.any(Number), unreachableNodes: [], startingNodes: expect.any(Array) };
-    expect(await listInstances()).toEqual({ ...empty, pendingRestarts: [], failingApps: [] });
+    expect(await listInstances()).toEqual({ ...empty, pendingRestarts: [], failingApps: [], workingApps: [] });
   });
 
   it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {

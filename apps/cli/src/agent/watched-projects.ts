@@ -7,7 +7,7 @@ import { hostname } from 'node:os';
 import { basename, join } from 'node:path';
 import { Backoff, formatCount } from '@config-guardian/values';
 import { connectWithRuntime, systemRuntime } from '../../../../libs/client/src/connect';
-import { defaultInstanceName } from '../../../../libs/client/src/options/options';
+import { defaultInstanceName } from '../../../../libs/client/src/options/instance-name';
 import { Overrides } from '../../../../libs/client/src/options/overrides';
 import type { SignalSource } from '../../../../libs/client/src/signals/signal-source';
 import { isKey } from '../api/config-path';

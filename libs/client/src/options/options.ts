@@ -1,9 +1,9 @@
-import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { SecureContextOptions } from 'node:tls';
 import { ConfigError } from '../common/config-error';
 import { ConfigValue } from '../common/config-value';
 import { apiKeyFromEnvironment, readVariable, tlsFromEnvironment, urlsFromEnvironment } from './environment';
+import { defaultInstanceName, maxNameBytes } from './instance-name';
 import { Overrides } from './overrides';
 import { findProxy, parseProxy } from './proxies';
 
@@ -108,13 +108,8 @@ const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
   warn: true,
 };
 const keyPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
-const [maxKeys, maxNameBytes, maxWaitMs] = [200, 64, 600_000];
-
-const processSuffix = randomBytes(4).toString('hex');
-
-/** On Cloud Run every host is named `localhost`, so a rollout would take all of them for one instance. */
-export const defaultInstanceName = (host: string): string =>
-  host === 'localhost' ? `${host}-${processSuffix}` : host.slice(0, maxNameBytes);
+const maxKeys = 200;
+const maxWaitMs = 600_000;
 
 /** Validates the options. Throws `invalid-option` with the option's name and the expected value. */
 export function parseOptions<Configs extends object>(options: ConnectOptions<Configs>): Settings {

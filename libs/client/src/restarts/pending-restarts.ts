@@ -57,10 +57,11 @@ export class PendingRestarts {
   }
 
   /** Call it only for a report that will be sent, because the next one is due when the list differs from this one. */
-  forAppliedReport(): UnreadKeys & { readonly baseline?: Counters | undefined } {
+  forAppliedReport(): UnreadKeys & { readonly uptimeMs?: number; readonly baseline?: Counters | undefined } {
     const unreadKeys = this.#findUnreadKeys();
     this.#reported = { keys: unreadKeys, at: this.clock.now() };
-    return unreadKeys.length > 0 ? { unreadKeys, baseline: this.#countBaseline() } : {};
+    if (unreadKeys.length === 0) return {};
+    return { unreadKeys, uptimeMs: Math.floor(this.clock.now() - this.#startedAt), baseline: this.#countBaseline() };
   }
 
   forWindowReport(keys: readonly string[]): UnreadKeys & { readonly startupKeys?: readonly string[] } {

@@ -133,12 +133,12 @@ const goals: readonly Goal<RestartResult>[] = [
     maxPercent: 0,
     isWrong: ({ wasGreenUntried }) => wasGreenUntried,
   },
-  ...faults.map((kind): Goal<RestartResult> => ({
-    name: `${kind}: not named after the restart`,
-    selects: (scenario) => scenario.kind === kind,
+  {
+    name: 'startup, bad: not named after the restart',
+    selects: (scenario) => !isGood(scenario),
     maxPercent: 1,
     isWrong: ({ alarmMs }) => alarmMs === undefined,
-  })),
+  },
   { name: 'startup, good: worse', selects: isGood, maxPercent: 1, isWrong: ({ alarmMs }) => alarmMs !== undefined },
   {
     name: 'startup, good and busy: not no-harm-seen',

@@ -94,11 +94,13 @@ export const hasWorkedFor = (durationMs: number, health: Health, apps: readonly 
   health.healthyMs >= durationMs && apps.some(({ healthyMs }) => healthyMs >= durationMs) && !apps.some(isUnread);
 
 function findLongDelay(
-  { state, healthyMs, message }: Health,
+  { state, reason, healthyMs, message }: Health,
   apps: readonly AppHealth[],
 ): Readonly<Record<'awaited' | 'message', string>> | undefined {
   const unread = apps.find(isUnread);
   if (unread) return { awaited: 'a restart', message: unread.message };
+  // Another config of the same changeset may be the one that waits.
+  if (reason === 'not-read') return { awaited: 'a restart', message };
   return state === 'failing-before' && healthyMs === 0 ? { awaited: 'normal work', message } : undefined;
 }
 

@@ -51,7 +51,7 @@ export class AppliedReportsService {
       isLeaving: leaving,
       ...(problem && { problem }),
       ...(failures.length > 0 && { failures }),
-      ...(unreadKeys.length > 0 && { unreadKeys }),
+      ...(unreadKeys.length > 0 && { unreadKeys, uptimeMs: dto.uptimeMs }),
       ...(baseline && { baseline }),
     };
     await this.instances.report({ ...report, patterns: permitted?.patterns }, sdkOf(request.headers), grant);

@@ -135,6 +135,17 @@ export class AppliedDto {
   readonly unreadKeys?: readonly string[];
 
   @ApiPropertyOptional({
+    type: 'integer',
+    minimum: 0,
+    description: 'The time since the client was created. Send it with `unreadKeys`.',
+  })
+  @IsOptional()
+  @IsInt()
+  @Min(0)
+  @Max(2 ** 40)
+  readonly uptimeMs?: number;
+
+  @ApiPropertyOptional({
     type: CountersDto,
     description: 'The work of the last ten minutes. Send it with `unreadKeys`.',
   })

@@ -34,6 +34,7 @@ export interface AppliedReport extends InstanceIdentity {
   readonly problem?: string;
   readonly failures?: readonly ValueFailure[];
   readonly unreadKeys?: readonly string[];
+  readonly uptimeMs?: number | undefined;
   readonly baseline?: Counters;
   /** Set if the instance's API key is limited to some configs. */
   readonly patterns?: readonly string[] | undefined;

@@ -171,6 +171,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
       const at = kind === 'reload' ? (process.problemSince ?? now) : now;
       return process.failures.find((known) => known.key === key && known.kind === kind) ?? { key, kind, at };
     });
+    process.startedAt = Math.min(process.startedAt, now - (report.uptimeMs ?? 0));
     process.unreadKeys = report.unreadKeys;
     process.baseline = report.baseline;
     if (!report.isLeaving) return;

@@ -75,7 +75,7 @@ export class WebhooksService {
   async create(projectId: string, dto: CreateWebhookDto, context: RequestContext): Promise<CreatedWebhookDto> {
     this.consensus.requireSupported(createWebhook);
     const { description = null, format, includeEnvironments } = dto;
-    const events = dto.events ?? (isChatFormat(format) ? chatEventTypes : defaultEventTypes);
+    const events = dto.events ?? this.#defaultEventsOf(format);
     const url = await this.#validateUrl(dto.url, context);
     this.#requireSupportedEvents(events);
     const [webhookId, secret] = [randomUUID(), generateSecret()];
@@ -150,6 +150,13 @@ export class WebhooksService {
    */
   #requireSupportedEvents(events: readonly string[] = []): void {
     if (version4EventTypes.some((type) => events.includes(type))) this.consensus.requireSupported({ since: 4 });
+  }
+
+  /** A request without events must also work while an upgrade from before version 4 is under way. */
+  #defaultEventsOf(format: CreateWebhookDto['format']): readonly string[] {
+    if (!isChatFormat(format)) return defaultEventTypes;
+    const unsupported: readonly string[] = this.consensus.state.clusterVersion < 4 ? version4EventTypes : [];
+    return chatEventTypes.filter((type) => !unsupported.includes(type));
   }
 
   /** Validates an updated URL and returns it in its stored form. */

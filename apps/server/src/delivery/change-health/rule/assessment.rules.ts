@@ -1,7 +1,8 @@
 // Assesses one app over the ten minutes of a watch.
 import { groupBy } from '../../../common/group-by';
+import { listNames } from '../../../common/problems/list-names';
 import { minSampleSize } from '../../rollouts/rule/baseline.rules';
-import { maxLiveAgeMs, watchedKeysOf } from './change-watch.rules';
+import { findReplacement, maxLiveAgeMs, watchedKeysOf } from './change-watch.rules';
 import type { Doubt, Watch } from './change-watch.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { affectsWholeApp } from './failed-processes.rules';
@@ -80,7 +81,8 @@ export function assessApp(history: AppHistory, watch: Watch): Assessment {
     const waiting = isUnread ? ` ${measured.message}` : '';
     const recovery = endedFailure ? ' It recovered after this change.' : describeRecovery(prior);
     const message = describePriorFailure(app, prior) + recovery + waiting;
-    return { state: 'failing-before', message, healthyMs, failure: prior, endedFailure };
+    const reason = isUnread ? measured.reason : undefined;
+    return { state: 'failing-before', reason, message, healthyMs, failure: prior, endedFailure };
   }
   const inconclusive = (isRunning: boolean, message: string): Assessment =>
     cannotTell(isRunning, { reason: 'inconclusive', message });
@@ -94,13 +96,13 @@ export function assessApp(history: AppHistory, watch: Watch): Assessment {
 
 const describeRecovery = (failure: Failure): string => (isOngoing(failure) ? '' : ' It has recovered since.');
 
-/** Returns whether the app waits for a restart now or, if the watch is over, did so at its end. */
-function isWaiting(app: string, watch: Watch): boolean {
+/** Returns the configs for which the app waits for a restart now or, if the watch is over, did so at its end. */
+function findWaitingKeys(app: string, watch: Watch): readonly string[] {
   const window = watch.windows.at(-1);
-  if (!window) return false;
-  return watchedKeysOf(window, watch).some(({ waiting }) => {
-    if (!waiting?.apps.some((position) => window.apps[position]?.app === app)) return false;
-    return waiting.from <= watch.until && watch.until <= (waiting.endedAt ?? Infinity);
+  if (!window) return [];
+  return watchedKeysOf(window, watch).flatMap(({ key, waiting }) => {
+    if (!waiting?.apps.some((position) => window.apps[position]?.app === app)) return [];
+    return waiting.from <= watch.until && watch.until <= (waiting.endedAt ?? Infinity) ? key : [];
   });
 }
 
@@ -109,10 +111,12 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   const { isRunning, keys, at, until } = watch;
   const periods = history.flatMap(({ work }) => work);
   const { count, healthyMs } = sumCountedWork(periods, keys, { from: at, to: until });
+  const waitingKeys = findWaitingKeys(app, watch);
   // A process can report some work before it is asked about the change.
-  if (isWaiting(app, watch) && (count < minSampleSize || healthyMs <= maxLiveAgeMs)) {
-    const message = `${app} read the config only at startup, and has not tried this change. Restart it.`;
-    return cannotTell(isRunning, { reason: 'not-read', message });
+  if (waitingKeys.length > 0 && (count < minSampleSize || healthyMs <= maxLiveAgeMs)) {
+    const message = `${app} read ${listNames(waitingKeys)} only at startup, and has not tried this change. Restart it.`;
+    // The app then waits for the later change, and may well have tried this one.
+    return cannotTell(isRunning, findReplacement(watch) ?? { reason: 'not-read', message });
   }
 
   // Even an idle app must outlive its start.

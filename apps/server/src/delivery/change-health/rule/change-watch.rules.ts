@@ -97,7 +97,7 @@ export function findBlindSpot(watch: Watch): Doubt | undefined {
 }
 
 /** The good work that follows a quick undo says nothing about the change that it replaced. */
-function findReplacement(watch: Watch): Doubt | undefined {
+export function findReplacement(watch: Watch): Doubt | undefined {
   const { index, at, until, windows } = watch;
   const watchedKeys = windows.flatMap((window) => watchedKeysOf(window, watch));
   if (watchedKeys.some(({ replacedDuringSigns: times }) => times && at < times.to && times.from <= until))

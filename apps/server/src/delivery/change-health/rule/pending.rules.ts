@@ -16,6 +16,14 @@ export const doesWork = ({ baseline, report }: WatchedProcess): boolean =>
 export const isPendingIn = ({ unreadKeys }: WatchedProcess, keys: readonly string[]): boolean =>
   unreadKeys?.some((key) => keys.includes(key)) ?? false;
 
+/** A cron job, for example, runs beside an older process of its instance. So does a new worker, but that is a start. */
+export const isBesideOlder = (process: WatchedProcess, others: readonly WatchedProcess[]): boolean =>
+  !process.pool &&
+  others.some(
+    ({ instance, startedAt, lastSeenAt }) =>
+      instance === process.instance && startedAt < process.startedAt && lastSeenAt >= process.lastSeenAt,
+  );
+
 /** Takes the processes of one app. Returns the pending configs by instance, for the instances that have any. */
 export function pendingByInstance(processes: readonly WatchedProcess[]): ReadonlyMap<string, readonly string[]> {
   const pending = new Map<string, readonly string[]>();

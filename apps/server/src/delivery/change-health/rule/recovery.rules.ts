@@ -19,6 +19,7 @@ import {
   runningOf,
 } from './failed-processes.rules';
 import { priorFailureShare } from './failed-work.rules';
+import { isBesideOlder, isPendingIn } from './pending.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
 import { withRestartChanges } from './stage.rules';
@@ -99,7 +100,22 @@ function isApplied(failure: Failure, context: AppContext): boolean {
   return working.length > 0 && !provesFailure(remaining, running);
 }
 
+/** While the change stays pending in the survivors of a failed restart, the next restart would fail again. */
+function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, processes, now }: AppContext): boolean {
+  const established = processes.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
+  return restarts
+    .filter(({ change }) => afterRestart.includes(change.index))
+    .some(({ change }) => {
+      const predating = established.filter(({ startedAt }) => startedAt < change.at);
+      const hasRestarted = established.some(
+        (process) => process.startedAt > change.at && !isBesideOlder(process, processes),
+      );
+      return !hasRestarted && predating.some((process) => isPendingIn(process, change.keys));
+    });
+}
+
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
+  if (hasOnlyPendingSurvivors(failure, context)) return undefined;
   if (failure.key !== undefined) return isApplied(failure, context) ? context.now : undefined;
   if (hasEndedProcesses(failure)) return findStableSince(context, view);
   const streak = streaks.get(failure.signal);

@@ -114,7 +114,7 @@ describe('a restart', () => {
   });
 
   it.each([
-    ['they have moved to a restarted node', null, 1],
+    ['they started from a stale cache', null, 1],
     ['they only run with the candidate of a halted rollout', 0, 0],
   ])(
     'is blamed on a change that is older than the pending processes only if none held a candidate: %s',
@@ -149,6 +149,17 @@ describe('a restart', () => {
     b.shares = { errors: 1 };
     project.run(220);
     expect([failingAppsOf(project.window), project.transitions]).toEqual([['web'], []]);
+  });
+
+  it.each(['crashes', 'fails'])('that %s and is given up has not recovered until the change is undone', (fault) => {
+    const bad = publish('bad', 700);
+    const broken = project.start('c', { startupContent: 'bad', shares: { errors: 1 } });
+    project.run(fault === 'crashes' ? 1 : 60);
+    project.end(broken, { hasLeft: fault === 'fails' });
+    project.run(900);
+    expect(statesOf(bad)).toEqual(['worse']);
+    publish('initial', 60);
+    expect(statesOf(bad)).toEqual(['recovered']);
   });
 
   it('is needed for an undo too', () => {

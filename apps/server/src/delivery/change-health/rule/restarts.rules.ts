@@ -6,7 +6,7 @@ import { restartedGroup } from '../../rollouts/rule/comparison.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import { isPendingIn, pendingByInstance } from './pending.rules';
+import { isBesideOlder, isPendingIn, pendingByInstance } from './pending.rules';
 import { isInRollout } from './stage.rules';
 import type { AppContext, PoolStarts } from './stage.rules';
 import { isOngoing, maxOpeningDelayMs, maxSuspects, minHealthyMs, reportMs } from './window.rules';
@@ -24,11 +24,6 @@ export interface PendingApp {
 
 const maxRestartKeys = 500;
 const maxMarks = 200;
-
-/** A cron job, for example, runs beside an older process of its instance. So does a new worker, but that is a start. */
-const isBesideOlder = (process: WatchedProcess, siblings: readonly WatchedProcess[]): boolean =>
-  !process.pool &&
-  siblings.some(({ startedAt, lastSeenAt }) => startedAt < process.startedAt && lastSeenAt >= process.lastSeenAt);
 
 function findStarts(processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] {
   const byInstance = groupBy(processes, ({ instance }) => instance);
@@ -80,7 +75,7 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
 
 /**
  * `history` has the changes of the pending configs, oldest first. A start first uses all that followed the old read.
- * That always includes the newest one: a process looks younger than it is to a node that it has moved to.
+ * That always includes the newest one, because a process can start with older values from its cache.
  */
 export function toRestarts(pendingApp: PendingApp, history: readonly NotedChange[]): readonly Restart[] {
   const { app, starts, readAt, hasHeldCandidate } = pendingApp;
