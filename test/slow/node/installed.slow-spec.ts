@@ -58,6 +58,7 @@ describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the package', () => {
         [
           ...readFileSync(join(root, guide), 'utf8')
             .replace(/^ *```[^]*?^ *```$/gm, '')
+            .replace(/`[^`\n]*`/g, '')
             .matchAll(/\]\((?![a-z]+:|#)([^)\s#]+)/g),
         ].map(([, target = '']) => ({ guide, target: join(dirname(guide), target) })),
       );

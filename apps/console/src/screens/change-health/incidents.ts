@@ -17,7 +17,7 @@ export interface Incident {
   /** Changes when another app gets worse or one fails again, so that a dismissed banner returns. */
   readonly id: string;
   readonly change: Activity;
-  /** Those in production are first. */
+  /** Incidents in production come first. */
   readonly apps: readonly [WorseApp, ...WorseApp[]];
   /** The other likely suspects, most likely first. */
   readonly otherSuspects: readonly Activity[];

@@ -7,6 +7,8 @@ import { WorkerPool } from './worker-pool';
 
 /** Jobs whose strings have up to this combined length take a few milliseconds at most. */
 const maxInlineLength = 16 * 1024;
+/** A job with longer strings can take seconds. */
+const maxOrdinaryLength = 128 * 1024;
 
 export interface JobOptions {
   readonly cpuLimitMs?: number;
@@ -14,6 +16,8 @@ export interface JobOptions {
   readonly maxWaiting?: number;
   /** Runs small inputs in the worker thread too. */
   readonly alwaysUsesThread?: boolean;
+  /** Gives the largest inputs a second thread, so that ordinary ones never wait for them. */
+  readonly separatesLargeInputs?: boolean;
   /** Picks the small inputs that need the thread nevertheless. */
   readonly isCostly?: (input: never) => boolean;
   /** See `RunOptions.owner`. */
@@ -33,7 +37,7 @@ interface Job {
   readonly input: unknown;
 }
 
-const poolsByFile = new Map<string, WorkerPool<Job, unknown>>();
+const poolsByName = new Map<string, WorkerPool<Job, unknown>>();
 
 /** The combined length of all strings in a job. */
 export const lengthOf = (input: unknown): number =>
@@ -58,6 +62,7 @@ export function defineJobs<Functions extends PureFunctions>(
     wallLimitMs = 8_000,
     maxWaiting = 32,
     alwaysUsesThread = false,
+    separatesLargeInputs = false,
     isCostly,
     ownerOf,
   }: JobOptions = {},
@@ -72,10 +77,12 @@ export function defineJobs<Functions extends PureFunctions>(
     return new WorkerPool({ entry, workerData: file, size: 1, wallLimitMs, maxWaiting, maxHeapMb: 512 });
   };
   const run = async (job: Job, deadline?: Deadline): Promise<unknown> => {
-    const needsThread = alwaysUsesThread || lengthOf(job.input) > maxInlineLength || isCostly?.(job.input as never);
+    const length = lengthOf(job.input);
+    const needsThread = alwaysUsesThread || length > maxInlineLength || isCostly?.(job.input as never);
     if (!needsThread) return compute(job);
-    const pool = poolsByFile.get(file) ?? createPool();
-    poolsByFile.set(file, pool);
+    const poolName = separatesLargeInputs && length > maxOrdinaryLength ? `${file} (large)` : file;
+    const pool = poolsByName.get(poolName) ?? createPool();
+    poolsByName.set(poolName, pool);
     return pool.run(job, [cpuLimitMs], { deadline, owner: ownerOf?.(job.input as never) });
   };
   const jobs = Object.keys(functions).map((name) => [
@@ -87,7 +94,7 @@ export function defineJobs<Functions extends PureFunctions>(
 
 /** Rejects unfinished jobs with `not-ready`. A later job starts its thread again. */
 export async function stopJobThreads(): Promise<void> {
-  const pools = [...poolsByFile.values()];
-  poolsByFile.clear();
+  const pools = [...poolsByName.values()];
+  poolsByName.clear();
   await Promise.all(pools.map((pool) => pool.close()));
 }

@@ -27,5 +27,5 @@ export const hintJobs = defineJobs(
     findSpringWarnings: ({ key, content }: Readonly<Record<'key' | 'content', string>>) =>
       describeDuplicateProperties(key, parseStored(content)),
   },
-  { maxWaiting: 64 },
+  { maxWaiting: 64, separatesLargeInputs: true },
 );

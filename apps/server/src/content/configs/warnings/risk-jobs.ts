@@ -24,6 +24,7 @@ export const riskJobs = defineJobs(
   },
   {
     maxWaiting: 64,
+    separatesLargeInputs: true,
     ownerOf: (input: WriteTexts | readonly HaltedTexts[]) => ('projectId' in input ? input.projectId : undefined),
   },
 );

@@ -44,7 +44,7 @@ interface Finding extends Assessment {
 }
 
 const rankOf = (state: HealthState): number => healthStates.indexOf(state);
-/** Of apps in the same state, one that waits for a restart explains the result best. */
+/** If several apps have the same state, one that waits for a restart explains the result best. */
 const byPrecedence = (a: Finding, b: Finding): number =>
   rankOf(a.state) - rankOf(b.state) ||
   a.healthyMs - b.healthyMs ||
