@@ -14081,6 +14081,27 @@ components:
         - needed
         - missing
         - approvals
+    ApprovalProgressDto:
+      type: object
+      properties:
+        projects:
+          type: integer
+          example: 25
+          description: The number of projects that require approvals.
+          format: int64
+        approvedProjects:
+          type: integer
+          example: 15
+          description: The number of those that have all their approvals.
+          format: int64
+        needsOnlyYou:
+          type: boolean
+          example: false
+          description: Whether your approval is the only one that is still missing.
+      required:
+        - projects
+        - approvedProjects
+        - needsOnlyYou
     RequestRolloutDto:
       type: object
       properties:
@@ -14177,6 +14198,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProjectApprovalsDto"
+        approvalProgress:
+          description: Present until it is published, if several projects require approvals, including those that you cannot access. Show it instead of `approvalsNeeded`, which is then only a lower bound.
+          allOf:
+            - $ref: "#/components/schemas/ApprovalProgressDto"
         publishAt:
           type: string
           format: date-time
@@ -14933,6 +14958,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProjectApprovalsDto"
+        approvalProgress:
+          description: Present until it is published, if several projects require approvals, including those that you cannot access. Show it instead of `approvalsNeeded`, which is then only a lower bound.
+          allOf:
+            - $ref: "#/components/schemas/ApprovalProgressDto"
         publishAt:
           type: string
           format: date-time
@@ -15430,6 +15459,11 @@ components:
           type: boolean
           example: true
           description: Present if only the `approvers` of the protection can approve.
+        group:
+          type: integer
+          example: 0
+          description: "Projects with the same number differ only in `projectId`: they wait for the same users."
+          format: int64
       required:
         - projectId
         - role
@@ -15438,6 +15472,7 @@ components:
         - memberCount
         - administratorCount
         - isSufficient
+        - group
     ApproversDto:
       type: object
       properties:

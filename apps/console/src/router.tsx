@@ -187,7 +187,7 @@ const globalRoutes = {
   schemas: createRoute({
     getParentRoute: () => root,
     path: 'schemas',
-    validateSearch: (search) => stringParams(search, 'q'),
+    validateSearch: (search) => stringParams(search, 'q', 'project'),
     component: lazyRouteComponent(() => import('./screens/schemas/schemas-screen'), 'SchemasScreen'),
   }),
   schema: createRoute({

@@ -178,11 +178,16 @@ describe('approvals by project', () => {
       state: 'open',
       actions: ['reject'],
       approvalsNeeded: 3,
+      problem: '1 of 2 projects approved.',
+      approvalProgress: { projects: 2, approvedProjects: 1, needsOnlyYou: false },
       projectApprovals: [{ projectId: east.project.id, needed: 1, missing: 0, approvals: [{ id: eve.userId }] }],
     });
     await requests.decide(id, 'approve', walt);
     await grant(west.project, eve);
     expect(await east.request(id)).toMatchObject({ state: 'open', projectApprovals: [{ missing: 0 }, { missing: 1 }] });
+    const needsOnly = async (user: typeof eve): Promise<boolean> =>
+      (await world.as(user, 'get', `/v1/requests/${id}`)).body.approvalProgress.needsOnlyYou;
+    expect([await needsOnly(eve), await needsOnly(walt)]).toEqual([true, false]);
     expectProblem(await requests.decide(id, 'publish', world.admin), 403, 'approval-required');
     expect((await requests.decide(id, 'approve', eve)).body).toMatchObject({ state: 'approved' });
     await world.asAdmin('delete', `/v1/projects/${east.project.id}/roles/${eve.userId}`).expect(204);

@@ -30,9 +30,9 @@ export const deletedConfigsQuery = (projectId: string) =>
   });
 
 /** System administrators only. */
-export const deletedSchemasQuery = () =>
-  pagedQuery(['schemas', { deleted: true }], (cursor, signal) =>
-    dataOf(api.GET('/v1/schemas', { params: { query: { limit: 100, cursor, deleted: true } }, signal })),
+export const deletedSchemasQuery = (projectId?: string) =>
+  pagedQuery(['schemas', { deleted: true, projectId }], (cursor, signal) =>
+    dataOf(api.GET('/v1/schemas', { params: { query: { limit: 100, cursor, deleted: true, projectId } }, signal })),
   );
 
 export const deletedWebhooksQuery = (projectId: string) =>

@@ -202,10 +202,12 @@ export const schemaVersionsQuery = (schemaId: string) =>
     return dataOf(api.GET('/v1/schemas/{schemaId}/versions', { params, signal }));
   });
 
-export const schemasQuery = (q = '') =>
-  filteredPagedQuery(['schemas', q], (cursor, signal) =>
-    dataOf(api.GET('/v1/schemas', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
-  );
+/** With `projectId`, lists only the schemas that this project owns. */
+export const schemasQuery = (q = '', projectId?: string) =>
+  filteredPagedQuery(['schemas', projectId, q], (cursor, signal) => {
+    const query = { ...byName, limit: 100, cursor, ...(q && { q }), ...(projectId && { projectId }) };
+    return dataOf(api.GET('/v1/schemas', { params: { query }, signal }));
+  });
 
 export const changesetsQuery = (projectId: string) =>
   pagedQuery(['project', projectId, 'changesets'], (cursor, signal) =>

@@ -2,9 +2,10 @@ import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { formatCount } from '@config-guardian/values';
+import { formatCount, formatProcessCount } from '@config-guardian/values';
 import type { DeletionPreview } from '../api/deletion';
 import { deletionPreviewQuery } from '../api/deletion';
+import { currentUserQuery, instancesQuery } from '../api/queries';
 import { QueryView } from '../ui/query-view';
 import { ChangeButton } from '../ui/change-button';
 import { EnvironmentBadge, isProduction } from '../ui/environment';
@@ -121,10 +122,37 @@ function targetsOf(kind: Kind, preview: DeletionPreview): readonly Target[] {
   return [{ ...own, instances }, ...(kind === 'project' ? others : [])];
 }
 
-const ConfigImpact = ({ environments }: DeletionPreview) =>
+const ConfigImpact = ({ name: key, environments }: DeletionPreview) =>
   environments.length > 0 && (
-    <p>It remains in {environments.map(({ name }) => name).join(' and ')} until the deletion is promoted.</p>
+    <div>
+      It remains in these environments until the deletion is promoted:
+      <ul className="changes">
+        {environments.map((environment) => (
+          <EnvironmentReaders key={environment.projectId} environment={environment} configKey={key} />
+        ))}
+      </ul>
+    </div>
   );
+
+interface EnvironmentReadersProps {
+  readonly environment: DeletionPreview['environments'][number];
+  readonly configKey: string;
+}
+
+/** The preview counts the readers of every environment. Their apps are named only where the user has a role. */
+function EnvironmentReaders({ environment: { projectId, name, instances }, configKey }: EnvironmentReadersProps) {
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const canRead = currentUser?.isAdmin === true || currentUser?.roles.some((role) => role.projectId === projectId);
+  const { data } = useQuery({ ...instancesQuery(projectId, configKey), enabled: instances > 0 && canRead === true });
+  const apps = [...new Set(data?.items.flatMap(({ app, lost }) => (lost ? [] : app)))];
+  return (
+    <li>
+      <EnvironmentBadge project={{ environment: name }} />{' '}
+      {instances === 0 ? 'no connected instances' : <b>used by {formatProcessCount(instances)}</b>}
+      {instances > 0 && apps.length > 0 && <UserText>{` of ${apps.join(', ')}`}</UserText>}
+    </li>
+  );
+}
 
 const ProjectImpact = ({ configs, environments }: DeletionPreview) => (
   <div>

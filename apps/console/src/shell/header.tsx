@@ -17,6 +17,7 @@ import { revealBidiControls, UserText } from '../ui/user-text';
 import { useCurrentDestination } from './destinations';
 import type { ProjectFamily } from '../ui/project-family';
 import { useProjectFamily } from '../ui/project-family';
+import { useLastEnvironments } from './last-environment';
 import { openPalette } from './palette';
 
 const ConfirmDialog = lazy(async () => ({ default: (await import('../ui/confirm-dialog')).ConfirmDialog }));
@@ -100,11 +101,13 @@ const maxProjects = 8;
 
 function OtherProjects() {
   const { data: all = [] } = useInfiniteQuery(reachableProjectsQuery());
+  const shown = all.slice(0, maxProjects);
+  const { entryIdOf } = useLastEnvironments(shown);
   return (
     <>
       <p>Go to</p>
-      {all.slice(0, maxProjects).map(({ id, ...project }) => (
-        <MenuLink key={id} to="/projects/$projectId/configs" params={{ projectId: id }}>
+      {shown.map(({ id, ...project }) => (
+        <MenuLink key={id} to="/projects/$projectId/configs" params={{ projectId: entryIdOf(id) }}>
           <UserText>{listedNameOf(project)}</UserText>
         </MenuLink>
       ))}

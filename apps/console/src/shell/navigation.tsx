@@ -127,7 +127,12 @@ function ProjectEntries({ projectId, waiting, isInSettings }: EntriesProps & { r
       <NavigationLink icon="secret" to="/projects/$projectId/secrets" params={params}>
         Secrets
       </NavigationLink>
-      <NavigationLink icon="schemas" to="/schemas">
+      <NavigationLink
+        icon="schemas"
+        to="/schemas"
+        search={{ project: family?.current.parentId ?? projectId }}
+        activeOptions={{ includeSearch: false }}
+      >
         Schemas
       </NavigationLink>
       <NavigationLink

@@ -12,6 +12,7 @@ import { Icon } from '../ui/icons';
 import { UserText } from '../ui/user-text';
 import type { Destination } from './destinations';
 import { useDestinations } from './destinations';
+import { useLastEnvironments } from './last-environment';
 import { SearchMatches, searchTermsOf } from './search-matches';
 import { isInProduction, QualifiedName, useProjectInfos } from '../editing/publishing/project-info';
 
@@ -165,6 +166,8 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
   const byKey = useQuery({ ...configSearchQuery(term, 'key'), enabled: hasQuery, placeholderData: keepPreviousData });
   const byText = useQuery({ ...configSearchQuery(term), enabled: hasQuery, placeholderData: keepPreviousData });
   const projectResults = useInfiniteQuery(reachableProjectsQuery(term));
+  const projects = (projectResults.data ?? []).slice(0, maxPerKind);
+  const lastEnvironments = useLastEnvironments(projects);
   const schemaResults = useInfiniteQuery({ ...schemasQuery(term), enabled: hasQuery });
   const userResults = useInfiniteQuery({ ...usersQuery(term), enabled: hasQuery && currentUser?.isAdmin === true });
   const { projectScreens, globalScreens } = useDestinations(currentProjectId);
@@ -213,11 +216,12 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
           open: () => navigate({ to: '/projects/$projectId/configs/$key', params: { projectId, key } }),
         };
       }),
-    ...(projectResults.data ?? []).slice(0, maxPerKind).map(({ id, ...project }): Result => ({
+    ...projects.map(({ id, ...project }): Result => ({
       id,
       icon: 'projects',
       text: <UserText>{listedNameOf(project)}</UserText>,
-      open: () => navigate({ to: '/projects/$projectId/configs', params: { projectId: id } }),
+      open: () =>
+        navigate({ to: '/projects/$projectId/configs', params: { projectId: lastEnvironments.entryIdOf(id) } }),
     })),
     ...((hasQuery && schemaResults.data) || []).slice(0, maxPerKind).map(({ id, name }): Result => ({
       id,
@@ -245,6 +249,8 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
     results: hasQuery
       ? [...screens, ...resources, ...(items.length > 0 ? [allResultsLink] : [])]
       : [...resources, ...screens],
-    isLoading: [byKey, byText, projectResults, schemaResults, userResults].some(({ isFetching }) => isFetching),
+    isLoading:
+      lastEnvironments.isLoading ||
+      [byKey, byText, projectResults, schemaResults, userResults].some(({ isFetching }) => isFetching),
   };
 }

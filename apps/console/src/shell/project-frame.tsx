@@ -8,6 +8,7 @@ import { Empty } from '../ui/empty';
 import { TextLink } from '../ui/links';
 import { ErrorAlert } from '../ui/error-alert';
 import { Emergencies } from './emergencies';
+import { rememberEnvironment } from './last-environment';
 
 /** The layout of all project screens. Watches the project, so that they reflect other users' changes. */
 export function ProjectFrame() {
@@ -15,6 +16,7 @@ export function ProjectFrame() {
   const { error, data, refetch } = useQuery(projectQuery(projectId));
   const isLoaded = data !== undefined;
   useEffect(() => (isLoaded ? watchProject(projectId) : undefined), [projectId, isLoaded]);
+  useEffect(() => data && rememberEnvironment(data), [data]);
   if (hasCode(error, 'project-not-found'))
     return (
       <Empty isPage icon="projects" title="Project not found">

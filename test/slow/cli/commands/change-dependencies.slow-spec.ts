@@ -23,15 +23,24 @@ beforeEach(async () => {
 afterEach(() => admin.remove());
 
 it('shows the approvals of each project, and warns before undoing half of the approved change', async () => {
-  const other = await world.aProject();
-  await world.aConfig(other, schema, 'web', { port: 1 });
-  for (const each of [project, other]) await requests.protect(each).expect(200);
-  const { id } = (await requests.open(world.admin, [update(project, 'web', 2), update(other, 'web', 2)])).body;
+  const others = [await world.aProject(), await world.aProject()];
+  const reviewer = await world.aUser();
+  for (const other of others) {
+    await world.aConfig(other, schema, 'web', { port: 1 });
+    const grant = { userId: reviewer.userId, role: 'editor' };
+    await world.asAdmin('post', `/v1/projects/${other.id}/roles`).send(grant).expect(201);
+  }
+  for (const each of [project, ...others]) await requests.protect(each).expect(200);
+  const items = [project, ...others].map((each) => update(each, 'web', 2));
+  const { id } = (await requests.open(world.admin, items)).body;
   await requests.decide(id, 'approve', await world.aMember(project, 'editor'));
   const { out } = await admin.cg('requests', 'show', id);
+  const otherNames = others.map(({ name }) => name).toSorted();
+  expect(out).toContain('open: 1 of 3 projects approved.');
   expect(out).toContain(`${project.name}: approved (`);
-  expect(out).toContain(`${other.name}: 0 of 1 approvals`);
-  await requests.decide(id, 'approve', await world.aMember(other, 'editor'));
+  expect(out).toContain(`${otherNames.join(', ')}: 0 of 1 approvals. Can approve: ${reviewer.email}`);
+  expect((await admin.cg('requests', '-p', project.name)).out).toContain('1 of 3 projects');
+  await requests.decide(id, 'approve', reviewer);
   await requests.decide(id, 'publish', world.admin);
   expect(await admin.cg('rollback', 'web')).toMatchObject({
     code: 0,

@@ -9,12 +9,11 @@ import type { SchemaChange } from '../shared/describe-changes';
 import { qualifiedName } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
 import { describeMissingChanges } from '../shared/removed-content';
+import { describeProjectApprovals } from './approval-progress';
 import { describeRolloutStep, describeStaging } from './stages/staged-request';
 import { loadUserNames } from '../shared/user-names';
 import { formatTime } from '../../terminal/time-arguments';
 import { formatWarning } from '../shared/risky-changes';
-
-type Person = ApiSchemas['PersonDto'];
 
 /**
  * A change request as returned in lists. `hash` covers everything that an approval applies to, `problem` says why it
@@ -189,7 +188,7 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
   const reopenHint = request.actions.includes('reopen')
     ? [`  To take it over for new approval, run: cg requests reopen ${shortId(request)}`]
     : [];
-  const approvals = describeProjectApprovals(request, projectLabels);
+  const approvals = await describeProjectApprovals(api, request, projectLabels);
   return [
     ...header,
     ...approvals,
@@ -200,30 +199,11 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
   ];
 }
 
-/** Lists the approvals of each protected project, unless the change request's `problem` already says it all. */
-function describeProjectApprovals(
-  { state, approvals: allApprovals, approvalsNeeded, projectApprovals = [] }: ChangeRequest,
-  projectLabels: ReadonlyMap<string, string>,
-): readonly string[] {
-  if (state !== 'open') return [];
-  const [first, second] = projectApprovals;
-  if (!second && first?.missing === approvalsNeeded - allApprovals.length) return [];
-  return projectApprovals
-    .filter(({ needed }) => needed > 0)
-    .map(({ projectId, needed, missing, approvals }) => {
-      const names = approvals.length === 0 ? '' : ` (${approvals.map(nameOf).join(', ')})`;
-      const status = missing === 0 ? 'approved' : `${approvals.length} of ${needed} approvals`;
-      return `  ${projectLabels.get(projectId) ?? projectId}: ${status}${names}`;
-    });
-}
-
 /** A hint for a change request that is outdated. An update cannot resolve a conflict, which `problem` explains. */
 export const describeUpdateHint = (request: ChangeRequest): string =>
   request.hasConflict
     ? `To withdraw it, run: cg withdraw ${shortId(request)}`
     : `Its author can update it with: cg requests update ${shortId(request)}`;
-
-const nameOf = ({ id, name }: Person): string => name ?? id;
 
 /** Prints the whole change request with `-o json`, otherwise its diff. */
 export const showItems = (

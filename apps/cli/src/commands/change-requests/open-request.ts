@@ -1,4 +1,4 @@
-import { formatCount, shorten } from '@config-guardian/values';
+import { shorten } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { InputError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -8,6 +8,7 @@ import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { FormatError } from '../../files/file-format';
 import { loadProjectLabels } from '../projects/project-labels';
+import { formatRequiredApprovals } from './approval-progress';
 import { warnAboutMissingApprovers } from './approvers';
 import { rollOut, toRolloutFields } from './stages/start-rollout';
 import { inferredTypeHint, isTypeError } from '../shared/type-hint';
@@ -236,10 +237,9 @@ export function describeOpened(request: ChangeRequestDetails, targetFlags: strin
       ...(request.isLive ? [`To end it early, run: cg requests expire ${id}${targetFlags}`] : []),
       ...splitNotes,
     ];
-  const approvals = formatCount(approvalsNeeded, 'approval');
   const nextStep =
     approvalsNeeded > 0
-      ? `It needs ${approvals}: cg approve ${id}`
+      ? `It needs ${formatRequiredApprovals(request)}: cg approve ${id}`
       : `To withdraw it, run: cg withdraw ${id}${targetFlags}`;
   return [`Opened change request ${id}. ${nextStep}`, ...splitNotes];
 }

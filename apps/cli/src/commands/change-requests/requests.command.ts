@@ -6,6 +6,7 @@ import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
 import { formatStages } from './stages/stages';
 import { loadUserNames } from '../shared/user-names';
+import { formatApprovals } from './approval-progress';
 import { commentCommand, commentsPath, deleteCommentCommand, describeComments } from './comment.commands';
 import type { Comment } from './comment.commands';
 import { expireCommand, updateCommand } from './decide-request.commands';
@@ -72,11 +73,11 @@ const withListAction = (command: Command): Command =>
             !request.isSeen
               ? 'emergency'
               : `${describeState(request)}${request.isBehind ? ', outdated' : ''}${request.isInvalid ? ', invalid' : ''}`,
-          // A project may have been protected after the change was published.
-          APPROVALS: ({ state, approvals, approvalsNeeded, emergency }) =>
-            approvalsNeeded === 0 || emergency !== null || (state === 'published' && approvals.length < approvalsNeeded)
-              ? null
-              : `${approvals.length} of ${approvalsNeeded}`,
+          APPROVALS: (request) => {
+            const { state, approvals, approvalsNeeded, emergency } = request;
+            const wasProtectedLater = state === 'published' && approvals.length < approvalsNeeded;
+            return approvalsNeeded === 0 || emergency !== null || wasProtectedLater ? null : formatApprovals(request);
+          },
           PROJECT: ({ projectIds }) => projectIds.map((id) => projectLabels.get(id) ?? id).join(' '),
           TITLE: ({ title }) => title,
           BY: await loadUserNames(api, items, (item) => [item.createdBy, item.createdByName]),

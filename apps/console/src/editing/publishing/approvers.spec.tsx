@@ -6,9 +6,10 @@ import { Approvers } from './approvers';
 afterEach(() => jest.restoreAllMocks());
 
 it('warns about a project with too few approvers, even if it is the last of many', async () => {
-  const ids = ['north', 'east', 'south', 'west'];
-  const projects = ids.map((projectId) => ({
+  const ids = ['north', 'east', 'south', 'up', 'down', 'west'];
+  const projects = ids.map((projectId, group) => ({
     projectId,
+    group,
     role: 'admin',
     missing: projectId === 'west' ? 2 : 1,
     members: [{ id: 'eve', name: 'eve@example.com' }],
@@ -27,4 +28,29 @@ it('warns about a project with too few approvers, even if it is the last of many
   expect(screen.getByRole('status').textContent).toBe(
     'west: Requires 2 approvals, but only eve@example.com can approve. An admin must give more users the admin role.',
   );
+});
+
+it('gives projects that wait for the same users one line', async () => {
+  const projects = ['a', 'b', 'c', 'd', 'e'].map((projectId) => ({
+    projectId,
+    group: projectId === 'c' ? 1 : 0,
+    role: 'editor',
+    missing: 1,
+    members: [projectId === 'c' ? { id: 'bob', name: 'bob' } : { id: 'eve', name: 'eve' }],
+    memberCount: 1,
+    administratorCount: 0,
+    isSufficient: true,
+  }));
+  mockApi({
+    'POST /v1/approvers': { projects },
+    'GET /v1/projects/c': { id: 'c', name: 'cart', parentId: null, environment: null },
+  });
+  const { container } = renderPage(
+    <Approvers changes={projects.map(({ projectId }) => ({ projectId, operation: 'update' }))} />,
+  );
+  await screen.findByText('cart');
+  expect(Array.from(container.querySelectorAll('p'), ({ textContent }) => textContent)).toEqual([
+    '4 projects: Requires 1 approval from eve.',
+    'cart: Requires 1 approval from bob.',
+  ]);
 });

@@ -55,41 +55,65 @@ interface ApproverListProps {
   readonly namesProjects: boolean;
 }
 
+const maxCollapsedGroups = 5;
 const maxCollapsedProjects = 3;
 const maxCollapsedMembers = 3;
+
+/** Projects that wait for the same users. */
+interface ApproverGroup extends ProjectApprovers {
+  readonly projectIds: readonly string[];
+}
+
+/** Returns the groups with too few approvers first. */
+function toGroups(projects: readonly ProjectApprovers[]): readonly ApproverGroup[] {
+  const groups = new Map<number, ApproverGroup>();
+  for (const project of projects) {
+    // Older nodes do not send `group`.
+    const key = 'group' in project ? project.group : groups.size;
+    groups.set(key, { ...project, projectIds: [...(groups.get(key)?.projectIds ?? []), project.projectId] });
+  }
+  return [...groups.values()].sort((a, b) => Number(a.isSufficient) - Number(b.isSufficient));
+}
 
 function ApproverList({ query: { data, isError }, namesProjects }: ApproverListProps) {
   const [isExpanded, setIsExpanded] = useState(false);
   if (isError) return <p className="hint">Could not load who can approve this change.</p>;
-  const projects = (data?.projects ?? []).toSorted((a, b) => Number(a.isSufficient) - Number(b.isSufficient));
-  const isLong =
-    projects.length > maxCollapsedProjects || projects.some(({ members }) => members.length > maxCollapsedMembers);
+  const projects = data?.projects ?? [];
+  const groups = toGroups(projects);
+  const hidesProjects =
+    groups.length > maxCollapsedGroups || groups.some(({ projectIds }) => projectIds.length > maxCollapsedProjects);
+  const isLong = hidesProjects || groups.some(({ members }) => members.length > maxCollapsedMembers);
   return (
     <div className="approvers">
-      {(isExpanded ? projects : projects.slice(0, maxCollapsedProjects)).map((project) => (
-        <p key={project.projectId} role={project.isSufficient ? undefined : 'status'}>
-          <Icon name={project.isSufficient ? 'members' : 'alert'} size={16} />
+      {(isExpanded ? groups : groups.slice(0, maxCollapsedGroups)).map((group) => (
+        <p key={group.projectId} role={group.isSufficient ? undefined : 'status'}>
+          <Icon name={group.isSufficient ? 'members' : 'alert'} size={16} />
           <span>
-            {namesProjects && (
-              <>
-                <RequestProject projectId={project.projectId} />:{' '}
-              </>
-            )}
-            <Requirement project={project} isExpanded={isExpanded} />
+            {namesProjects && <GroupProjects projectIds={group.projectIds} isExpanded={isExpanded} />}
+            <Requirement project={group} isExpanded={isExpanded} />
           </span>
         </p>
       ))}
       {isLong && (
         <button type="button" className="link" aria-expanded={isExpanded} onClick={() => setIsExpanded(!isExpanded)}>
-          {isExpanded
-            ? 'Show fewer'
-            : projects.length > maxCollapsedProjects
-              ? `Show all ${projects.length} projects`
-              : 'Show more approvers'}
+          {isExpanded ? 'Show fewer' : hidesProjects ? `Show all ${projects.length} projects` : 'Show more approvers'}
         </button>
       )}
     </div>
   );
+}
+
+function GroupProjects({
+  projectIds,
+  isExpanded,
+}: Pick<ApproverGroup, 'projectIds'> & { readonly isExpanded: boolean }) {
+  if (!isExpanded && projectIds.length > maxCollapsedProjects) return `${projectIds.length} projects: `;
+  return projectIds.map((projectId, index) => (
+    <Fragment key={projectId}>
+      <RequestProject projectId={projectId} />
+      {index === projectIds.length - 1 ? ': ' : ', '}
+    </Fragment>
+  ));
 }
 
 function Requirement({ project, isExpanded }: { readonly project: ProjectApprovers; readonly isExpanded: boolean }) {

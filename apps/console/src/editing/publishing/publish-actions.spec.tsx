@@ -27,6 +27,7 @@ interface Options {
   readonly error?: Error;
   readonly respond?: () => unknown;
   readonly requiredStages?: typeof stages;
+  readonly projectIds?: readonly string[];
 }
 
 describe('PublishActions', () => {
@@ -34,7 +35,7 @@ describe('PublishActions', () => {
 
   const renderActions = (
     approvals: number,
-    { canMakeEmergency = false, error, respond, requiredStages }: Options = {},
+    { canMakeEmergency = false, error, respond, requiredStages, projectIds = ['p1'] }: Options = {},
   ) => {
     mockApi({
       [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
@@ -53,7 +54,8 @@ describe('PublishActions', () => {
       <PublishActions
         projectId="p1"
         label="Publish"
-        canRollOut
+        canRollOut={projectIds.length === 1}
+        changes={projectIds.map((projectId) => ({ projectId, operation: 'update' }))}
         onPublish={onPublish}
         isPublishing={false}
         error={error}
@@ -64,6 +66,12 @@ describe('PublishActions', () => {
     return { ...renderPage(actions), onPublish, onRequested };
   };
   const findButton = (name: string) => screen.findByRole('button', { name });
+
+  it('says why a change to several environments cannot be rolled out', async () => {
+    renderActions(0, { projectIds: ['p1', 'p2'] });
+    const button = await screen.findByRole('button', { name: 'Roll out in stages', description: /one environment/ });
+    expect(button).toHaveProperty('disabled', true);
+  });
 
   it('publishes immediately or on a schedule in an unprotected project', async () => {
     const { user, onPublish, onRequested } = renderActions(0);

@@ -2,7 +2,7 @@ import { formatCount } from '@config-guardian/values';
 import { Button, Group, TextInput } from '@mantine/core';
 import { useWindowEvent } from '@mantine/hooks';
 import type { KeyboardEvent, RefObject } from 'react';
-import { useEffect, useRef } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import { isRisk } from '../../api/dry-run';
 import { IgnoreFields } from './stages/ignored-signals';
 import { RequireWorkField } from './stages/required-work';
@@ -209,6 +209,8 @@ function chooseSubmitLabel(form: PublishForm, { label, isSplit }: PublishActions
 function ModeButtons({ form, disabled, disabledReason, ...props }: PartProps) {
   const { mode, switchMode, goBack, hasReturned, safeguards } = form;
   const { isStaged, chooseStages } = form.stages;
+  const offersStages = mode === 'normal' && !isStaged && safeguards !== undefined;
+  const spansProjects = new Set(props.changes?.map(({ projectId }) => projectId)).size > 1;
   return (
     <>
       {mode === 'normal' && form.emergency.isOffered && (
@@ -228,7 +230,8 @@ function ModeButtons({ form, disabled, disabledReason, ...props }: PartProps) {
           {goBack ? 'Back' : (props.backLabel ?? 'Back')}
         </Button>
       )}
-      {mode === 'normal' && !isStaged && props.canRollOut && safeguards && (
+      {offersStages && props.canRollOut === false && spansProjects && <StagesUnavailable />}
+      {offersStages && props.canRollOut && (
         <Button className="alternative" variant="default" onClick={() => chooseStages(true)} disabled={disabled}>
           Roll out in stages
         </Button>
@@ -245,6 +248,20 @@ function ModeButtons({ form, disabled, disabledReason, ...props }: PartProps) {
           Schedule…
         </Button>
       )}
+    </>
+  );
+}
+
+function StagesUnavailable() {
+  const id = useId();
+  return (
+    <>
+      <span id={id} className="hint foot-note">
+        A rollout covers one environment. To use stages, select the changes of only one.
+      </span>
+      <Button className="alternative" variant="default" disabled aria-describedby={id}>
+        Roll out in stages
+      </Button>
     </>
   );
 }

@@ -14,7 +14,7 @@ const maxTitleLength = 200;
 export const truncateTitle = (title: string): string => truncate(title, maxTitleLength);
 
 function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
-  const { state, publishAt, until, timeZone, approvalsNeeded, approvals } = request;
+  const { state, publishAt, until, timeZone, approvalsNeeded, approvals, approvalProgress } = request;
   const expiryText = until !== null && (
     <>
       , until <ScheduledTime time={until} timeZone={timeZone} />
@@ -23,11 +23,12 @@ function RequestStatusText({ request }: { request: ChangeRequestDetail }) {
   if (state === 'published') return <>Published{expiryText}.</>;
   if (request.rollout) return <>The rollout {request.rollout.state === 'halted' ? 'was halted' : 'has started'}.</>;
   const missingApprovals = approvalsNeeded - approvals.length;
+  const awaited = approvalProgress
+    ? `approval in ${formatCount(approvalProgress.projects - approvalProgress.approvedProjects, 'project')}`
+    : formatCount(missingApprovals, 'approval');
   return (
     <>
-      {missingApprovals > 0
-        ? `Your change request is waiting for ${formatCount(missingApprovals, 'approval')}`
-        : 'Your change request is pending'}
+      {missingApprovals > 0 ? `Your change request is waiting for ${awaited}` : 'Your change request is pending'}
       {publishAt !== null && (
         <>
           {missingApprovals > 0 ? ' and is scheduled for ' : ' until '}

@@ -61,7 +61,7 @@ const approvalPublishes = (request: ChangeRequestDetail): boolean =>
   !request.rollout &&
   request.publishOnApproval &&
   request.publishAt === null &&
-  request.approvalsNeeded - request.approvals.length <= 1;
+  (request.approvalProgress?.needsOnlyYou ?? request.approvalsNeeded - request.approvals.length <= 1);
 
 interface RequestActionsProps {
   readonly request: ChangeRequestDetail;

@@ -1,5 +1,6 @@
 import { Alert } from '@mantine/core';
 import type { ChangeRequestDetail } from '../../api/change-requests';
+import { formatApprovals } from '../../api/change-requests';
 import { isActive } from '../../api/rollouts';
 import { targetIdsOf } from '../../editing/publishing/effective-changes';
 import { Icon } from '../../ui/icons';
@@ -86,7 +87,7 @@ export function RequestDetails({ request }: { request: ChangeRequestDetail }) {
         <>
           <dt>Approvals</dt>
           <dd>
-            {isInReview && `${approvals.length} of ${approvalsNeeded}${approvals.length > 0 ? ': ' : ''}`}
+            {isInReview && `${formatApprovals(request)}${approvals.length > 0 ? ': ' : ''}`}
             <People people={approvals} />
             {isInReview && approvals.length < approvalsNeeded && <RequestApprovers request={request} />}
           </dd>

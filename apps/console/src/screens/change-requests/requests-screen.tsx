@@ -2,7 +2,12 @@ import { Skeleton, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useParams, useSearch } from '@tanstack/react-router';
 import type { ChangeRequestState, ChangeRequest } from '../../api/change-requests';
-import { activeChangeRequestsQuery, changeRequestsQuery, waitingChangeRequestsQuery } from '../../api/change-requests';
+import {
+  activeChangeRequestsQuery,
+  changeRequestsQuery,
+  formatApprovals,
+  waitingChangeRequestsQuery,
+} from '../../api/change-requests';
 import { useProjectFamily } from '../../ui/project-family';
 import type { ProjectFamily } from '../../ui/project-family';
 import { Empty } from '../../ui/empty';
@@ -147,7 +152,7 @@ const RequestSection = ({ title, familyIds, requests }: RequestSectionProps) => 
 );
 
 function Row({ request, projectId }: { readonly request: ChangeRequest; readonly projectId: string | undefined }) {
-  const { id: requestId, title, state, projectIds, approvals, approvalsNeeded, commentCount } = request;
+  const { id: requestId, title, state, projectIds, commentCount } = request;
   const blockingReason = isOnlyWaiting(request) ? null : blockingReasonOf(request);
   const reason = request.emergency ?? blockingReason ?? request.rollout?.reason;
   return (
@@ -180,7 +185,7 @@ function Row({ request, projectId }: { readonly request: ChangeRequest; readonly
         {state === 'open' && (
           <span>
             <Icon name="check" size={14} /> <span className="sr-only">Approvals: </span>
-            {approvals.length} of {approvalsNeeded}
+            {formatApprovals(request)}
           </span>
         )}
         <RequestProjects projectIds={projectIds} />

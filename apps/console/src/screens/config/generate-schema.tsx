@@ -23,7 +23,7 @@ export function GenerateSchema(props: GenerateSchemaProps) {
   return (
     <SchemaGenerator
       projectId={projectId}
-      name={key}
+      configKey={key}
       draftKey={{ projectId: `rules of ${projectId}`, key }}
       values={values}
       subtitle="Review the generated schema. Once it is published, values of another type are rejected."

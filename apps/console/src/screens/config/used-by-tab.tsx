@@ -1,10 +1,13 @@
 import { groupByInstance } from '@config-guardian/values';
-import { useQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
-import { instancesQuery, projectQuery } from '../../api/queries';
+import { configsQuery, instancesQuery } from '../../api/queries';
 import { untrackedReadsNote } from '../../editing/publishing/connected-instances';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
+import { EnvironmentBadge } from '../../ui/environment';
+import { useCompleteFamily } from '../../ui/project-family';
+import type { Project, ProjectFamily } from '../../ui/project-family';
 import { RelativeTime } from '../../ui/relative-time';
 import { StatusBadge } from '../../ui/status-badge';
 import { Table } from '../../ui/table';
@@ -12,53 +15,116 @@ import { UserText } from '../../ui/user-text';
 import { useFailuresElsewhere } from '../change-health/app-status';
 
 type Process = ApiSchemas['InstanceDto'];
+type Config = ApiSchemas['ConfigDto'];
+type Instances = ApiSchemas['InstancesDto'];
 
-/**
- * Lists the connected instances, and whether each has applied this version. In the API, `lost` means that an instance
- * has disconnected, and `refused` that its API key was rejected.
- */
-export function UsedByTab({ current }: { current: ApiSchemas['ConfigDto'] }) {
-  const query = useQuery({ ...instancesQuery(current.projectId, current.key), refetchInterval: 3_000 });
-  const { data: project } = useQuery(projectQuery(current.projectId));
-  const otherFailures = useFailuresElsewhere(project);
+const pollIntervalMs = 3_000;
+
+/** Lists the instances that use a config. Services rarely read a base project, so there it covers all environments. */
+export function UsedByTab({ current }: { current: Config }) {
   return (
-    <QueryView query={query}>
-      {({ items, unreachableNodes, failingApps = [] }) =>
-        items.length === 0 ? (
-          <Empty icon="cluster" title="No subscribed instances">
-            Services that use the SDK or cg agent appear here, with the version they are running. {untrackedReadsNote}
-          </Empty>
-        ) : (
-          <>
-            <p className="hint">
-              These instances subscribe to this config or to its whole project, so some may never read it.{' '}
-              {untrackedReadsNote}
-            </p>
-            {unreachableNodes.length > 0 && (
-              <p className="error">Instances on unreachable nodes are not listed: {unreachableNodes.join(', ')}</p>
-            )}
-            {items.some(({ lost }) => lost) && (
-              <p className="hint">
-                A plain process must turn SIGTERM into an ordinary exit, or each restart lists it as disconnected.
-              </p>
-            )}
-            <Table columns={['Service', 'Instance', 'API key', 'Status', 'Connected']}>
-              {groupByInstance(items).map((processes) => (
-                <InstanceRow
-                  key={JSON.stringify([processes[0].app, processes[0].instance])}
-                  processes={processes}
-                  modIndex={current.modIndex}
-                  isFailing={
-                    failingApps.includes(processes[0].app) || otherFailures.some(({ app }) => app === processes[0].app)
-                  }
-                />
-              ))}
-            </Table>
-          </>
-        )
-      }
+    <QueryView query={useCompleteFamily(current.projectId)}>
+      {(family) => <FamilyInstances family={family} current={current} />}
     </QueryView>
   );
+}
+
+function FamilyInstances({ family, current }: { family: ProjectFamily; current: Config }) {
+  const coversEnvironments = family.current.parentId === null && family.hasEnvironments;
+  const projects = coversEnvironments ? family.accessible.toReversed() : [family.current];
+  const results = useQueries({
+    queries: projects.map(({ id }) => ({ ...instancesQuery(id, current.key), refetchInterval: pollIntervalMs })),
+  });
+  const lists = results.flatMap(({ data }) => data ?? []);
+  const query = {
+    data: lists.length === results.length ? lists : undefined,
+    error: results.find(({ error }) => error)?.error,
+    refetch: () => Promise.all(results.map(({ refetch }) => refetch())),
+  };
+  const processes = lists.flatMap(({ items }) => items);
+  const unreachableNodes = [...new Set(lists.flatMap((list) => list.unreachableNodes))];
+  const scopeNote = coversEnvironments && 'This covers base and the environments in which you have a role.';
+  return (
+    <QueryView query={query}>
+      {() => (
+        <>
+          {unreachableNodes.length > 0 && (
+            <p className="error">Instances on unreachable nodes are not listed: {unreachableNodes.join(', ')}</p>
+          )}
+          {processes.length === 0 ? (
+            <Empty icon="cluster" title="No subscribed instances">
+              Services that use the SDK or cg agent appear here, with the version they are running. {untrackedReadsNote}{' '}
+              {scopeNote}
+            </Empty>
+          ) : (
+            <p className="hint">
+              These instances subscribe to this config or to its whole project, so some may never read it.{' '}
+              {untrackedReadsNote} {scopeNote}
+            </p>
+          )}
+          {processes.some(({ lost }) => lost) && (
+            <p className="hint">
+              A plain process must turn SIGTERM into an ordinary exit, or each restart lists it as disconnected.
+            </p>
+          )}
+          {processes.length > 0 && (
+            <Table
+              columns={[coversEnvironments && 'Environment', 'Service', 'Instance', 'API key', 'Status', 'Connected']}
+            >
+              {projects.map((project, index) => {
+                const instances = lists[index];
+                return (
+                  instances?.items[0] && (
+                    <ProjectRows
+                      key={project.id}
+                      {...{ project, instances, current }}
+                      showsEnvironment={coversEnvironments}
+                    />
+                  )
+                );
+              })}
+            </Table>
+          )}
+        </>
+      )}
+    </QueryView>
+  );
+}
+
+interface ProjectRowsProps {
+  readonly project: Project;
+  readonly instances: Instances;
+  readonly current: Config;
+  readonly showsEnvironment: boolean;
+}
+
+/**
+ * The instances of one environment, and whether each has applied that environment's version. In the API, `lost` means
+ * that an instance has disconnected, and `refused` that its API key was rejected.
+ */
+function ProjectRows({ project, instances: { items, failingApps = [] }, current, showsEnvironment }: ProjectRowsProps) {
+  const otherFailures = useFailuresElsewhere(project);
+  const isCurrent = project.id === current.projectId;
+  // The list is sorted by key, so the config comes first if this environment has it.
+  const { data: listed, isError } = useInfiniteQuery({
+    ...configsQuery(project.id, { prefix: current.key }),
+    enabled: !isCurrent,
+    refetchInterval: pollIntervalMs,
+  });
+  const config = isCurrent ? current : listed?.find(({ key }) => key === current.key);
+  const unknownStatus = listed ? 'not in this environment' : isError ? 'unknown' : '…';
+  return groupByInstance(items).map((processes) => {
+    const [{ app, instance }] = processes;
+    return (
+      <InstanceRow
+        key={JSON.stringify([app, instance])}
+        processes={processes}
+        environment={showsEnvironment ? project : undefined}
+        status={config ? describeStatus(processes, config.modIndex) : unknownStatus}
+        isFailing={failingApps.includes(app) || otherFailures.some((failure) => failure.app === app)}
+      />
+    );
+  });
 }
 
 /** An instance has the least advanced status of its processes. */
@@ -73,11 +139,13 @@ function describeStatus(processes: readonly Process[], modIndex: number): string
 interface InstanceRowProps {
   /** The oldest one is first. */
   readonly processes: readonly [Process, ...Process[]];
-  readonly modIndex: number;
+  /** Set if the table covers several environments. */
+  readonly environment: Project | undefined;
+  readonly status: string;
   readonly isFailing: boolean;
 }
 
-function InstanceRow({ processes, modIndex, isFailing }: InstanceRowProps) {
+function InstanceRow({ processes, environment, status, isFailing }: InstanceRowProps) {
   const [{ app, instance, connectedSince }] = processes;
   const apiKeyNames = new Set(processes.map(({ apiKeyName }) => apiKeyName ?? 'default'));
   const failures = processes.flatMap((process) => process.failures ?? []);
@@ -86,6 +154,11 @@ function InstanceRow({ processes, modIndex, isFailing }: InstanceRowProps) {
   const needsRestart = processes.some(({ lost, unreadKeys = [] }) => !lost && unreadKeys.length > 0);
   return (
     <tr>
+      {environment && (
+        <td className="col-narrow">
+          <EnvironmentBadge project={environment} />
+        </td>
+      )}
       <td>
         <UserText>{app}</UserText> {isFailing && <StatusBadge tone="red">Failing</StatusBadge>}
       </td>
@@ -99,11 +172,7 @@ function InstanceRow({ processes, modIndex, isFailing }: InstanceRowProps) {
       </td>
       <td data-label="API key">{[...apiKeyNames].join(', ')}</td>
       <td className="col-narrow">
-        {needsRestart ? (
-          <StatusBadge tone="orange">Waiting for a restart</StatusBadge>
-        ) : (
-          describeStatus(processes, modIndex)
-        )}
+        {needsRestart ? <StatusBadge tone="orange">Waiting for a restart</StatusBadge> : status}
         {Array.from(distinctFailures, ([id, { key, kind }]) => (
           <div key={id} className="error">
             failed on <UserText isCode>{key}</UserText> ({kind})

@@ -3,6 +3,7 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { formatProcessCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { lastChangesQuery, overviewQuery } from '../../api/overview';
+import { lastEnvironmentOf } from '../../shell/last-environment';
 import { byStage, EnvironmentBadge, environmentNameOf, listedNameOf } from '../../ui/environment';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
@@ -100,7 +101,11 @@ function ProjectRow({
   return (
     <li>
       <div className="home-line">
-        <Link className="home-link" to="/projects/$projectId/configs" params={{ projectId: project.id }}>
+        <Link
+          className="home-link"
+          to="/projects/$projectId/configs"
+          params={{ projectId: lastEnvironmentOf(project.id, statuses) }}
+        >
           <UserText>{listedNameOf(project)}</UserText>
         </Link>
         <span className="home-line">

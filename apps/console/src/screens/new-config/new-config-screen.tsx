@@ -57,7 +57,7 @@ export function NewConfigScreen() {
     return (
       <SchemaGenerator
         projectId={projectId}
-        name={key}
+        configKey={key}
         draftKey={draftKeyOf('rules')}
         values={root}
         subtitle="Review the generated schema and save it. Other configs can use it too."

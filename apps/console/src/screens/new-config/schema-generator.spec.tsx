@@ -9,13 +9,16 @@ import { SchemaGenerator } from './schema-generator';
 describe('SchemaGenerator', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  it('keeps edits to the generated schema across a reload, until the values change', async () => {
-    mockApi({});
+  it('proposes a name with the project, and keeps edits across a reload until the values change', async () => {
+    mockApi({
+      'GET /v1/auth/me': { isAdmin: false, roles: [{ projectId: 'shop', projectName: 'Shop', role: 'admin' }] },
+      'GET /v1/projects/shop': { id: 'shop', name: 'Shop', parentId: null, environment: null },
+    });
     const renderGenerator = (values: string) => {
       const Page = () => (
         <SchemaGenerator
           projectId="shop"
-          name="app"
+          configKey="app"
           draftKey={{ projectId: 'rules of shop', key: 'app' }}
           values={parseJson(values).root as JsonNode}
           subtitle=""
@@ -30,6 +33,7 @@ describe('SchemaGenerator', () => {
       (await screen.findByRole<HTMLInputElement>('checkbox', { name: 'port is required' })).checked;
 
     const first = renderGenerator('{"port":80}');
+    await screen.findByDisplayValue('Shop.app');
     expect(await isRequired()).toBe(false);
     await first.user.click(screen.getByRole('checkbox', { name: 'port is required' }));
     first.unmount();

@@ -1,6 +1,5 @@
 import { inferSchema, jsonText, parseStored } from '@config-guardian/values';
 import { Group, Stack, TextInput } from '@mantine/core';
-import { useInputState } from '@mantine/hooks';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import type { PublishedVersion } from '../../editing/document/edit-session';
@@ -18,7 +17,7 @@ import { Screen } from '../../ui/screen';
 import '../config/config.css';
 import { OwnerChoice } from '../schemas/owner-choice';
 import type { Owner } from '../schemas/owners';
-import { useNewOwner } from '../schemas/owners';
+import { useNewOwner, useProposedSchemaName } from '../schemas/owners';
 import { useSchemaDraft, validateNewSchema } from '../schemas/use-schema-draft';
 
 /** A generated schema, including the user's edits. */
@@ -36,8 +35,7 @@ export interface GeneratedSchema {
 interface SchemaGeneratorProps {
   /** The config's project. */
   readonly projectId: string;
-  /** The suggested schema name. */
-  readonly name: string;
+  readonly configKey: string;
   /** The key under which the schema's draft is saved. */
   readonly draftKey: DraftKey;
   readonly values: JsonNode;
@@ -52,8 +50,10 @@ const hashSchema = (schema: string): number =>
 
 /** Generates a schema from a config's values, and lets the user edit it before it is saved. */
 export function SchemaGenerator(props: SchemaGeneratorProps) {
-  const { projectId, name: suggestedName, draftKey, values, subtitle, children } = props;
-  const [name, setName] = useInputState(suggestedName);
+  const { projectId, configKey, draftKey, values, subtitle, children } = props;
+  const proposedName = useProposedSchemaName(projectId, configKey);
+  const [editedName, setEditedName] = useState<string>();
+  const name = editedName ?? proposedName;
   const [owner, setOwner] = useNewOwner(projectId);
   const [search, setSearch] = useState<SchemaSearch>({});
   const isPlainData = useIsPlainData();
@@ -76,7 +76,12 @@ export function SchemaGenerator(props: SchemaGeneratorProps) {
     <Screen title="Generated schema" subtitle={subtitle}>
       <Stack>
         <Group align="flex-start">
-          <TextInput label="Schema name" className="grow" value={name} onChange={setName} />
+          <TextInput
+            label="Schema name"
+            className="grow"
+            value={name}
+            onChange={({ currentTarget }) => setEditedName(currentTarget.value)}
+          />
           <OwnerChoice value={owner} onChange={setOwner} />
         </Group>
         <SchemaEditor

@@ -14,6 +14,7 @@ import { RelativeTime } from '../../ui/relative-time';
 import { StatusBadge } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { ItemChanges, operationLabels } from './config-preview';
+import { isOverriddenInBoth } from './differences';
 import type { Choice, Difference, PromotionScope } from './differences';
 
 interface ConfigDifferenceProps {
@@ -27,13 +28,15 @@ interface ConfigDifferenceProps {
   readonly conflictRemedy: ReactNode;
 }
 
+type Field = ApiSchemas['ComparedFieldDto'];
+
 const pageSize = 50;
 
 /** One config in the promotion dialog, with a checkbox for each field that differs and one for the whole config. */
 export function ConfigDifference({ scope, difference, choice, preview, onChange, ...props }: ConfigDifferenceProps) {
   const { key, left, right, item, unmerged, isPlainData = false, fields = [], omittedFields, shared } = difference;
   const [from, to] = [environmentNameOf(scope.source), environmentNameOf(scope.target)];
-  const [visibleCount, setVisibleCount] = useState(pageSize);
+  const [showsOverrides, setShowsOverrides] = useState(false);
   const isWhole = choice?.type === 'whole';
   const isOnlyInSource = scope.canReadBase && scope.source.parentId !== null && !left && right && !right.baseVersion;
   const overrides = fields.filter(({ isLeftOverride, isRightOverride }) => isLeftOverride || isRightOverride);
@@ -48,6 +51,26 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
     <ChangeLine pointer={pointer} before={before?.text} after={after?.text} isPlainData={isPlainData} />
   );
   const olderBadge = <StatusBadge tone="orange">Older than in {to}</StatusBadge>;
+  const overriddenInBoth = fields.filter(isOverriddenInBoth);
+  const isChosen = ({ pointer }: Field): boolean => choice?.pointers.includes(pointer) === true;
+  const fieldCheckbox = (field: Field) => (
+    <Fragment key={field.pointer}>
+      <Checkbox
+        {...checkboxProps('fields', field.pointer)}
+        disabled={field.obstacle !== undefined}
+        description={field.obstacle && fieldObstacles[field.obstacle]}
+        label={
+          <span className="changes">
+            {field.pointer === '' && 'Copy without merging: '}
+            {changeLine(field)} {field.isOlder && olderBadge}{' '}
+            {field.isRightOverride && <StatusBadge tone="gray">Override in {from}</StatusBadge>}{' '}
+            {field.isLeftOverride && <StatusBadge tone="violet">Override in {to}</StatusBadge>}
+          </span>
+        }
+      />
+      {isChosen(field) && <FieldWarning field={field} from={from} to={to} />}
+    </Fragment>
+  );
   return (
     <Paper component="section" aria-label={key} withBorder p="sm">
       <Stack gap="xs">
@@ -78,33 +101,26 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
             )}
           </div>
         ) : (
-          fields.slice(0, visibleCount).map((field) => (
-            <Fragment key={field.pointer}>
-              <Checkbox
-                {...checkboxProps('fields', field.pointer)}
-                disabled={field.obstacle !== undefined}
-                description={field.obstacle && fieldObstacles[field.obstacle]}
-                label={
-                  <span className="changes">
-                    {field.pointer === '' && 'Copy without merging: '}
-                    {changeLine(field)} {field.isOlder && olderBadge}{' '}
-                    {field.isRightOverride && <StatusBadge tone="gray">Override in {from}</StatusBadge>}{' '}
-                    {field.isLeftOverride && <StatusBadge tone="violet">Override in {to}</StatusBadge>}
-                  </span>
-                }
-              />
-              {field.risk && choice?.pointers.includes(field.pointer) && (
-                <Alert color="orange" icon={<Icon name="alert" />} role="status">
-                  {fieldRisks[field.risk]}
-                </Alert>
-              )}
-            </Fragment>
-          ))
-        )}
-        {!isWhole && visibleCount < fields.length && (
-          <Button variant="subtle" onClick={() => setVisibleCount(visibleCount + pageSize)}>
-            Show more fields
-          </Button>
+          <>
+            <FieldList fields={fields.filter((field) => !isOverriddenInBoth(field))}>{fieldCheckbox}</FieldList>
+            {overriddenInBoth.length > 0 && (
+              <Button
+                variant="subtle"
+                color="gray"
+                size="compact-sm"
+                me="auto"
+                leftSection={<Icon name={showsOverrides ? 'up' : 'down'} size={14} />}
+                aria-expanded={showsOverrides}
+                onClick={() => setShowsOverrides(!showsOverrides)}
+              >
+                {formatCount(overriddenInBoth.length, 'value')} that both override
+              </Button>
+            )}
+            {/* A selected field stays visible, so that nothing is promoted unseen. */}
+            <FieldList fields={overriddenInBoth.filter((field) => showsOverrides || isChosen(field))}>
+              {fieldCheckbox}
+            </FieldList>
+          </>
         )}
         {omittedFields && <span className="error">{formatCount(omittedFields, 'more field')} did not fit here.</span>}
         {shared?.map(({ pointer, parentValue: before, value: after }) => (
@@ -117,6 +133,36 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
         ))}
       </Stack>
     </Paper>
+  );
+}
+
+interface FieldListProps {
+  readonly fields: readonly Field[];
+  readonly children: (field: Field) => ReactNode;
+}
+
+function FieldList({ fields, children: renderField }: FieldListProps) {
+  const [visibleCount, setVisibleCount] = useState(pageSize);
+  return (
+    <>
+      {fields.slice(0, visibleCount).map(renderField)}
+      {visibleCount < fields.length && (
+        <Button variant="subtle" onClick={() => setVisibleCount(visibleCount + pageSize)}>
+          Show more fields
+        </Button>
+      )}
+    </>
+  );
+}
+
+function FieldWarning({ field, from, to }: { readonly field: Field; readonly from: string; readonly to: string }) {
+  if (!field.risk && !isOverriddenInBoth(field)) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status">
+      {field.risk
+        ? fieldRisks[field.risk]
+        : `This replaces the override in ${to} with the one in ${from}. Check that the value is not meant only for ${from}, as an address would be.`}
+    </Alert>
   );
 }
 

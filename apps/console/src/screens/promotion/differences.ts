@@ -54,8 +54,15 @@ export async function fetchDifferences(scope: PromotionScope): Promise<readonly 
   for (const { key } of promotion?.skipped ?? []) add({ key, isTemporary: true });
   for (const { key, isShared, ...override } of promotion?.leftBehind ?? [])
     if (isShared) add({ key, shared: [...(byKey.get(key)?.shared ?? []), override] });
-  return [...byKey.values()];
+  return [...byKey.values()].sort((a, b) => Number(differsOnlyInOverrides(a)) - Number(differsOnlyInOverrides(b)));
 }
+
+/** Such a value, like the address of a database, is usually meant to differ between environments. */
+export const isOverriddenInBoth = ({ isLeftOverride, isRightOverride }: ApiSchemas['ComparedFieldDto']): boolean =>
+  isLeftOverride && isRightOverride;
+
+const differsOnlyInOverrides = ({ item, unmerged, fields = [] }: Difference): boolean =>
+  !item && !unmerged && fields.length > 0 && fields.every(isOverriddenInBoth);
 
 /** Selects every config that has changes from base, except older ones. */
 export function selectAllConfigs(differences: readonly Difference[]): Choices {

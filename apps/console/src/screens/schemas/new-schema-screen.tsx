@@ -13,7 +13,7 @@ import { Screen } from '../../ui/screen';
 import { ErrorAlert } from '../../ui/error-alert';
 import '../config/config.css';
 import { OwnerChoice } from './owner-choice';
-import { toOwnerField, useNewOwner } from './owners';
+import { toOwnerField, useNewOwner, useProposedSchemaName } from './owners';
 import { useSchemaDraft, validateNewSchema } from './use-schema-draft';
 
 const exampleSchema = pretty(
@@ -44,6 +44,7 @@ export function NewSchemaScreen() {
   const draft = useSchemaDraft(editSession);
   const { project, ...search } = useSearch({ from: '/new-schema' });
   const [owner, setOwner] = useNewOwner(project);
+  const exampleName = useProposedSchemaName(project, 'limits');
   const navigate = useNavigate();
   const selectTab = useCallback(
     (next: SchemaSearch): void =>
@@ -86,6 +87,7 @@ export function NewSchemaScreen() {
         <Group align="flex-start">
           <TextInput
             label="Name"
+            placeholder={`For example, ${exampleName}`}
             className="grow"
             autoFocus
             value={name}

@@ -44,6 +44,12 @@ export function useOwnerName(owner: Owner | undefined): string | null | undefine
   return membership?.projectName ?? ownerProject?.name ?? (currentUser && !shouldFetch ? null : undefined);
 }
 
+/** Schema names are unique across projects, so a proposed one starts with the project's name, as in `cg`. */
+export function useProposedSchemaName(projectId: string | undefined, configKey: string): string {
+  const projectName = useOwnerName(useBaseProjectId(projectId));
+  return projectName && configKey ? `${projectName}.${configKey}` : configKey;
+}
+
 /** The owner of a new schema, and a setter. The owner is undefined if the user has to select one. */
 export function useNewOwner(forProjectId: string | undefined) {
   const [selectedOwner, setSelectedOwner] = useState<Owner>();

@@ -8,7 +8,7 @@ import { ClampedText } from '../../ui/clamped-text';
 import { Empty } from '../../ui/empty';
 import { Filter } from '../../ui/filter';
 import { Icon } from '../../ui/icons';
-import { ButtonLink, TextLink } from '../../ui/links';
+import { ButtonLink, InlineLink, TextLink } from '../../ui/links';
 import { LoadMore } from '../../ui/load-more';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
@@ -16,24 +16,37 @@ import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 import { toRestorableSchema } from './deleted-schema';
 import { OwnerName } from './owner-name';
-import { useSchemaPermissions } from './owners';
+import { useOwnerName, useSchemaPermissions } from './owners';
 
 export function SchemasScreen() {
-  const { q = '' } = useSearch({ from: '/schemas' });
+  const { q = '', project } = useSearch({ from: '/schemas' });
   const navigate = useNavigate();
   const { isLoaded, canCreate } = useSchemaPermissions();
-  const list = useInfiniteQuery(schemasQuery(q));
+  const projectName = useOwnerName(project);
+  const list = useInfiniteQuery(schemasQuery(q, project));
   const count = list.data?.length;
   const isFiltered = q !== '' || list.isPlaceholderData;
   const createButton = canCreate && (
-    <ButtonLink to="/new-schema" leftSection={<Icon name="add" />}>
+    <ButtonLink to="/new-schema" search={{ project }} leftSection={<Icon name="add" />}>
       Create schema
     </ButtonLink>
   );
   return (
     <Screen
       title="Schemas"
-      subtitle={`Schemas validate configs and are shared by all projects.${isLoaded && !canCreate ? ' Project admins can create them.' : ''}`}
+      subtitle={
+        <>
+          {project === undefined ? (
+            'Schemas validate configs and are shared by all projects.'
+          ) : (
+            <>
+              The schemas that <UserText>{projectName ?? 'this project'}</UserText> owns. Its configs can also use{' '}
+              <InlineLink to="/schemas">any other schema</InlineLink>.
+            </>
+          )}
+          {isLoaded && !canCreate && ' Project admins can create them.'}
+        </>
+      }
       actions={count !== 0 && createButton}
     >
       {(isFiltered || (count ?? 0) > 10) && (
@@ -41,13 +54,16 @@ export function SchemasScreen() {
           label="Filter schemas"
           placeholder="Filter by name or description"
           value={q}
-          onChange={(text) => void navigate({ to: '/schemas', search: { q: text }, replace: true })}
+          onChange={(text) => void navigate({ to: '/schemas', search: { q: text, project }, replace: true })}
         />
       )}
       <QueryView query={list}>
         {(items) =>
           items.length === 0 ? (
-            <Empty icon="schemas" title={isFiltered ? 'No matching schemas' : 'No schemas yet'}>
+            <Empty
+              icon="schemas"
+              title={isFiltered ? 'No matching schemas' : project ? 'This project owns no schemas' : 'No schemas yet'}
+            >
               <p>A schema defines which values a config can have, and provides the labels and hints for its form.</p>
               {createButton}
             </Empty>
@@ -83,7 +99,7 @@ export function SchemasScreen() {
         }
       </QueryView>
       <LoadMore {...list} />
-      {canCreate && <DeletedList query={deletedSchemasQuery()} toRestorable={toRestorableSchema} />}
+      {canCreate && <DeletedList query={deletedSchemasQuery(project)} toRestorable={toRestorableSchema} />}
     </Screen>
   );
 }

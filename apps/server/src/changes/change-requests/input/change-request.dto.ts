@@ -76,6 +76,17 @@ export class ProjectApprovalsDto {
   readonly approvals: readonly PersonDto[];
 }
 
+export class ApprovalProgressDto {
+  @ApiProperty({ type: 'integer', example: 25, description: 'The number of projects that require approvals.' })
+  readonly projects: number;
+
+  @ApiProperty({ type: 'integer', example: 15, description: 'The number of those that have all their approvals.' })
+  readonly approvedProjects: number;
+
+  @ApiProperty({ example: false, description: 'Whether your approval is the only one that is still missing.' })
+  readonly needsOnlyYou: boolean;
+}
+
 export class RequestRolloutDto {
   @ApiProperty({ enum: ['running', 'paused', 'halted'], example: 'running' })
   readonly state: string;
@@ -178,6 +189,14 @@ export class RequestDto {
     description: 'The approvals of each affected project that you can access. Empty once the change request is closed.',
   })
   readonly projectApprovals: readonly ProjectApprovalsDto[];
+
+  @ApiPropertyOptional({
+    type: ApprovalProgressDto,
+    description:
+      'Present until it is published, if several projects require approvals, including those that you cannot ' +
+      'access. Show it instead of `approvalsNeeded`, which is then only a lower bound.',
+  })
+  readonly approvalProgress?: ApprovalProgressDto;
 
   @ApiProperty({ ...timestampProperty, nullable: true })
   readonly publishAt: string | null;

@@ -69,6 +69,13 @@ export class ProjectApproversDto {
 
   @ApiPropertyOptional({ example: true, description: 'Present if only the `approvers` of the protection can approve.' })
   readonly hasApproverList?: boolean;
+
+  @ApiProperty({
+    type: 'integer',
+    example: 0,
+    description: 'Projects with the same number differ only in `projectId`: they wait for the same users.',
+  })
+  readonly group: number;
 }
 
 export class ApproversDto {

@@ -62,6 +62,7 @@ export async function findApprovers(
   const reviewableByUser = new Map<string, readonly string[]>();
   const slicer = new TimeSlicer();
   const projects: ProjectApproversDto[] = [];
+  const groups = new Map<string, number>();
   for (const { projectId, role } of requiredRoles) {
     const received = approvals.find((entry) => entry.projectId === projectId);
     const missing = received ? missingApprovalsOf(received) : approvalsNeeded(state, [{ projectId }]);
@@ -79,15 +80,21 @@ export async function findApprovers(
       .filter((id) => memberIds.has(id))
       .map((id) => ({ id, name: actorName(state, caller, id, [projectId]) }))
       .sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
+    const hasApproverList = Boolean(protectionOf(state, projectId)?.approvers);
+    const administratorCount = eligibleIds.length - members.length;
+    const groupKey = JSON.stringify([role, missing, hasApproverList, administratorCount, eligibleIds.toSorted()]);
+    const group = groups.get(groupKey) ?? groups.size;
+    groups.set(groupKey, group);
     projects.push({
       projectId,
       role,
       missing,
       members: members.slice(0, maxListedApprovers),
       memberCount: members.length,
-      administratorCount: eligibleIds.length - members.length,
+      administratorCount,
       isSufficient: eligibleIds.length >= missing,
-      ...(protectionOf(state, projectId)?.approvers && { hasApproverList: true }),
+      ...(hasApproverList && { hasApproverList }),
+      group,
     });
   }
   return { projects };

@@ -31,6 +31,7 @@ import {
 } from '../../../content/write-gate/change-request.rules';
 import type { ClosedRequestEntity } from '../../../content/write-gate/tables/closed-request.entity';
 import { configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
+import { approvalProgressOf, describeMissingApprovals } from './approval-progress';
 import { rewordProblem } from './event-notes';
 import type { OutdatedReason } from './outdated-items';
 import { findRotationConflict } from '../rules/rotation.rules';
@@ -125,7 +126,9 @@ export function toActiveView(
   const missingApprovals = Math.max(...byProject.map(missingApprovalsOf));
   const isApproved = changeRequest.state === 'open' && missingApprovals === 0;
   const isOutdated = outdatedReason !== undefined;
-  const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, missingApprovals);
+  const approvalProgress = approvalProgressOf(state, caller, changeRequest, byProject);
+  const approvalProblem = missingApprovals > 0 ? describeMissingApprovals(missingApprovals, approvalProgress) : null;
+  const blocker = findBlocker(state, changeRequest, { now, outdatedReason, isInvalid }, approvalProblem);
   const isReady = blocker === null;
   const isPublishedTemporary = changeRequest.state === 'published' && changeRequest.until !== null;
   const status: Status = isPublishedTemporary
@@ -149,6 +152,7 @@ export function toActiveView(
         missing: missingApprovalsOf(entry),
         approvals: entry.approvers.map((id) => ({ id, name: actorName(state, caller, id, projectIds) })),
       })),
+    ...(approvalProgress && { approvalProgress }),
     // `isBehind` is the API's name for outdated.
     isBehind: isOutdated,
     ...(outdatedReason?.isConflict && { hasConflict: true }),
@@ -194,7 +198,7 @@ function findBlocker(
   state: StateView,
   changeRequest: ChangeRequestEntity,
   { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible'>,
-  missingApprovals: number,
+  approvalProblem: string | null,
 ): string | null {
   const { state: storedState, problem, publishAt, until } = changeRequest;
   if (storedState === 'published') return null;
@@ -206,8 +210,7 @@ function findBlocker(
   if (authorProblem !== undefined) return authorProblem;
   if (outdatedReason !== undefined) return outdatedReason.message;
   if (isInvalid) return 'It no longer passes validation, because a schema or secret has changed.';
-  if (missingApprovals > 0)
-    return missingApprovals === 1 ? 'One more approval is needed.' : `${missingApprovals} more approvals are needed.`;
+  if (approvalProblem !== null) return approvalProblem;
   if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
   return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
 }
