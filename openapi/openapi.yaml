@@ -824,7 +824,7 @@ paths:
       tags:
         - Configs
     post:
-      description: The content is validated against the schema. A recreated key continues its version numbering. Requires the `admin` role.
+      description: The content is validated against the schema. A recreated key continues its version numbering. Requires the `admin` role, or `editor` with `editorsCreateConfigs` and a schema that no other project owns.
       operationId: createConfig
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -5619,6 +5619,106 @@ paths:
       summary: Revert a changeset
       tags:
         - Changesets
+  /v1/projects/{projectId}/delegation:
+    get:
+      description: Both settings are off by default. Requires the `viewer` role.
+      operationId: getDelegation
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DelegationDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: Get the delegation settings of a project
+      tags:
+        - Projects
+    put:
+      description: Omitted fields are left unchanged. Each environment has its own settings, and inherits nothing. Requires the `admin` role.
+      operationId: setDelegation
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetDelegationDto"
+            examples:
+              Editors create configs:
+                value:
+                  editorsCreateConfigs: true
+              Admins copy the project:
+                value:
+                  adminsCopyProject: true
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DelegationDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Let editors create configs, or admins copy the project
+      tags:
+        - Projects
   /v1/projects/{projectId}/secrets:
     get:
       description: Returns the name and version of each secret, and the configs that reference it. Values are never returned. Requires the `viewer` role.
@@ -6312,6 +6412,10 @@ paths:
                 value:
                   name: nightly backup
                   scope: backup
+              For managing projects:
+                value:
+                  name: provisioning
+                  scope: manage
       responses:
         "201":
           description: Created
@@ -6642,6 +6746,12 @@ paths:
           required: false
           in: query
           description: Lists only the deleted projects and environments that you can restore. Defaults to `false`.
+          schema:
+            type: boolean
+        - name: copyable
+          required: false
+          in: query
+          description: Lists only the projects that you can name in `like` when you create a project. Defaults to `false`.
           schema:
             type: boolean
       responses:
@@ -15403,6 +15513,10 @@ components:
           type: boolean
           example: false
           description: Whether it switches a config to another schema.
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+          description: The schema of a new config, which decides whether editors can approve its creation.
       required:
         - projectId
         - operation
@@ -16522,6 +16636,31 @@ components:
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes. Defaults to `false`.
+    DelegationDto:
+      type: object
+      properties:
+        adminsCopyProject:
+          type: boolean
+          example: false
+          description: Whether the project's admins can create projects like it. Only a logged-in system administrator can change this. It is never copied, and always false in an environment.
+        editorsCreateConfigs:
+          type: boolean
+          example: true
+          description: Whether editors can create configs, and request and approve creations. They can use the schemas of the base project and those without an owner, such as the built-in `any-json` with the ID `00000000-0000-4000-8000-000000000001`.
+      required:
+        - adminsCopyProject
+        - editorsCreateConfigs
+    SetDelegationDto:
+      type: object
+      properties:
+        adminsCopyProject:
+          type: boolean
+          example: false
+          description: Whether the project's admins can create projects like it. Only a logged-in system administrator can change this. It is never copied, and always false in an environment.
+        editorsCreateConfigs:
+          type: boolean
+          example: true
+          description: Whether editors can create configs, and request and approve creations. They can use the schemas of the base project and those without an owner, such as the built-in `any-json` with the ID `00000000-0000-4000-8000-000000000001`.
     PendingRotationDto:
       type: object
       properties:
@@ -17042,10 +17181,11 @@ components:
           type: string
           enum:
             - backup
+            - manage
             - null
           nullable: true
           example: null
-          description: "`backup` if the token can only take backups, otherwise null."
+          description: "`backup` if the token can only take backups, `manage` if it can manage projects, otherwise null."
         expiresAt:
           type: string
           format: date-time
@@ -17120,7 +17260,8 @@ components:
           type: string
           enum:
             - backup
-          description: With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be combined with `projectId` or `role`.
+            - manage
+          description: With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be combined with `projectId` or `role`. With `manage`, the token has the `admin` role, and can also manage roles, protections, safeguards, webhooks, API keys and delegation, read a project's audit log, and copy projects. It never changes the roles, API keys or delegation of a protected project.
       required:
         - name
     CreatedTokenDto:
@@ -17154,10 +17295,11 @@ components:
           type: string
           enum:
             - backup
+            - manage
             - null
           nullable: true
           example: null
-          description: "`backup` if the token can only take backups, otherwise null."
+          description: "`backup` if the token can only take backups, `manage` if it can manage projects, otherwise null."
         expiresAt:
           type: string
           format: date-time
@@ -17444,11 +17586,16 @@ components:
             - config.read
           items:
             $ref: "#/components/schemas/Ability"
+        mayCopy:
+          type: boolean
+          example: false
+          description: Whether you can create a project like this one.
       required:
         - role
         - group
         - isAdmin
         - permissions
+        - mayCopy
     ProjectRoleDto:
       type: object
       properties:

@@ -62,6 +62,7 @@ import { frequentRolloutGenerators, rolloutGenerators } from './rollout-generato
 import { rotationGenerators } from './rotation-generators';
 import { secretReferenceFields, secretGenerators } from './secret-generators';
 import { frequentTokenGenerators, tokenGenerators } from './token-generators';
+import { delegationGenerators } from './delegation-generators';
 import { frequentWebhookGenerators, webhookGenerators } from './webhook-generators';
 
 const apiKeyFields = (context: GeneratorContext) => ({ apiKeyHash: context.newId('key'), apiKeyHint: 'hint' });
@@ -351,6 +352,7 @@ export const generators: readonly ProposalGenerator[] = [
   ...configs,
   ...webhookGenerators,
   ...tokenGenerators,
+  ...delegationGenerators,
   ...accountGenerators,
   ...changeRequestGenerators,
   ...rolloutGenerators,

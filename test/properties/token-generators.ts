@@ -1,4 +1,5 @@
 import { createBackupToken } from '../../apps/server/src/access/tokens/commands/create-backup-token.command';
+import { createManageToken } from '../../apps/server/src/access/tokens/commands/create-manage-token.command';
 import { createToken } from '../../apps/server/src/access/tokens/commands/create-token.command';
 import { recordTokenUse } from '../../apps/server/src/access/tokens/commands/record-token-use.command';
 import { revokeToken, revokeTokenV1 } from '../../apps/server/src/access/tokens/commands/revoke-token.command';
@@ -43,9 +44,18 @@ const aBackupToken: ProposalGenerator = (context) => {
   return { ...generatorFor(createBackupToken, () => payload)(context), actor: userId };
 };
 
+const aManageToken: ProposalGenerator = (context) => {
+  const userId = context.actor();
+  const secret = { tokenId: context.newId('token-id'), tokenHash: context.newId('token'), ttlMs: 7_776_000_000 };
+  const projectId = context.pick.chance(0.3) ? context.projectId() : null;
+  const payload = { userId, ...secret, name: text(context.pick, 'token'), projectId };
+  return { ...generatorFor(createManageToken, () => payload)(context), actor: userId };
+};
+
 export const tokenGenerators: readonly ProposalGenerator[] = [
   aToken,
   aBackupToken,
+  aManageToken,
   generatorFor(revokeTokenV1, pickToken),
   generatorFor(revokeToken, pickToken),
   generatorFor(recordTokenUse, (context) => ({ tokenIds: [pickToken(context).tokenId, pickToken(context).tokenId] })),

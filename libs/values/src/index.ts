@@ -52,6 +52,7 @@ export { spellingDistance } from './text/spelling-distance';
 export { compareEnvironments, isProductionName, stageOfEnvironment, stageRankOf } from './product/environment-stage';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { chatEventTypes, isChatFormat } from './product/chat-events';
+export { anyJsonSchemaId } from './product/any-json-schema';
 export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
 export { describeProxyResponse, isNodeProblem } from './product/proxy-response';
 export { countInstances, describePendingRestarts, formatProcessCount, groupByInstance } from './product/instances';

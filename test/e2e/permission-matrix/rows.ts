@@ -82,6 +82,9 @@ const projects: Readonly<Record<string, Row>> = {
   createProject: row(may.systemAdmin, () => ({ body: { name: unique('project') } })),
   getProject: row(may.members),
   getProjectPermissions: row(may.members),
+  getDelegation: row(may.allowApiTokens(may.members)),
+  // The other rows need a project whose editors cannot create configs.
+  setDelegation: row(may.projectAdmins, () => ({ body: { editorsCreateConfigs: false } })),
   listInstances: row(may.members),
   updateProject: row(may.projectAdmins, () => ({ body: { description: unique('text') } })),
   regenerateApiKey: row(may.projectAdmins, () => ({ body: { gracePeriodSeconds: 3600 } })),

@@ -51,6 +51,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'webhook.encrypt-urls',
   'token.create',
   'token.create-backup',
+  'token.create-manage',
   'token.revoke',
   'api-key.create',
   'token.note-use',
@@ -164,6 +165,8 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'rollout.store-evidence': [],
   'health.record-window': ({ isRecorded }) => (isRecorded ? ['health.window-recorded'] : []),
   'rollout.halt': [],
+  'delegation.set': (_result, { changes }) =>
+    changes.some(({ table }) => table.name === 'schemas') ? ['schema.created'] : [],
   'webhook.test': ['webhook.delivery-asked'],
   'webhook.restore': ['webhook.restored'],
   'webhook.redeliver': ['webhook.delivery-asked'],

@@ -1,5 +1,12 @@
 import { reject } from './problems/rejected';
 
+/** A backup token can only take backups. A manage token can also manage projects, which other tokens cannot. */
+export const tokenScopes = ['backup', 'manage'] as const;
+export type TokenScope = (typeof tokenScopes)[number];
+
+/** The API tokens that a route or command accepts: all of them, or only manage tokens. */
+export type AllowedTokens = true | 'manage';
+
 /** How an API token restricts its user's permissions. */
 export interface TokenLimits {
   readonly tokenId: string;
@@ -7,8 +14,7 @@ export interface TokenLimits {
   readonly projectIds: ReadonlySet<string> | null;
   /** The highest role that the token allows in any project; null for no restriction. */
   readonly role: string | null;
-  /** Set if the token can only take backups. */
-  readonly scope?: 'backup';
+  readonly scope?: TokenScope;
 }
 
 /**
@@ -22,6 +28,10 @@ export interface Caller {
 /** Whether the caller uses a token that is restricted to one project or to a lower role. */
 export const hasRestrictedToken = ({ token }: Caller): boolean =>
   token !== undefined && (token.projectIds !== null || token.role !== null);
+
+/** Returns whether the caller is logged in, or uses one of the allowed tokens. */
+export const hasAllowedCredential = ({ token }: Caller, allowed: AllowedTokens | undefined): boolean =>
+  token === undefined || allowed === true || (allowed === 'manage' && token.scope === 'manage');
 
 /** Rejects an API token for an operation that requires a session. */
 export const rejectApiToken = (): never => reject('forbidden', 'A token for programs is not enough for this: log in.');

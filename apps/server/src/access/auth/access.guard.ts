@@ -5,7 +5,8 @@ import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import type { ContextRequest } from '../../common/http/request-context';
 import { linearizable } from '../../common/http/request-context';
-import { rejectApiToken } from '../../common/caller';
+import type { AllowedTokens, Caller } from '../../common/caller';
+import { hasAllowedCredential, rejectApiToken } from '../../common/caller';
 import { pointerOf } from '@config-guardian/values';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { commandIdOf } from '../../common/http/middleware/context.middleware';
@@ -85,7 +86,7 @@ export class AccessGuard implements CanActivate {
     Object.assign(context, caller);
     context.sessionId = 'familyId' in credential ? credential.familyId : null;
     if (this.#isRateLimited) await this.userLimit.canActivate(execution);
-    if (caller.token && !allowsApiTokens) rejectApiToken();
+    requireAllowedCredential(caller, allowsApiTokens);
     if (context.idempotencyKey !== null) {
       context.commandId = commandIdOf(caller.token?.tokenId ?? String(caller.actorId), context.idempotencyKey);
       // A retried request gets its original result, even if that change removed the caller's permission.
@@ -106,6 +107,15 @@ export class AccessGuard implements CanActivate {
       throw error;
     }
   }
+}
+
+function requireAllowedCredential(caller: Caller, allowed: AllowedTokens | undefined): void {
+  if (hasAllowedCredential(caller, allowed)) return;
+  if (allowed !== 'manage') rejectApiToken();
+  reject(
+    'forbidden',
+    'This API token cannot do this. Log in as a user, or use a manage token: cg token create NAME --manage',
+  );
 }
 
 const noParameters: ReadonlySet<string> = new Set();

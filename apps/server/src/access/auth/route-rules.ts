@@ -2,6 +2,7 @@ import type { ExecutionContext } from '@nestjs/common';
 import { ROUTE_ARGS_METADATA } from '@nestjs/common/constants';
 import { RouteParamtypes } from '@nestjs/common/enums/route-paramtypes.enum';
 import { Reflector } from '@nestjs/core';
+import type { AllowedTokens } from '../../common/caller';
 import {
   checkedAgainOnApply,
   allowsApiTokens,
@@ -17,7 +18,7 @@ export interface RouteRules {
   readonly permission: Permission | undefined;
   readonly isWrite: boolean;
   readonly isCheckedAgainOnApply: boolean;
-  readonly allowsApiTokens: boolean;
+  readonly allowsApiTokens: AllowedTokens | undefined;
   /** Whether the handler has a `@Query()` or `@Body()` parameter. If so, its DTO defines the accepted input. */
   readonly takesQuery: boolean;
   readonly takesBody: boolean;
@@ -49,7 +50,7 @@ export class RouteRulesCache {
       permission: metadataOf<Permission>(requiredPermission),
       isWrite: metadataOf<boolean>(proposesCommand) ?? false,
       isCheckedAgainOnApply: metadataOf<boolean>(checkedAgainOnApply) ?? false,
-      allowsApiTokens: metadataOf<boolean>(allowsApiTokens) ?? false,
+      allowsApiTokens: metadataOf<AllowedTokens>(allowsApiTokens),
       takesQuery: hasParameter(RouteParamtypes.QUERY, route),
       takesBody: hasParameter(RouteParamtypes.BODY, route),
     };

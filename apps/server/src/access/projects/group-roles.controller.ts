@@ -5,7 +5,7 @@ import { PageOf, Reads, Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { Page } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
-import { Executes, Requires } from '../../storage/consensus/access.decorators';
+import { AllowManageTokens, Executes, Requires } from '../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { setGroupRole } from '../roles/commands/set-group-role.command';
 import type { GroupRoleEntity } from '../roles/group-role.entity';
@@ -16,6 +16,7 @@ import { revokeGroupRole } from './commands/revoke-group-role.command';
 
 @ApiTags('Roles')
 @ApiBearerAuth()
+@AllowManageTokens()
 @Controller('v1/projects/:projectId/group-roles')
 export class GroupRolesController {
   constructor(private readonly consensus: ConsensusService) {}

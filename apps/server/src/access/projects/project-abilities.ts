@@ -1,4 +1,13 @@
+import type { Caller } from '../../common/caller';
+import type { StateView } from '../../storage/consensus/state/state';
 import type { RoleName } from '../roles/role.entity';
+import { includesRole } from '../roles/role.rules';
+import { roleOf } from '../roles/roles.permissions';
+import { requireActor } from '../users/users.permissions';
+import { roleToCreateConfigs } from './delegation.rules';
+import { environmentOf } from './environment.rules';
+import { isAdminOfBaseProject } from './projects.permissions';
+import { protectionOf } from './protection.rules';
 
 const viewerAbilities = ['project.read', 'role.read', 'config.read', 'config.validate'] as const;
 const editorAbilities = [...viewerAbilities, 'config.update'] as const;
@@ -31,12 +40,34 @@ const apiTokenAbilities: ReadonlySet<Ability> = new Set([
   ...(['config.change-schema', 'config.rollback', 'config.delete'] as const),
 ]);
 
-/** Filters a user's abilities to those available through an API token. */
-export const abilitiesOfApiToken = (userAbilities: readonly Ability[], isEnvironment: boolean): readonly Ability[] =>
-  userAbilities.filter((ability) => apiTokenAbilities.has(ability) || (isEnvironment && /^project\./.test(ability)));
+const manageTokenAbilities: ReadonlySet<Ability> = new Set(['role.read', 'audit.read'] as const);
 
-/** Lists what a user may do in a project, so that clients can hide unavailable actions. */
-export const abilitiesOf = (role: RoleName | null, isAdmin: boolean, mayDelete = isAdmin): readonly Ability[] => {
-  if (isAdmin) return systemAdminAbilities;
-  return [...(role === null ? [] : abilitiesByRole[role]), ...(mayDelete ? (['project.delete'] as const) : [])];
-};
+/** A manage token has these only in unprotected projects. */
+const accessAbilities: ReadonlySet<Ability> = new Set([
+  'role.grant',
+  'role.change',
+  'role.revoke',
+  'api-key.regenerate',
+] as const);
+
+/** Lists what the caller may do in a project, so that clients can hide unavailable actions. */
+export function abilitiesOf(state: StateView, caller: Caller, projectId: string): readonly Ability[] {
+  const granted = grantedAbilities(state, caller, projectId);
+  const { token } = caller;
+  if (!token) return granted;
+  return granted.filter((ability) => {
+    if (apiTokenAbilities.has(ability)) return true;
+    if (ability.startsWith('project.')) return environmentOf(state, projectId) !== undefined;
+    if (token.scope !== 'manage') return false;
+    return manageTokenAbilities.has(ability) || (accessAbilities.has(ability) && !protectionOf(state, projectId));
+  });
+}
+
+function grantedAbilities(state: StateView, caller: Caller, projectId: string): readonly Ability[] {
+  if (requireActor(state, caller).isAdmin) return systemAdminAbilities;
+  const role = roleOf(state, caller, projectId);
+  const granted = new Set(role === null ? [] : abilitiesByRole[role]);
+  if (role !== null && includesRole(role, roleToCreateConfigs(state, projectId))) granted.add('config.create');
+  if (isAdminOfBaseProject(state, caller, projectId)) granted.add('project.delete');
+  return [...granted];
+}

@@ -4,7 +4,7 @@ import { Created, CreatedAt, WithEtag } from '../../common/http/response.interce
 import { PageOf, Reads, Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
-import { Executes, AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
+import { AllowManageTokens, Executes, AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
 import { projectRole } from '../roles/roles.permissions';
 import { anyUser } from '../users/users.permissions';
 import { createApiKey } from './commands/create-api-key.command';
@@ -93,6 +93,7 @@ export class ProjectsController {
 
   @Post(':projectId/api-key/regenerate')
   @Executes(regenerateApiKey)
+  @AllowManageTokens()
   @Header('Cache-Control', 'no-store')
   @ApiOperation({
     operationId: 'regenerateApiKey',
@@ -113,6 +114,7 @@ export class ProjectsController {
 
   @Post(':projectId/api-keys')
   @Executes(createApiKey)
+  @AllowManageTokens()
   @CreatedAt(({ projectId, name }: CreatedApiKeyDto) => `/v1/projects/${projectId}/api-keys/${name}`)
   @Header('Cache-Control', 'no-store')
   @ApiOperation({
@@ -127,6 +129,7 @@ export class ProjectsController {
 
   @Delete(':projectId/api-keys/:keyName')
   @Executes(revokeApiKey)
+  @AllowManageTokens()
   @ApiOperation({
     operationId: 'revokeApiKey',
     summary: 'Revoke a named API key',

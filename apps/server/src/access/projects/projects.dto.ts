@@ -2,6 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsIn, IsInt, IsOptional, Matches, Max, Min, ValidateIf } from 'class-validator';
 import { RestorableDto, DeletedFlag } from '../../common/http/deleted-items';
 import { DryRunQuery } from '../../common/http/deletion-preview';
+import { IsFlag } from '../../common/http/validation/is-flag';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
 import { SearchQuery } from '../../common/http/pagination/page';
 import type { RoleName } from '../roles/role.entity';
@@ -81,6 +82,14 @@ export class ListProjectsQuery extends SearchProjectsQuery {
 
   @DeletedFlag('Lists only the deleted projects and environments that you can restore.')
   readonly deleted?: boolean;
+
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description: 'Lists only the projects that you can name in `like` when you create a project.',
+  })
+  @IsFlag()
+  readonly copyable?: boolean;
 }
 
 export class DeleteProjectQuery extends DryRunQuery {
@@ -244,6 +253,9 @@ export class ProjectPermissionsDto {
 
   @ApiProperty({ enum: abilities, enumName: 'Ability', isArray: true, example: ['project.read', 'config.read'] })
   readonly permissions: readonly Ability[];
+
+  @ApiProperty({ example: false, description: 'Whether you can create a project like this one.' })
+  readonly mayCopy: boolean;
 }
 
 export class ProjectRoleDto {

@@ -18,6 +18,8 @@ import { projectPermissions } from './projects.permissions';
 import {
   apiKeyProjectRef,
   apiKeys,
+  delegationProjectRef,
+  delegations,
   environmentProjectRef,
   environments,
   groupRoleProjectRef,
@@ -31,7 +33,7 @@ import {
 } from './projects.table';
 
 export const projectsFeature: Feature = {
-  tables: [projects, apiKeys, environments, protections, namedApiKeys],
+  tables: [projects, apiKeys, environments, protections, namedApiKeys, delegations],
   commands: [
     createProject,
     updateProject,
@@ -55,6 +57,7 @@ export const projectsFeature: Feature = {
     protectionProjectRef,
     groupRoleProjectRef,
     namedApiKeyProjectRef,
+    delegationProjectRef,
   ],
   permissions: projectPermissions,
   subjects: {

@@ -22,7 +22,8 @@ import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { revokeApiKey } from './commands/revoke-api-key.command';
 import { updateProject } from './commands/update-project.command';
 import { deletedProjects } from './deleted-project.rules';
-import { abilitiesOf, abilitiesOfApiToken } from './project-abilities';
+import { mayCopyProject } from './delegation.rules';
+import { abilitiesOf } from './project-abilities';
 import { environmentOf, parseProjectName } from './environment.rules';
 import type { ProjectEntity } from './project.entity';
 import type { ProjectView } from './project.rules';
@@ -47,7 +48,7 @@ import type {
   UpdateProjectDto,
 } from './projects.dto';
 import { keyNamePattern } from './projects.dto';
-import { isAdminOfBaseProject, mayRestore } from './projects.permissions';
+import { mayRestore } from './projects.permissions';
 import { projects } from './projects.table';
 import { visibleProjects } from './visible-projects.rules';
 
@@ -67,6 +68,7 @@ export class ProjectsService {
     const isListed = (project: ProjectEntity): boolean => {
       if (ids?.has(project.id) === false) return false;
       const { parentId } = parseProjectName(project);
+      if (query.copyable) return parentId === null && mayCopyProject(state, context, project.id);
       if (parentId === null || query.include === 'environments') return true;
       return listsByBase && !seesAll && roleOf(state, context, parentId) === null;
     };
@@ -114,14 +116,12 @@ export class ProjectsService {
   permissions(projectId: string, context: RequestContext): ProjectPermissionsDto {
     const { state } = this.consensus;
     const { actor, role } = requireMember(state, context, projectId);
-    const abilities = abilitiesOf(role, actor.isAdmin, isAdminOfBaseProject(state, context, projectId));
     return {
       role,
       group: (context.token ? null : highestRole(state, projectId, actor.id)?.group) ?? null,
       isAdmin: actor.isAdmin,
-      permissions: context.token
-        ? abilitiesOfApiToken(abilities, environmentOf(state, projectId) !== undefined)
-        : abilities,
+      permissions: abilitiesOf(state, context, projectId),
+      mayCopy: !environmentOf(state, projectId) && mayCopyProject(state, context, projectId),
     };
   }
 

@@ -2,6 +2,7 @@ import type { ReferenceDefinition } from '../../storage/consensus/state/table-de
 import { deletedWith, defineTable, stamps } from '../../storage/consensus/state/table-definition';
 import { groupRoles, roles } from '../roles/roles.table';
 import { ApiKeyEntity } from './api-key.entity';
+import { DelegationEntity } from './delegation.entity';
 import { EnvironmentEntity } from './environment.entity';
 import { NamedApiKeyEntity } from './named-api-key.entity';
 import { ProjectEntity } from './project.entity';
@@ -51,6 +52,16 @@ export const protections = defineTable<ProtectionEntity>()({
   key: ['projectId'],
   indexes: { byProject: ['projectId'] },
 });
+
+export const delegations = defineTable<DelegationEntity>()({
+  name: 'delegations',
+  entity: DelegationEntity,
+  originalColumns: ['projectId', 'adminsCopyProject', 'editorsCreateConfigs', 'modIndex'],
+  key: ['projectId'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const delegationProjectRef = deletedWithProject(delegations);
 
 export const apiKeyProjectRef = deletedWithProject(apiKeys);
 

@@ -31,7 +31,7 @@ function canSeeEmail(
   { id: actorId }: UserEntity,
   projectIds: readonly string[],
 ): boolean {
-  // API tokens can read neither the member list nor the audit log.
+  // Only manage tokens can read the member list and the audit log, and they find the addresses there.
   if (reader.actorId === null || reader.token) return false;
   if (isAdministratorId(state, reader.actorId)) return true;
   return projectIds.some((projectId) => {

@@ -5,7 +5,7 @@ import { PageOf, Reads, Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import { PageQuery } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
-import { Executes, Requires } from '../../storage/consensus/access.decorators';
+import { AllowManageTokens, Executes, Requires } from '../../storage/consensus/access.decorators';
 import { changeRole } from './commands/change-role.command';
 import { grantRole } from './commands/grant-role.command';
 import { revokeRole } from './commands/revoke-role.command';
@@ -15,6 +15,7 @@ import { RolesService } from './roles.service';
 
 @ApiTags('Roles')
 @ApiBearerAuth()
+@AllowManageTokens()
 @Controller('v1/projects/:projectId/roles')
 export class RolesController {
   constructor(private readonly roles: RolesService) {}

@@ -1,4 +1,5 @@
 import { Column, Entity, ForeignKey, Index, PrimaryColumn } from 'typeorm';
+import type { TokenScope } from '../../common/caller';
 import { deferredKey, safeInteger, timestamp } from '../../storage/database/columns';
 import { ProjectEntity } from '../projects/project.entity';
 import type { RoleName } from '../roles/role.entity';
@@ -33,8 +34,8 @@ export class TokenEntity {
   @Column({ type: 'text', nullable: true, comment: 'The highest role that the token grants; null for no limit.' })
   readonly role: RoleName | null;
 
-  @Column({ type: 'text', nullable: true, comment: 'backup if the token can only take backups; otherwise null.' })
-  readonly scope?: 'backup';
+  @Column({ type: 'text', nullable: true, comment: 'backup or manage for a token of that kind; otherwise null.' })
+  readonly scope?: TokenScope;
 
   @Column({ ...timestamp, name: 'expires_at' })
   readonly expiresAt: string;

@@ -3,6 +3,7 @@ import type { TokenDirectory } from '../../storage/consensus/command.registry';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environmentsOf } from '../projects/environment.rules';
 import { requireNotSuspended } from '../users/suspension.rules';
+import { checkManagedChanges } from './manage-token.rules';
 import type { TokenEntity } from './token.entity';
 import { tokens } from './tokens.table';
 
@@ -49,6 +50,7 @@ export const tokenDirectory: TokenDirectory = {
     return undefined;
   },
   nameOf: (state, tokenId) => state.of(tokens).get(tokenId)?.name,
+  checkManagedChanges,
   callerOf(state, tokenId, atMs) {
     const token = state.of(tokens).get(tokenId) ?? reject('unauthenticated', 'This token was revoked.');
     const { name, userId, projectId, role, scope, expiresAt } = token;

@@ -1,5 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsInt, Max, Min, ValidateIf } from 'class-validator';
+import type { TokenScope } from '../../common/caller';
+import { tokenScopes } from '../../common/caller';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
 import type { RoleName } from '../roles/role.entity';
 import { roleNames } from '../roles/role.rules';
@@ -46,14 +48,16 @@ export class CreateTokenDto {
   readonly role?: RoleName;
 
   @ApiPropertyOptional({
-    enum: ['backup'],
+    enum: tokenScopes,
     description:
       'With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be ' +
-      'combined with `projectId` or `role`.',
+      'combined with `projectId` or `role`. With `manage`, the token has the `admin` role, and can also manage ' +
+      "roles, protections, safeguards, webhooks, API keys and delegation, read a project's audit log, and copy " +
+      'projects. It never changes the roles, API keys or delegation of a protected project.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
-  @IsIn(['backup'], { message: 'scope must be backup' })
-  readonly scope?: 'backup';
+  @IsIn(tokenScopes, { message: 'scope must be backup or manage' })
+  readonly scope?: TokenScope;
 }
 
 export class TokenDto {
@@ -85,12 +89,12 @@ export class TokenDto {
 
   @ApiProperty({
     type: String,
-    enum: ['backup', null],
+    enum: [...tokenScopes, null],
     nullable: true,
     example: null,
-    description: '`backup` if the token can only take backups, otherwise null.',
+    description: '`backup` if the token can only take backups, `manage` if it can manage projects, otherwise null.',
   })
-  readonly scope: 'backup' | null;
+  readonly scope: TokenScope | null;
 
   @ApiProperty({ format: 'date-time', example: '2026-05-01T12:00:00.000Z' })
   readonly expiresAt: string;

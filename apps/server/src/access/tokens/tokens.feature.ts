@@ -1,5 +1,6 @@
 import type { Feature } from '../../storage/consensus/command.registry';
 import { createBackupToken } from './commands/create-backup-token.command';
+import { createManageToken } from './commands/create-manage-token.command';
 import { createToken } from './commands/create-token.command';
 import { recordTokenUse } from './commands/record-token-use.command';
 import { revokeToken, revokeTokenV1 } from './commands/revoke-token.command';
@@ -9,7 +10,7 @@ import { tokenOfProject, tokenOfUser, tokens } from './tokens.table';
 
 export const tokensFeature: Feature = {
   tables: [tokens],
-  commands: [createToken, createBackupToken, revokeTokenV1, revokeToken, recordTokenUse],
+  commands: [createToken, createBackupToken, createManageToken, revokeTokenV1, revokeToken, recordTokenUse],
   permissions: tokenPermissions,
   references: [tokenOfUser, tokenOfProject],
   tokens: tokenDirectory,

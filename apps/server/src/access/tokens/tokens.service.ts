@@ -7,9 +7,11 @@ import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
+import type { Executed } from '../../storage/consensus/consensus.service';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { requireUser } from '../users/user.rules';
 import { createBackupToken } from './commands/create-backup-token.command';
+import { createManageToken } from './commands/create-manage-token.command';
 import { createToken } from './commands/create-token.command';
 import { revokeToken } from './commands/revoke-token.command';
 import type { TokenView } from './token.rules';
@@ -44,16 +46,23 @@ export class TokensService {
 
   async create(userId: string, dto: CreateTokenDto, context: RequestContext): Promise<CreatedTokenDto> {
     const { name, expiresInDays = defaultExpiryDays, projectId = null, role = null, scope } = dto;
-    if (scope && (projectId !== null || role !== null))
+    if (scope === 'backup' && (projectId !== null || role !== null))
       reject('validation-failed', {
         errors: [{ pointer: '/scope', message: 'cannot be combined with projectId or role' }],
       });
-    const token = scope ? mintBackupToken() : mintApiToken();
+    if (scope === 'manage' && role !== null && role !== 'admin')
+      reject('validation-failed', {
+        errors: [{ pointer: '/role', message: 'must be admin, or be omitted, for a manage token' }],
+      });
+    const token = scope === 'backup' ? mintBackupToken() : mintApiToken();
     const secret = { tokenId: randomUUID(), tokenHash: hashApiToken(token) };
     const payload = { userId, ...secret, name: name.trim(), ttlMs: expiresInDays * dayMs };
-    const { result, repeated } = await (scope
-      ? this.consensus.execute(createBackupToken, payload, context)
-      : this.consensus.execute(createToken, { ...payload, projectId, role }, context));
+    const execute = (): Promise<Executed<TokenView>> => {
+      if (scope === 'backup') return this.consensus.execute(createBackupToken, payload, context);
+      if (scope === 'manage') return this.consensus.execute(createManageToken, { ...payload, projectId }, context);
+      return this.consensus.execute(createToken, { ...payload, projectId, role }, context);
+    };
+    const { result, repeated } = await execute();
     return { ...toTokenDto(result), ...(!repeated && { token }) };
   }
 

@@ -55,8 +55,8 @@ export const changesetAuditHashes: HashedHistory = {
     return hashes;
   },
 
-  async findAffectedProjects(transaction, state, actorId, indexes) {
-    const visibleProjects = projectsVisibleTo(state, { actorId });
+  async findAffectedProjects(transaction, state, caller, indexes) {
+    const visibleProjects = projectsVisibleTo(state, caller);
     const projectsByIndex = new Map<number, readonly string[]>();
     const rows = await transaction.query<{ index: string; projectId: string }[]>(projectsByIndexSql, [indexes]);
     for (const { index, projectId } of rows)
@@ -66,8 +66,8 @@ export const changesetAuditHashes: HashedHistory = {
   },
 
   /** Selects the log indexes of the changesets that belong in a project's audit log. */
-  recordListsFor(state, { projectId, actorId }) {
-    const visibleProjects = projectsVisibleTo(state, { actorId });
+  recordListsFor(state, { projectId, caller }) {
+    const visibleProjects = projectsVisibleTo(state, caller);
     return [
       { table: 'changeset_items', column: 'index', where: (bind) => `project_id = ${bind(projectId)}` },
       // Show a rejected changeset only to callers who can see all of its projects. Otherwise it would reveal that other

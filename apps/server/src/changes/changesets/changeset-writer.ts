@@ -185,7 +185,8 @@ export class ChangesetWriter {
 
   #requireRole(item: ChangeInput, context: RequestContext): void {
     const { requires } = commandByOperation[storedOperationOf(item)];
-    this.consensus.checkPermission(requires, context, { projectId: item.projectId });
+    const schemaId = item.operation === 'create' ? item.schemaId : undefined;
+    this.consensus.checkPermission(requires, context, { projectId: item.projectId, schemaId });
   }
 
   /**

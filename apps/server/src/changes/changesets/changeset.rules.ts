@@ -5,6 +5,7 @@
 import { hash } from 'node:crypto';
 import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import { reject } from '../../common/problems/rejected';
+import type { Caller } from '../../common/caller';
 import type { ConfigName } from '../../common/config-name';
 import { createConfig } from '../../content/configs/commands/create-config.command';
 import type { CreateConfig } from '../../content/configs/commands/create-config.command';
@@ -16,10 +17,14 @@ import { updateConfig } from '../../content/configs/commands/update-config.comma
 import type { UpdateConfig } from '../../content/configs/commands/update-config.command';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import type { BaseVersionField } from '../../content/configs/config-base.rules';
+import { requireMayCreate, roleToCreate } from '../../content/configs/config-creation.rules';
+import type { ConfigCreation } from '../../content/configs/config-creation.rules';
 import { hasSameContentAs } from '../../content/configs/config.rules';
 import { configs, configTombstones } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf } from '../../access/projects/environment.rules';
+import { checkProjectRole } from '../../access/projects/projects.permissions';
+import type { RoleName } from '../../access/roles/role.entity';
 import { hasTemplates } from '../../content/secret-values/secret.rules';
 import type { ChangesetItemEntity } from './tables/changeset-item.entity';
 import type { ChangesetEntity } from './tables/changeset.entity';
@@ -50,6 +55,23 @@ export const commandByOperation = {
   rollback: rollbackConfig,
   delete: deleteConfig,
 } as const;
+
+/** The parts of a change that decide which role it needs. */
+export interface PlannedOperation extends ConfigCreation {
+  readonly operation: keyof typeof commandByOperation;
+  readonly changesSchema?: boolean | undefined;
+}
+
+/** Returns the role that is needed to make, request or approve the change. */
+export function roleForOperation(state: StateView, change: PlannedOperation): RoleName {
+  if (change.operation === 'create') return roleToCreate(state, change);
+  return change.operation === 'update' && !change.changesSchema ? 'editor' : 'admin';
+}
+
+export function requireRoleForOperation(state: StateView, caller: Caller, change: PlannedOperation): void {
+  if (change.operation === 'create') requireMayCreate(state, caller, change);
+  else checkProjectRole(state, caller, { projectId: change.projectId }, roleForOperation(state, change));
+}
 
 export const qualifiedKeyOf = ({ projectId, key }: ConfigName): string => `${projectId} ${key}`;
 

@@ -16,7 +16,7 @@ import type { ChangesetResponse } from '../changesets/changeset-history';
 import { ChangesetSeries } from '../changeset-api/changeset-series';
 import type { SeriesInput } from '../changeset-api/changeset-series';
 import { itemSizeBytes } from '../changesets/changeset-size';
-import { commandByOperation, lastVersionOf } from '../changesets/changeset.rules';
+import { lastVersionOf } from '../changesets/changeset.rules';
 import type { DryRunResponse } from '../changeset-api/changesets.service';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { SimulatedItem } from '../changesets/dry-run-item';
@@ -25,6 +25,7 @@ import { reject, Rejected } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { mapInSlices, TimeSlicer } from '../../common/time-slicer';
+import { projectRole } from '../../access/roles/roles.permissions';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConfigHistory } from '../../content/configs/history/config-history';
 import { keepsPlainReferences } from '../../content/configs/plain-references';
@@ -184,7 +185,8 @@ export class ProjectImport {
     context: RequestContext,
   ): Promise<SimulatedItem> {
     const { projectId, key } = item;
-    this.consensus.checkPermission(commandByOperation.create.requires, context, { projectId });
+    // Only an admin may see how a schema from the file validates the project's secrets.
+    this.consensus.checkPermission(projectRole('admin'), context, { projectId });
     const content = this.checks.contentText(item.content);
     const hasTemplates = await decideTemplates(this.consensus.state, this.history, item, content);
     const itemWithText = { ...item, content };

@@ -1,12 +1,14 @@
 import { hasRequiredRoles } from '../../content/write-gate/change-request.rules';
 import { decideWrite } from '../../content/write-gate/write-policy.rules';
 import type { AppliedItem } from '../changesets/changeset-payload';
-import { isUnchangedSince, lastVersionOf } from '../changesets/changeset.rules';
+import { isUnchangedSince, lastVersionOf, roleForOperation } from '../changesets/changeset.rules';
 import type { Caller } from '../../common/caller';
 import { Rejected } from '../../common/problems/rejected';
 import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { UndoDto } from './undo.dto';
+
+const reverseOperations = { create: 'delete', update: 'update', rollback: 'update', delete: 'create' } as const;
 
 /** Describes how the caller can undo these items at the log's time `now`. Returns null without the required roles. */
 export function describeUndo(
@@ -15,10 +17,10 @@ export function describeUndo(
   items: readonly AppliedItem[],
   now: string,
 ): UndoDto | null {
-  const requiredRoles = items.map(({ projectId, operation }) => {
-    const isContentChange = operation === 'update' || operation === 'rollback';
-    return { projectId, role: isContentChange ? ('editor' as const) : ('admin' as const) };
-  });
+  const requiredRoles = items.map(({ projectId, operation }) => ({
+    projectId,
+    role: roleForOperation(state, { projectId, operation: reverseOperations[operation] }),
+  }));
   if (items.length === 0 || !hasRequiredRoles(state, caller, requiredRoles)) return null;
   const isExact = items.every((item) => isUnchangedSince(state, item, item.version));
   const needsApproval = items.some(({ projectId, key }) => {

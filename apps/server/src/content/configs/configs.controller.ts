@@ -66,7 +66,7 @@ export class ConfigsController {
     summary: 'Create a config',
     description:
       'The content is validated against the schema. A recreated key continues its version numbering. Requires ' +
-      'the `admin` role.',
+      'the `admin` role, or `editor` with `editorsCreateConfigs` and a schema that no other project owns.',
   })
   @Writes(ConfigDto, {
     status: 201,

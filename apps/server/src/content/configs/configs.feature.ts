@@ -7,6 +7,7 @@ import { hardDeleteSchema } from './commands/hard-delete-schema.command';
 import { rollbackConfig } from './commands/rollback-config.command';
 import { updateConfig } from './commands/update-config.command';
 import { updateSchema } from './commands/update-schema.command';
+import { configCreatorRule } from './config-creation.rules';
 import {
   configBaseProjectRef,
   configBases,
@@ -39,6 +40,7 @@ export const configsFeature: Feature = {
     withNote(deleteSchema),
   ],
   references: [removedVersionsProjectRef, configProjectRef, configSchemaRef, tombstoneProjectRef, configBaseProjectRef],
+  permissions: [configCreatorRule],
   subjects: { config: (_state, key) => key },
   tags: {
     Configs: 'Create, validate, compare and roll back versioned configs.',

@@ -72,10 +72,14 @@ export class ConfigsService {
 
   async create(projectId: string, dto: CreateConfigDto, context: RequestContext): Promise<ConfigResponse> {
     const content = this.validator.serialize(dto.content);
-    const prepare = async () => ({
-      ...(await this.validator.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
-      ...this.#intentFields(projectId, dto, context),
-    });
+    const prepare = async () => {
+      // The guard does not see the schema, on which the permission depends.
+      this.consensus.checkPermission(createConfig.requires, context, { projectId, schemaId: dto.schemaId });
+      return {
+        ...(await this.validator.prepareCreate({ projectId, key: dto.key }, dto.schemaId, content)),
+        ...this.#intentFields(projectId, dto, context),
+      };
+    };
     const { result } = await this.#propose(commandFor(createConfig, dto), prepare, dto, context);
     // A retried request has the same body, so `dto.content` is also the stored content.
     return { ...this.#toView(result, context), content: dto.content };

@@ -1,3 +1,4 @@
+import { anyJsonSchemaId } from '@config-guardian/values';
 import type { Caller } from '../../common/caller';
 import { listNames, maxListedNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
@@ -39,6 +40,8 @@ export function mayChangeSchema(state: StateView, caller: Caller, schema: Pick<S
 /** Rejects unless the caller may change the schema. Also finds deleted schemas, because their admins may restore them. */
 export function requireSchemaAdmin(state: StateView, caller: Caller, schemaId: string): void {
   const schema = state.withDeleted(schemas).get(schemaId);
+  if (schema?.id === anyJsonSchemaId)
+    reject('forbidden', 'The built-in schema cannot be changed or deleted. Switch the config to another schema.');
   if (!schema || ownerOf(state, schema) === null) return requireSystemAdmin(state, caller);
   if (!mayChangeSchema(state, caller, schema))
     reject('forbidden', 'This needs a system administrator, or the role admin in the project of the schema.');

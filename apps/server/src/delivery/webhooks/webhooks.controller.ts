@@ -7,7 +7,7 @@ import { DryRunQuery, ApiDeletionPreview } from '../../common/http/deletion-prev
 import { PageQuery } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import type { ProblemCode } from '../../common/problems/problems';
-import { Executes, Requires } from '../../storage/consensus/access.decorators';
+import { AllowManageTokens, Executes, Requires } from '../../storage/consensus/access.decorators';
 import { projectRole } from '../../access/roles/roles.permissions';
 import { createWebhook } from './commands/create-webhook.command';
 import { deleteWebhook } from './commands/delete-webhook.command';
@@ -35,6 +35,7 @@ const webhookProblems = [...projectProblems, 'webhook-not-found'] as const satis
 
 @ApiTags('Webhooks')
 @ApiBearerAuth()
+@AllowManageTokens()
 @Controller('v1/projects/:projectId/webhooks')
 export class WebhooksController {
   constructor(

@@ -8,6 +8,7 @@ import { clusterFeature } from '../cluster/cluster.feature';
 import { configsFeature } from '../../content/configs/configs.feature';
 import { CommandRegistry } from '../../storage/consensus/command.registry';
 import type { Feature } from '../../storage/consensus/command.registry';
+import { delegationFeature } from '../../content/delegation/delegation.feature';
 import { environmentsFeature } from '../../changes/environments/environments.feature';
 import { projectsFeature } from '../../access/projects/projects.feature';
 import { retentionFeature } from '../../changes/retention/retention.feature';
@@ -36,6 +37,7 @@ const features: readonly Feature[] = [
   secretValuesFeature,
   configsFeature,
   secretsFeature,
+  delegationFeature,
   changesetsFeature,
   environmentsFeature,
   changeRequestsFeature,

@@ -79,6 +79,7 @@ const access: ExampleBodies = {
     Minimal: { name: 'my scripts' },
     'Restricted to a project and role': { name: 'deploy from CI', projectId, role: 'editor', expiresInDays: 30 },
     'For backups only': { name: 'nightly backup', scope: 'backup' },
+    'For managing projects': { name: 'provisioning', scope: 'manage' },
   },
   grantRole: {
     'By email address': { email: placeholders.USER_EMAIL.value, role: 'editor' },
@@ -90,6 +91,10 @@ const access: ExampleBodies = {
   createProject: { Minimal: { name: 'shop' } },
   updateProject: { Describe: { description: 'Settings for the shop' }, Rename: { name: 'web-shop' } },
   restoreProject: { Minimal: {}, 'With another name': { name: 'shop-restored' } },
+  setDelegation: {
+    'Editors create configs': { editorsCreateConfigs: true },
+    'Admins copy the project': { adminsCopyProject: true },
+  },
   createApiKey: {
     Minimal: { name: 'checkout' },
     'Limited to some configs': { name: 'orders', configs: ['orders', 'database.*'] },

@@ -6,7 +6,7 @@ import { PageOf, Reads } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import { ReadQuery } from '../../common/http/read-query';
 import type { RequestContext } from '../../common/http/request-context';
-import { Requires } from '../consensus/access.decorators';
+import { AllowManageTokens, Requires } from '../consensus/access.decorators';
 import { AuditVerification } from './audit-verification';
 import { AuditDto, AuditQuery, AuditVerificationDto } from './audit.dto';
 import { auditReader, auditVerifier } from './audit.permissions';
@@ -23,6 +23,7 @@ export class AuditController {
 
   @Get()
   @Requires(auditReader)
+  @AllowManageTokens()
   @ApiOperation({
     operationId: 'listAuditRecords',
     summary: 'List audit records',

@@ -93,13 +93,13 @@ export class AuditService {
     const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
     const { records, changedProjects } = await this.history.at(newestIndex, context.deadline, async (transaction) => {
       const range = await findIndexRange(transaction.getRepository(AuditRecordEntity), filter, newestIndex);
-      const records = range ? await this.#find(transaction, { ...filter, projectIds }, range, context.actorId) : [];
+      const records = range ? await this.#find(transaction, { ...filter, projectIds }, range, context) : [];
       const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
       const { hashedHistory } = this.registry;
       const changedProjects = await hashedHistory?.findAffectedProjects(
         transaction,
         this.consensus.state,
-        context.actorId,
+        context,
         indexes,
       );
       return { records, changedProjects };
@@ -148,7 +148,7 @@ export class AuditService {
     transaction: EntityManager,
     { projectIds, configKey, actorIds, command, limit }: AuditQuery & SearchScope,
     [first, last]: readonly [number, number],
-    readerId: string | null,
+    reader: RequestContext,
   ): Promise<readonly AuditRecordEntity[]> {
     const commands = command === undefined ? undefined : expandCommandFilter(command, this.registry.commands);
     const search = new RecordSearch(transaction, { after: first - 1, below: last + 1 }, limit + 1);
@@ -159,7 +159,7 @@ export class AuditService {
       actorIds.map((actorId) => ({ projectId, configKey, actorId, commands })),
     );
     for (const filter of filters) {
-      const changesetLists = changesetListsOf(this.registry.hashedHistory, state, filter, readerId);
+      const changesetLists = changesetListsOf(this.registry.hashedHistory, state, filter, reader);
       for (const index of await search.find(filter, this.configs, changesetLists)) matchingIndexes.add(index);
     }
     const indexes = [...matchingIndexes].sort((a, b) => b - a).slice(0, limit + 1);

@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import type { Caller } from '../../common/caller';
 import type { IndexBounds, RecordList } from '../consensus/record-lists';
 import { newestInCombinations } from '../consensus/record-lists';
 import type { HashedHistory } from '../consensus/hashes/hashed-history';
@@ -98,8 +99,8 @@ export const changesetListsOf = (
   hashedHistory: HashedHistory | undefined,
   state: StateView,
   { projectId, configKey }: RecordFilter,
-  readerId: string | null,
+  caller: Caller,
 ): readonly RecordList[] =>
   projectId === undefined || configKey !== undefined
     ? []
-    : (hashedHistory?.recordListsFor(state, { projectId, actorId: readerId }) ?? []);
+    : (hashedHistory?.recordListsFor(state, { projectId, caller }) ?? []);

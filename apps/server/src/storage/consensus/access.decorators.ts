@@ -29,4 +29,7 @@ export const allowsApiTokens = Symbol('allows API tokens');
 /** Allows API tokens on this route; other routes require a session. `apply` makes the same check for the command. */
 export const AllowApiTokens = () => SetMetadata(allowsApiTokens, true);
 
+/** Like `AllowApiTokens`, but only for manage tokens. */
+export const AllowManageTokens = () => SetMetadata(allowsApiTokens, 'manage');
+
 export { Public, publicRoute } from '../../common/http/decorators';

@@ -8,6 +8,7 @@ import type { EncryptedColumn } from './encrypted-column';
 import type { HashedHistory } from './hashes/hashed-history';
 import type { ReferenceDefinition, TableDefinition } from './state/table-definition';
 import type { StateView } from './state/state';
+import type { RowChange } from './state/transaction';
 
 /** Maps between actor IDs and email addresses. */
 export interface ActorDirectory {
@@ -25,6 +26,8 @@ export interface TokenDirectory {
   callerOf(state: StateView, tokenId: string, atMs: number): Caller;
   /** Returns undefined if the token was deleted. */
   nameOf(state: StateView, tokenId: string): string | undefined;
+  /** Rejects the uncommitted changes of a command if a manage token may not make them. `state` includes them. */
+  checkManagedChanges(state: StateView, changes: readonly RowChange[]): void;
 }
 
 /** The names of a project and its environment. */
@@ -81,6 +84,7 @@ export class CommandRegistry {
     idOf: () => undefined,
     callerOf: () => reject('unauthenticated'),
     nameOf: () => undefined,
+    checkManagedChanges: () => undefined,
   };
   /** Undefined if no feature has history rows that the audit chain covers. */
   hashedHistory: HashedHistory | undefined;

@@ -1,4 +1,4 @@
-import type { Caller } from '../../common/caller';
+import type { AllowedTokens, Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from './state/state';
 import type { WritableState } from './state/transaction';
@@ -79,8 +79,8 @@ export interface CommandDefinition<Payload extends object = object, Result exten
   /** The version of this command to propose while the cluster version is below `since`. */
   readonly before?: Predecessor<Payload, Result>;
   readonly requires: Permission;
-  /** Allows API tokens to execute this command. Other commands require a session. */
-  readonly allowsApiTokens?: true;
+  /** Allows all API tokens, or only manage tokens, to execute this command. Other commands require a session. */
+  readonly allowsApiTokens?: AllowedTokens;
   /**
    * Rejects a command that would take too long to apply. Only the proposer calls it, before the dry run, so it may
    * change after the command is released.

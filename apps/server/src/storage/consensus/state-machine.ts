@@ -1,5 +1,5 @@
 import type { CommittedEntry } from '@config-guardian/raft-node';
-import { rejectApiToken } from '../../common/caller';
+import { hasAllowedCredential, rejectApiToken } from '../../common/caller';
 import { Rejected } from '../../common/problems/rejected';
 import type { UnchainedAuditRecord } from './hashes/audit-chain';
 import { auditRecords, chainAuditRecord, firstAuditHead } from './hashes/audit-chain';
@@ -187,9 +187,10 @@ export class StateMachine {
     let context: ApplyContext = { index: entry.index, atMs: entry.at, at: timeOf(entry), actorId: envelope.actor };
     try {
       if (token !== undefined) context = { ...context, ...tokens.callerOf(this.state, token, entry.at) };
-      if (context.token && !definition.allowsApiTokens) rejectApiToken();
+      if (!hasAllowedCredential(context, definition.allowsApiTokens)) rejectApiToken();
       this.registry.checkPermission(this.state, definition.requires, context, { ...envelope.payload });
       const result = definition.apply(transaction, envelope.payload, context);
+      if (context.token?.scope === 'manage') tokens.checkManagedChanges(this.state, transaction.changes);
       return { definition, tokenName, outcome: { status: 'applied', result } };
     } catch (error) {
       if (!(error instanceof Rejected)) throw error;

@@ -15,10 +15,8 @@ import { environmentOf, environmentsOf } from '../../access/projects/environment
 import { abilitiesOf } from '../../access/projects/project-abilities';
 import { protectionOf } from '../../access/projects/protection.rules';
 import { ProjectRevisions } from '../../delivery/read/project-revisions';
-import { roleOf } from '../../access/roles/roles.permissions';
 import { activeRolloutsIn } from '../../content/write-gate/rollout.rules';
 import { namedSchema } from '../../content/schemas/named-schema';
-import { requireActor } from '../../access/users/users.permissions';
 import { tableJobs } from './compare-fields';
 import { listKeys } from './key-listing';
 import type { KeyListing } from './key-listing';
@@ -92,11 +90,10 @@ export class ValueTableService {
 
   #readableColumns(projectId: string, context: RequestContext): readonly ValueColumnDto[] {
     const { state } = this.consensus;
-    const { isAdmin } = requireActor(state, context);
     const parentId = environmentOf(state, projectId)?.parentId ?? projectId;
     const environments = [...environmentsOf(state, parentId)].sort((a, b) => (a.name < b.name ? -1 : 1));
     return [{ projectId: parentId, name: null }, ...environments].flatMap(({ projectId: id, name }) => {
-      const abilities = abilitiesOf(roleOf(state, context, id), isAdmin);
+      const abilities = abilitiesOf(state, context, id);
       if (!abilities.includes('config.read')) return [];
       const isProtected = protectionOf(state, id) !== undefined;
       return { id, environment: name, isProtected, canEdit: abilities.includes('config.update') };

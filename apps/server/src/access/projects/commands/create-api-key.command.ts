@@ -22,6 +22,7 @@ export const createApiKey = defineCommand<CreateApiKey, { readonly hint: string 
   version: 1,
   since: 5,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, name, configs, hash, hint }, { index: modIndex }) {
     requireProject(state, projectId);
     const existing = namedApiKeysOf(state, projectId);

@@ -25,6 +25,7 @@ export const regenerateApiKey = defineCommand<RegenerateApiKey, RegeneratedApiKe
   type: 'api-key.regenerate',
   version: 1,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, apiKeyHash, apiKeyHint, graceMs, ifMatch }, context) {
     const project = requireProject(state, projectId);
     checkIfMatch(project, ifMatch);

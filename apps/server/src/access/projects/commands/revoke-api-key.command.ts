@@ -9,6 +9,7 @@ export const revokeApiKey = defineCommand<{ readonly projectId: string; readonly
   version: 1,
   since: 5,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, name }) {
     const keys = state.of(namedApiKeys);
     const { hash } = keys.find('name', projectId, name) ?? reject('api-key-not-found');

@@ -15,6 +15,7 @@ export const revokeGroupRole = defineCommand<RevokeGroupRole, null>({
   version: 1,
   since: 3,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, group }) {
     if (!state.of(groupRoles).get(projectId, group)) reject('role-not-found');
     const environmentIds = Array.from(

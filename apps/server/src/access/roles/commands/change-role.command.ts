@@ -21,6 +21,7 @@ export const changeRole = defineCommand<ChangeRole, RoleView>({
   type: 'role.change',
   version: 1,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, userId, role: name, ifMatch }, context) {
     const current = requireRole(state, projectId, userId);
     checkIfMatch(current, ifMatch);

@@ -20,6 +20,7 @@ export const grantRole = defineCommand<GrantRole, RoleView>({
   type: 'role.grant',
   version: 1,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, userId, role: name }, context) {
     const user = requireUser(state, userId);
     if (state.of(roles).get(projectId, userId)) reject('role-exists');

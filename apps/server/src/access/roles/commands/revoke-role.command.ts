@@ -16,6 +16,7 @@ export const revokeRole = defineCommand<RevokeRole, null>({
   type: 'role.revoke',
   version: 1,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, userId, ifMatch }) {
     checkIfMatch(requireRole(state, projectId, userId), ifMatch);
     state.of(roles).delete(projectId, userId);

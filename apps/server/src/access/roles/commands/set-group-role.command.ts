@@ -25,6 +25,7 @@ export const setGroupRole = defineCommand<SetGroupRole, GroupRoleEntity>({
   version: 1,
   since: 3,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, group, role, when }, context) {
     const current = state.of(groupRoles).get(projectId, group);
     if (when === 'new' && current) reject('role-exists', 'The group has a role here already.');

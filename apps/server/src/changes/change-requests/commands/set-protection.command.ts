@@ -25,6 +25,7 @@ export const setProtection = defineCommand<SetProtection, ProtectionEntity>({
   version: 1,
   since: 3,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply: (state, { projectId, approvals, undoHours, emergency }, context) =>
     saveProtection(state, { projectId, approvals, undoHours, emergency }, context),
   audit: ({ projectId, approvals, undoHours, emergency }) => ({

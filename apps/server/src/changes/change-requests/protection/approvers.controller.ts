@@ -1,6 +1,7 @@
 import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { storedOperationOf } from '../../changesets/change-input';
+import { roleForOperation } from '../../changesets/changeset.rules';
 import { projectsVisibleTo } from '../../changesets/visible-projects';
 import { Reads, bodyProblems } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
@@ -15,10 +16,10 @@ import { ApproversDto, PlannedChangeDto, PreviewApproversDto } from './approvers
 import { authorsOf, projectApprovalsOf, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { queryRequestProjects } from '../input/request-projects';
-import { highestRoles, roleForOperation } from '../rules/write-change-request.rules';
+import { highestRoles } from '../rules/write-change-request.rules';
 import { parseField } from '../input/body-fields';
 
-/** These routes reveal the members of a project, which API tokens may not list, so they require a session. */
+/** These routes reveal the members of a project, which most API tokens may not list, so they require a session. */
 @ApiTags('Requests')
 @ApiBearerAuth()
 @Controller('v1')
@@ -44,7 +45,12 @@ export class ApproversController {
     const requiredRoles = highestRoles(
       changes.map((change) => ({
         projectId: change.projectId,
-        role: roleForOperation(storedOperationOf(change), change.changesSchema === true),
+        role: roleForOperation(this.consensus.state, {
+          projectId: change.projectId,
+          operation: storedOperationOf(change),
+          schemaId: change.schemaId ?? undefined,
+          changesSchema: change.changesSchema,
+        }),
       })),
     );
     for (const { projectId } of requiredRoles)

@@ -3,6 +3,7 @@ import { ArrayMaxSize, ArrayMinSize, IsArray, IsBoolean, IsIn, IsOptional } from
 import type { ItemOperation } from '../../changesets/change-input';
 import type { RoleName } from '../../../access/roles/role.entity';
 import { IsStringUpTo } from '../../../common/http/validation/bounds';
+import { exampleSchemaId } from '../../../content/schemas/schemas.dto';
 import { PersonDto } from '../input/change-request.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
@@ -23,6 +24,14 @@ export class PlannedChangeDto {
   @IsOptional()
   @IsBoolean()
   readonly changesSchema?: boolean;
+
+  @ApiPropertyOptional({
+    example: exampleSchemaId,
+    description: 'The schema of a new config, which decides whether editors can approve its creation.',
+  })
+  @IsOptional()
+  @IsStringUpTo(200)
+  readonly schemaId?: string;
 }
 
 export class PreviewApproversDto {

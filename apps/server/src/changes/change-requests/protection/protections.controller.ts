@@ -4,7 +4,7 @@ import type { ProtectionEntity } from '../../../access/projects/protection.entit
 import { Reads, Writes } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
-import { Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
+import { AllowManageTokens, Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { Protection } from '../../../access/projects/protection.rules';
 import { defaultProtection, protectionOf, listedApproversOf } from '../../../access/projects/protection.rules';
@@ -48,6 +48,7 @@ export class ProtectionsController {
 
   @Put()
   @Executes(setProtectionV2)
+  @AllowManageTokens()
   @ApiOperation({
     operationId: 'setProtection',
     summary: 'Protect a project',

@@ -1,4 +1,5 @@
-import { commandByOperation, requireExpectedVersion } from '../../changesets/changeset.rules';
+import { requireExpectedVersion, requireRoleForOperation, roleForOperation } from '../../changesets/changeset.rules';
+import type { PlannedOperation } from '../../changesets/changeset.rules';
 import { tryEach } from '../../changesets/item-errors';
 import { hashChangeRequest, type RequestedChange } from '../../changesets/publication.rules';
 import type { Caller } from '../../../common/caller';
@@ -7,7 +8,6 @@ import { configs } from '../../../content/configs/tables/configs.table';
 import type { ApplyContext, AuditNote } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
-import { checkProjectRole } from '../../../access/projects/projects.permissions';
 import type { RoleName } from '../../../access/roles/role.entity';
 import { includesRole } from '../../../access/roles/role.rules';
 import { removeRollout } from '../../../content/write-gate/rollout.rules';
@@ -49,16 +49,15 @@ export interface ChangeRequestResult {
 
 type RequestedItem = RequestedChange['items'][number];
 
-/** Returns the role needed to make this change directly. */
-function roleFor(state: StateView, item: RequestedItem): RoleName {
-  const current = state.of(configs).get(item.projectId, item.key);
-  const changesSchema = item.operation === 'update' && current !== undefined && current.schemaId !== item.schemaId;
-  return roleForOperation(item.operation, changesSchema);
+function toPlannedOperation(state: StateView, item: RequestedItem): PlannedOperation {
+  const { projectId, key, operation } = item;
+  const schemaId = 'schemaId' in item ? item.schemaId : undefined;
+  const current = state.of(configs).get(projectId, key);
+  return { projectId, operation, schemaId, changesSchema: current !== undefined && current.schemaId !== schemaId };
 }
 
-/** An operation needs the role that its direct command declares (`requires.argument`). A schema switch needs admin. */
-export const roleForOperation = (operation: RequestedItem['operation'], changesSchema: boolean): RoleName =>
-  changesSchema || commandByOperation[operation].requires.argument === 'admin' ? 'admin' : 'editor';
+const roleFor = (state: StateView, item: RequestedItem): RoleName =>
+  roleForOperation(state, toPlannedOperation(state, item));
 
 /** Keeps the highest role of each project. */
 export function highestRoles(requiredRoles: readonly RequiredRole[]): readonly RequiredRole[] {
@@ -136,7 +135,7 @@ export function writeChangeRequest(
 
 function requireValidChange(state: StateView, input: RequestedChange, context: ApplyContext): void {
   const { publishAt, until, items, reverts, stages } = input;
-  tryEach(items, (item) => checkProjectRole(state, context, { ...item }, roleFor(state, item)));
+  tryEach(items, (item) => requireRoleForOperation(state, context, toPlannedOperation(state, item)));
   tryEach(items, (item) => requireExpectedVersion(state, item));
   if (publishAt !== null && publishAt <= context.at) reject('validation-failed', '/publishAt: must be in the future.');
   if (until !== null && until <= (publishAt ?? context.at))

@@ -21,6 +21,7 @@ import {
   renumberBaseVersion,
   requireExpectedVersion,
   requireBaseItemWrites,
+  requireRoleForOperation,
   lastVersionOf,
   projectsOf,
   qualifiedKeyOf,
@@ -188,10 +189,7 @@ export function applyAll(
   for (const projectId of sourceProjectIds) checkProjectRole(state, context, { projectId }, 'viewer');
   // For an expiry or a rollout, the roles were checked when the change was published or the rollout started.
   if (context.authorization !== 'expiry' && context.authorization !== 'rollout')
-    tryEach(items, (item) => {
-      const requiredRole = commandByOperation[item.operation].requires.argument;
-      checkProjectRole(state, context, { ...item }, requiredRole);
-    });
+    tryEach(items, (item) => requireRoleForOperation(state, context, item));
   tryEach(items, (item) => requireExpectedVersion(state, item));
   const eventsByProject = new Map<string, ConfigEvent[]>();
   const applied: AppliedItem[] = [];

@@ -2,7 +2,7 @@ import { withIntent } from '../../write-gate/change-intent.rules';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampCreation } from '../../../storage/consensus/stamp';
-import { projectRole } from '../../../access/roles/roles.permissions';
+import { configCreator } from '../config-creation.rules';
 import { configCreated } from '../config.events';
 import type { ValidatedContent, ConfigSummary } from '../config.rules';
 import { appendRevision, configSubject, configSummary, firstVersionOf, requireStillValid } from '../config.rules';
@@ -17,7 +17,7 @@ export interface CreateConfig extends ValidatedContent {
 export const createConfig = defineCommand<CreateConfig, ConfigSummary>({
   type: 'config.create',
   version: 1,
-  requires: projectRole('admin'),
+  requires: configCreator,
   allowsApiTokens: true,
   apply(state, payload, context) {
     const { projectId, key, schemaId, content } = payload;

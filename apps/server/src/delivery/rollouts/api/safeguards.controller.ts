@@ -8,7 +8,7 @@ import { precheckAccess } from '../../../changes/change-requests/input/precheck-
 import { Reads, Writes } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
-import { AllowApiTokens, Executes, Requires } from '../../../storage/consensus/access.decorators';
+import { AllowManageTokens, AllowApiTokens, Executes, Requires } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { setSafeguards, setSafeguardsV2 } from '../commands/set-safeguards.command';
@@ -115,6 +115,7 @@ export class SafeguardsController {
 
   @Put()
   @Executes(setSafeguards)
+  @AllowManageTokens()
   @ApiOperation({
     operationId: 'setSafeguards',
     summary: 'Replace the safeguards of a project',

@@ -26,6 +26,7 @@ export const setSafeguards = defineCommand<SetSafeguards, null>({
   version: 1,
   ...stagedRollouts,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, stages, checks, sizeGuard, ...payload }, context) {
     const current = safeguardsOf(state, projectId);
     const requireWork = payload.requireWork ?? current?.requireWork;

@@ -24,6 +24,7 @@ export const createWebhookV1 = defineCommand<CreateWebhookV1, WebhookRow>({
   version: 1,
   since: 2,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, webhookId, url, description, events, secret }, context) {
     requireBelowWebhookLimit(state, projectId);
     const stamp = stampCreation(context);

@@ -17,6 +17,7 @@ export const hardDeleteWebhook = defineCommand<DeleteWebhook, null>({
   version: 1,
   since: 2,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, webhookId, ifMatch }) {
     checkIfMatch(requireWebhook(state, projectId, webhookId), ifMatch);
     state.of(webhooks).delete(webhookId);

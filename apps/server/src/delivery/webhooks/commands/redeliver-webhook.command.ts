@@ -25,6 +25,7 @@ export const redeliverWebhook = defineCommand<RedeliverWebhook, WebhookDeliveryE
   version: 1,
   since: 2,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, webhookId, index }, { index: modIndex, at }) {
     requireEnabled(state, requireWebhook(state, projectId, webhookId));
     const deliveries = state.of(webhookDeliveries);

@@ -23,6 +23,7 @@ export const restoreWebhook = defineCommand<RestoreWebhook, WebhookRow>({
   version: 1,
   since: 3,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, webhookId }, context) {
     const { at, index } = context;
     const missing = 'webhook-not-found';

@@ -29,6 +29,7 @@ export const rotateWebhookSecret = defineCommand<RotateWebhookSecret, RotatedWeb
   version: 1,
   since: 2,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, webhookId, secret, ifMatch }, context) {
     const webhook = requireWebhook(state, projectId, webhookId);
     checkIfMatch(webhook, ifMatch);

@@ -24,6 +24,7 @@ export const testWebhook = defineCommand<TestWebhook, WebhookDeliveryEntity>({
   version: 1,
   since: 2,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, webhookId }, { index, at }) {
     requireEnabled(state, requireWebhook(state, projectId, webhookId));
     if (deliveriesOf(state, webhookId).filter(isPending).length >= maxPendingDeliveries)

@@ -29,6 +29,7 @@ export const updateWebhookV1 = defineCommand<UpdateWebhookV1, WebhookRow>({
   version: 1,
   since: 2,
   requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
   apply(state, { projectId, webhookId, url, description, events, enabled, ifMatch }, context) {
     const webhook = requireWebhook(state, projectId, webhookId);
     checkIfMatch(webhook, ifMatch);

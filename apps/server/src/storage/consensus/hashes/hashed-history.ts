@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import type { Caller } from '../../../common/caller';
 import type { AuditRecordEntity } from '../tables/audit-record.entity';
 import type { IndexBounds, RecordList } from '../record-lists';
 import type { StateView } from '../state/state';
@@ -6,7 +7,7 @@ import type { StateView } from '../state/state';
 /** A reader of a project's audit log. */
 export interface AuditLogReader {
   readonly projectId: string;
-  readonly actorId: string | null;
+  readonly caller: Caller;
 }
 
 /** A feature's history rows whose hash is embedded in an audit record, so that changing them breaks the audit chain. */
@@ -17,12 +18,12 @@ export interface HashedHistory {
   readHashes(transaction: EntityManager, range: IndexBounds): Promise<ReadonlyMap<number, string>>;
   /**
    * For each audit record, returns the projects that appear only in the record's history rows and not in the record
-   * itself. Omits projects that the actor may not see.
+   * itself. Omits projects that the caller may not see.
    */
   findAffectedProjects(
     transaction: EntityManager,
     state: StateView,
-    actorId: string | null,
+    caller: Caller,
     indexes: readonly number[],
   ): Promise<ReadonlyMap<number, readonly string[]>>;
   /**

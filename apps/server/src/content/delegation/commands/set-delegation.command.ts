@@ -1,0 +1,59 @@
+import { anyJsonSchemaId, chooseSchemaName } from '@config-guardian/values';
+import { reject } from '../../../common/problems/rejected';
+import type { ApplyContext } from '../../../storage/consensus/command';
+import { defineCommand } from '../../../storage/consensus/command';
+import type { WritableState } from '../../../storage/consensus/state/transaction';
+import type { Delegation } from '../../../access/projects/delegation.rules';
+import { delegationOf, delegationSupport, saveDelegation } from '../../../access/projects/delegation.rules';
+import { environmentOf } from '../../../access/projects/environment.rules';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { requireActor } from '../../../access/users/users.permissions';
+import { createSchema } from '../../schemas/commands/create-schema.command';
+import { schemas } from '../../schemas/schemas.table';
+
+/** An omitted setting keeps its value. */
+export interface SetDelegation extends Partial<Delegation> {
+  readonly projectId: string;
+}
+
+export const setDelegation = defineCommand<SetDelegation, Delegation>({
+  type: 'delegation.set',
+  version: 1,
+  ...delegationSupport,
+  requires: projectRole('admin'),
+  allowsApiTokens: 'manage',
+  apply(state, payload, context) {
+    const { projectId } = payload;
+    const current = delegationOf(state, projectId);
+    const adminsCopyProject = payload.adminsCopyProject ?? current.adminsCopyProject;
+    const editorsCreateConfigs = payload.editorsCreateConfigs ?? current.editorsCreateConfigs;
+    if (adminsCopyProject !== current.adminsCopyProject && !requireActor(state, context).isAdmin)
+      reject('forbidden', 'Only a logged-in system administrator can change adminsCopyProject.');
+    if (adminsCopyProject && environmentOf(state, projectId)) {
+      const message = 'cannot be enabled in an environment; enable it in the base project';
+      reject('validation-failed', { errors: [{ pointer: '/adminsCopyProject', message }] });
+    }
+    const delegation = { adminsCopyProject, editorsCreateConfigs };
+    saveDelegation(state, projectId, delegation, context);
+    if (editorsCreateConfigs && !state.of(schemas).get(anyJsonSchemaId)) createAnyJsonSchema(state, context);
+    return delegation;
+  },
+  audit: (payload, result) => {
+    const settings = result ?? payload;
+    const parts = (['adminsCopyProject', 'editorsCreateConfigs'] as const)
+      .filter((name) => settings[name] !== undefined)
+      .map((name) => `${name} ${settings[name] ? 'on' : 'off'}`);
+    return {
+      subject: { type: 'project', id: payload.projectId, projectId: payload.projectId },
+      summary: `set delegation: ${parts.join(', ') || 'no change'}`,
+    };
+  },
+});
+
+/** Editors cannot write schemas, so they need one that fits any config. */
+function createAnyJsonSchema(state: WritableState, context: ApplyContext): void {
+  const { name } = chooseSchemaName('any-json', [...state.of(schemas).all()], () => false);
+  const description = 'Built in. Allows any JSON value.';
+  const content = { content: '{}', draft: '2020-12', schemaUri: null, references: [], closure: [] };
+  createSchema.apply(state, { schemaId: anyJsonSchemaId, name, description, ...content }, context);
+}
