@@ -2,7 +2,7 @@
 const serverGroups = {
   common: [],
   storage: ['database', 'redis', 'consensus', 'encryption', 'audit'],
-  access: ['limits', 'users', 'auth', 'roles', 'projects', 'tokens', 'cli-login', 'sso', 'console'],
+  access: ['limits', 'users', 'auth', 'roles', 'projects', 'teams', 'tokens', 'cli-login', 'sso', 'console'],
   content: ['write-gate', 'schemas', 'secret-values', 'configs', 'secrets', 'delegation'],
   changes: [
     'changesets',
@@ -16,7 +16,7 @@ const serverGroups = {
   ],
   delivery: ['read', 'instances', 'rollouts', 'change-health', 'mirror', 'webhooks'],
   views: ['comparison', 'activity', 'overview', 'value-table'],
-  node: ['deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
+  node: ['project-creation', 'deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
 };
 /** The groups of cg, lowest first. */
 const cliGroups = ['terminal', 'files', 'api', 'processes', 'agent', 'commands'];

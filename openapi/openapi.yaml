@@ -817,7 +817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the configs of a project
@@ -974,7 +974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a config
@@ -1122,7 +1122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1249,7 +1249,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Search configs across projects
@@ -1302,7 +1302,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the latest config change in each project
@@ -1355,7 +1355,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the revisions of a config
@@ -1399,7 +1399,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a revision of a config
@@ -1460,7 +1460,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Compare two versions of a config
@@ -1631,7 +1631,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1690,7 +1690,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1741,7 +1741,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a schema
@@ -1801,7 +1801,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1918,7 +1918,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the cluster and its members
@@ -2316,7 +2316,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2437,7 +2437,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2491,7 +2491,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2542,7 +2542,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2596,7 +2596,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2647,7 +2647,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2784,7 +2784,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2826,7 +2826,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the retention policy of a project
@@ -2886,7 +2886,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2957,7 +2957,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3388,7 +3388,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3447,7 +3447,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3509,7 +3509,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3575,7 +3575,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3617,7 +3617,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the safeguards of a project
@@ -3683,7 +3683,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3725,7 +3725,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the protection settings of a project
@@ -3791,7 +3791,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3832,7 +3832,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4252,7 +4252,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4314,7 +4314,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4377,7 +4377,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4712,7 +4712,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4756,7 +4756,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the comments on a change request
@@ -4817,7 +4817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4879,7 +4879,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4941,7 +4941,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Find out who could approve a change
@@ -4981,7 +4981,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Find out who can approve a change request
@@ -5124,6 +5124,11 @@ paths:
               Minimal:
                 value:
                   name: production
+              Like another environment:
+                description: In `like`, enter an environment's `id`.
+                value:
+                  name: production-eu
+                  like: ENVIRONMENT_ID
       responses:
         "201":
           description: Created
@@ -5165,7 +5170,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5653,7 +5658,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the delegation settings of a project
@@ -5711,7 +5716,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5755,7 +5760,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the secrets of a project
@@ -5877,7 +5882,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5996,7 +6001,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List schemas
@@ -6074,7 +6079,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6119,7 +6124,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the versions of a schema
@@ -6164,7 +6169,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a version of a schema
@@ -6285,7 +6290,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6337,7 +6342,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Exchange a login grant for tokens
@@ -6457,7 +6462,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6510,7 +6515,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6518,6 +6523,540 @@ paths:
       summary: Revoke an API token
       tags:
         - API tokens
+  /v1/teams:
+    get:
+      description: Returns your teams, or all teams for a system administrator. With `name`, the admin of any project can also find a team that they are not in.
+      operationId: listTeams
+      parameters:
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/q"
+        - $ref: "#/components/parameters/sort"
+        - name: name
+          required: false
+          in: query
+          description: Return only the team with exactly this name.
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfTeamDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-48ee5"
+      security:
+        - bearer: []
+      summary: List teams
+      tags:
+        - Teams
+    post:
+      description: A team is unrelated to an SSO group with the same name. System administrators only.
+      operationId: createTeam
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateTeamDto"
+            examples:
+              Minimal:
+                value:
+                  name: payments
+      responses:
+        "201":
+          description: Created
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            Location:
+              $ref: "#/components/headers/Location"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`name-taken`: Name already in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Create a team
+      tags:
+        - Teams
+  /v1/teams/{teamId}:
+    get:
+      description: Available to its members, to the members of its projects, and to system administrators.
+      operationId: getTeam
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamDetailDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-48ee5"
+      security:
+        - bearer: []
+      summary: Get a team with its members and roles
+      tags:
+        - Teams
+    delete:
+      description: The team must have no role and be no approver. It cannot be restored. System administrators only.
+      operationId: deleteTeam
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`team-in-use`: Team in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Delete a team
+      tags:
+        - Teams
+  /v1/teams/{teamId}/members/{userId}:
+    put:
+      description: Also succeeds if the user is a member already. System administrators only.
+      operationId: addTeamMember
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found-6ea15"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Add a user to a team
+      tags:
+        - Teams
+    delete:
+      description: Takes effect immediately, and approvals that depended on the team lapse. Also succeeds if the user is not a member. System administrators only.
+      operationId: removeTeamMember
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found-6ea15"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Remove a user from a team
+      tags:
+        - Teams
+  /v1/users/{userId}/teams:
+    get:
+      description: Not paginated. Available to that user and to system administrators.
+      operationId: listTeamsOfUser
+      parameters:
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfTeamWithRolesDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/user-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-48ee5"
+      security:
+        - bearer: []
+      summary: List the teams of a user, with their roles
+      tags:
+        - Teams
+  /v1/projects/{projectId}/team-roles:
+    get:
+      description: Not paginated. A user's effective role is the highest of their own role and the roles of their teams and SSO groups. Requires the `viewer` role.
+      operationId: listTeamRoles
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfTeamRoleDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-48ee5"
+      security:
+        - bearer: []
+      summary: List the team roles of a project
+      tags:
+        - Roles
+    post:
+      description: Requires the `admin` role.
+      operationId: grantTeamRole
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/GrantTeamRoleDto"
+            examples:
+              Minimal:
+                description: In `teamId`, enter a team's `id`.
+                value:
+                  teamId: TEAM_ID
+                  role: editor
+              In the project and all its environments:
+                description: In `teamId`, enter a team's `id`.
+                value:
+                  teamId: TEAM_ID
+                  role: editor
+                  allEnvironments: true
+      responses:
+        "201":
+          description: Created
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            Location:
+              $ref: "#/components/headers/Location"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamRoleDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          description: "`project-not-found`: Project not found. `team-not-found`: Team not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/role-exists"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Grant a role to a team
+      tags:
+        - Roles
+    patch:
+      description: Requires the `admin` role.
+      operationId: changeTeamRole
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/teamId-85830"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ChangeRoleDto"
+            examples:
+              Minimal:
+                value:
+                  role: viewer
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamRoleDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found-70f78"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Change the role of a team
+      tags:
+        - Roles
+    delete:
+      description: Takes effect immediately, including in the project's environments. Requires the `admin` role.
+      operationId: revokeTeamRole
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/teamId-85830"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found-70f78"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Revoke the role of a team
+      tags:
+        - Roles
   /v1/projects/{projectId}/group-roles:
     get:
       description: Not paginated. A user's effective role is the highest of their own role and the roles of their groups. Requires the `viewer` role.
@@ -6552,7 +7091,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the group roles of a project
@@ -6612,7 +7151,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6670,7 +7209,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6712,7 +7251,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6777,14 +7316,14 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List projects
       tags:
         - Projects
     post:
-      description: The response includes the project's API key, which is returned only once. Available only to system administrators.
+      description: The response includes the project's API key, which is returned only once. Requires a logged-in system administrator. With `like`, the source's admins can also create a project if it has `adminsCopyProject`, and so can a manage token whose user may.
       operationId: createProject
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -6798,6 +7337,11 @@ paths:
               Minimal:
                 value:
                   name: shop
+              Like another project:
+                description: In `like`, enter a project's `id`.
+                value:
+                  name: checkout
+                  like: PROJECT_ID
       responses:
         "201":
           description: Created
@@ -6818,14 +7362,12 @@ paths:
           $ref: "#/components/responses/unauthenticated"
         "403":
           $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`name-taken`: Name already in use."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
+          $ref: "#/components/responses/name-taken-128d3"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -6837,7 +7379,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6889,7 +7431,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a project
@@ -6938,11 +7480,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`name-taken`: Name already in use. `version-conflict`: Version conflict."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
+          $ref: "#/components/responses/name-taken-128d3"
         "412":
           $ref: "#/components/responses/version-conflict"
         "413":
@@ -7158,7 +7696,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7199,7 +7737,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List API keys
@@ -7250,7 +7788,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7292,7 +7830,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get your permissions in a project
@@ -7329,7 +7867,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the current user
@@ -7371,7 +7909,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the roles of a user
@@ -7413,7 +7951,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the members of a project
@@ -7640,7 +8178,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the display names of SSO users
@@ -7883,7 +8421,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List your sessions
@@ -7981,7 +8519,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List users
@@ -8091,7 +8629,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a user
@@ -8282,7 +8820,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8335,7 +8873,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the names of deleted users
@@ -8375,7 +8913,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8640,7 +9178,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Compare projects, environments or points in time
@@ -8813,7 +9351,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List values by environment
@@ -8853,7 +9391,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Check whether values have changed
@@ -9006,7 +9544,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List projects with their environments and connected services
@@ -9232,7 +9770,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List instances
@@ -9296,7 +9834,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9388,7 +9926,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List audit records
@@ -9425,7 +9963,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Verify the audit log
@@ -9462,7 +10000,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the Redis mirror status
@@ -9505,7 +10043,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Rebuild the Redis mirror
@@ -9549,7 +10087,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Take a backup
@@ -9673,6 +10211,8 @@ tags:
     description: JSON Schemas that configs are validated against.
   - name: Secrets
     description: Encrypted values that configs reference and only services can read.
+  - name: Teams
+    description: A team is a named set of users. It can have roles in projects, and be an approver.
   - name: Users
     description: Manage the users of the admin API and the console.
   - name: Webhooks
@@ -14050,6 +14590,18 @@ components:
         - defaultStages
         - canMakeEmergency
         - blockedSchedules
+    NamedTeamDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+      required:
+        - id
+        - name
     ProtectionDto:
       type: object
       properties:
@@ -14080,10 +14632,15 @@ components:
         approvers:
           example:
             - group:sre
-          description: Present if only these users (`user:ID`) and SSO groups (`group:NAME`) can review changes.
+          description: Present if only these users (`user:ID`), teams (`team:ID`) and SSO groups (`group:NAME`) can review changes.
           type: array
           items:
             type: string
+        approverTeams:
+          description: The names of the teams in `approvers`, if it has any.
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedTeamDto"
       required:
         - approvals
         - undoHours
@@ -14117,10 +14674,16 @@ components:
           maxItems: 50
           example:
             - group:sre
-          description: "The only users and SSO groups that can review changes: email addresses, `user:ID` or `group:NAME`. An empty list lets everyone with the role review. Unchanged if omitted."
+          description: "The only users, teams and SSO groups that can review changes: email addresses, `user:ID`, `team:ID`, `team:NAME` or `group:NAME`. An empty list lets everyone with the role review. Unchanged if omitted."
           type: array
           items:
             type: string
+          x-nullable: true
+        approverTeams:
+          description: Ignored, so that you can send back what you read.
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedTeamDto"
           x-nullable: true
       required:
         - approvals
@@ -15578,6 +16141,11 @@ components:
           example: 0
           description: "Projects with the same number differ only in `projectId`: they wait for the same users."
           format: int64
+        teams:
+          description: The teams through which members can approve, if any.
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedTeamDto"
       required:
         - projectId
         - role
@@ -15772,132 +16340,6 @@ components:
       required:
         - items
         - nextCursor
-    CreateEnvironmentDto:
-      type: object
-      properties:
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Settings of the checkout service
-          x-omitempty: true
-        name:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: production
-          description: Must be unique within the project. Leading and trailing whitespace is trimmed.
-      required:
-        - name
-    CreatedProjectDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        deletedAt:
-          type: string
-          format: date-time
-          description: When it was deleted. Only with `deleted=true`.
-        deletedBy:
-          type: string
-          nullable: true
-          description: The ID of the user who deleted it. Only with `deleted=true`.
-        deletedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The name of the user who deleted it. Only with `deleted=true`.
-        restorableUntil:
-          type: string
-          format: date-time
-          description: The deadline for restoring it. Only with `deleted=true`.
-        id:
-          type: string
-          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-        name:
-          type: string
-          example: checkout
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Settings of the checkout service
-        apiKeyHint:
-          type: string
-          example: QrSt
-          description: The last characters of the default API key.
-        parentId:
-          type: string
-          nullable: true
-          example: null
-          description: For an environment, the ID of its base project.
-        environment:
-          type: string
-          nullable: true
-          example: null
-          description: For an environment, its name.
-        myRole:
-          type: string
-          enum:
-            - admin
-            - editor
-            - viewer
-            - null
-          nullable: true
-          example: admin
-          description: Your role in the project. Null for a system administrator without one.
-        parentName:
-          type: string
-          nullable: true
-          example: null
-          description: For an environment, the name of its base project. Present only in lists.
-        isProtected:
-          type: boolean
-          example: false
-          description: Whether changes require approval. Present only in lists.
-        hasEnvironments:
-          type: boolean
-          example: false
-          description: Whether the project has environments, even if you have no role in them. Present only in lists.
-        apiKey:
-          type: string
-          pattern: ^cfg_[A-Za-z0-9_-]{43}$
-          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
-          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key.
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - id
-        - name
-        - description
-        - apiKeyHint
-        - parentId
-        - environment
-        - myRole
     PromoteDto:
       type: object
       properties:
@@ -17329,6 +17771,323 @@ components:
         - expiresAt
         - lastUsedOn
         - createdAt
+    TeamDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+        memberCount:
+          type: integer
+          example: 6
+          format: int64
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - memberCount
+    PageOfTeamDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    CreateTeamDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: payments
+          description: Must be unique among teams. Leading and trailing whitespace is trimmed.
+      required:
+        - name
+    TeamProjectDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        projectName:
+          type: string
+          example: checkout
+        parentId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: For an environment, the ID of its base project.
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+        parentName:
+          type: string
+          example: checkout
+          description: For an environment, the name of its base project.
+      required:
+        - projectId
+        - projectName
+        - role
+    TeamMemberDto:
+      type: object
+      properties:
+        userId:
+          type: string
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        email:
+          type: string
+          format: email
+          example: ada@example.com
+      required:
+        - userId
+        - email
+    TeamDetailDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+        memberCount:
+          type: integer
+          example: 6
+          format: int64
+        roles:
+          description: The team's roles in the projects that you can see.
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamProjectDto"
+        members:
+          description: Sorted by email address.
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamMemberDto"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - memberCount
+        - roles
+        - members
+    TeamWithRolesDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+        memberCount:
+          type: integer
+          example: 6
+          format: int64
+        roles:
+          description: The team's roles in the projects that you can see.
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamProjectDto"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - memberCount
+        - roles
+    PageOfTeamWithRolesDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamWithRolesDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    TeamRoleDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        teamId:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        teamName:
+          type: string
+          example: payments
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - projectId
+        - teamId
+        - teamName
+        - role
+    PageOfTeamRoleDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamRoleDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    GrantTeamRoleDto:
+      type: object
+      properties:
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+        teamId:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+          description: To find it, use `GET /v1/teams?name=NAME`.
+        allEnvironments:
+          type: boolean
+          example: true
+          description: Sets the role in the project and all of its environments atomically, replacing any roles that the team has there. Requires the `admin` role in each.
+      required:
+        - role
+        - teamId
+    ChangeRoleDto:
+      type: object
+      properties:
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+      required:
+        - role
     GroupRoleDto:
       type: object
       properties:
@@ -17415,24 +18174,6 @@ components:
             - $ref: "#/components/schemas/RoleName"
       required:
         - role
-    CreateProjectDto:
-      type: object
-      properties:
-        name:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: checkout
-          description: Must be unique. Leading and trailing whitespace is trimmed.
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Settings of the checkout service
-          x-omitempty: true
-      required:
-        - name
     UpdateProjectDto:
       type: object
       properties:
@@ -17574,7 +18315,11 @@ components:
           type: string
           nullable: true
           example: shop-developers
-          description: The SSO group that grants you this role, or null if it was granted to you directly.
+          description: The SSO group that grants you this role, or null if it was granted to you directly or through a team.
+        team:
+          description: Present if a team grants you this role.
+          allOf:
+            - $ref: "#/components/schemas/NamedTeamDto"
         isAdmin:
           type: boolean
           description: Whether you are a system administrator.
@@ -17720,6 +18465,23 @@ components:
       required:
         - group
         - role
+    RoleOfTeamDto:
+      type: object
+      properties:
+        teamId:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        teamName:
+          type: string
+          example: payments
+        role:
+          example: admin
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+      required:
+        - teamId
+        - teamName
+        - role
     RoleDto:
       type: object
       properties:
@@ -17763,6 +18525,10 @@ components:
           description: A higher role that the user has through an SSO group, if any. Returned only in lists.
           allOf:
             - $ref: "#/components/schemas/RoleOfGroupDto"
+        higherTeam:
+          description: Replaces `higher` if the user's highest role comes from a team. Returned only in lists.
+          allOf:
+            - $ref: "#/components/schemas/RoleOfTeamDto"
       required:
         - modIndex
         - createdAt
@@ -17804,15 +18570,6 @@ components:
           maxLength: 254
           example: ada@example.com
           description: The user's email address. Provide either this or `userId`.
-      required:
-        - role
-    ChangeRoleDto:
-      type: object
-      properties:
-        role:
-          example: editor
-          allOf:
-            - $ref: "#/components/schemas/RoleName"
       required:
         - role
     PersonNameDto:
@@ -19740,6 +20497,200 @@ components:
         - unreachableNodes
         - startingNodes
         - items
+    CreateProjectDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: checkout
+          description: Must be unique. Leading and trailing whitespace is trimmed.
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Settings of the checkout service
+          x-omitempty: true
+        like:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: The ID of a project whose environments, roles, protections, safeguards and `editorsCreateConfigs` are copied atomically. Configs, secrets, API keys, webhooks, Prometheus checks and retention policies are not copied.
+      required:
+        - name
+    CopiedEnvironmentDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        name:
+          type: string
+          example: production
+        isProtected:
+          type: boolean
+          example: true
+          description: Whether changes require approval.
+        apiKey:
+          type: string
+          pattern: ^cfg_[A-Za-z0-9_-]{43}$
+          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
+          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key. With `like`, it is returned only where you are an admin of the copy.
+      required:
+        - id
+        - name
+        - isProtected
+    CreatedProjectDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        deletedAt:
+          type: string
+          format: date-time
+          description: When it was deleted. Only with `deleted=true`.
+        deletedBy:
+          type: string
+          nullable: true
+          description: The ID of the user who deleted it. Only with `deleted=true`.
+        deletedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The name of the user who deleted it. Only with `deleted=true`.
+        restorableUntil:
+          type: string
+          format: date-time
+          description: The deadline for restoring it. Only with `deleted=true`.
+        id:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        name:
+          type: string
+          example: checkout
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Settings of the checkout service
+        apiKeyHint:
+          type: string
+          example: QrSt
+          description: The last characters of the default API key.
+        parentId:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, the ID of its base project.
+        environment:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, its name.
+        myRole:
+          type: string
+          enum:
+            - admin
+            - editor
+            - viewer
+            - null
+          nullable: true
+          example: admin
+          description: Your role in the project. Null for a system administrator without one.
+        parentName:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, the name of its base project. Present only in lists.
+        isProtected:
+          type: boolean
+          example: false
+          description: Whether changes require approval. Present only in lists.
+        hasEnvironments:
+          type: boolean
+          example: false
+          description: Whether the project has environments, even if you have no role in them. Present only in lists.
+        apiKey:
+          type: string
+          pattern: ^cfg_[A-Za-z0-9_-]{43}$
+          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
+          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key. With `like`, it is returned only where you are an admin of the copy.
+        environments:
+          description: "With `like`: the new environments, by name."
+          type: array
+          items:
+            $ref: "#/components/schemas/CopiedEnvironmentDto"
+        leftOut:
+          type: array
+          example:
+            - configs
+            - webhooks
+          description: "With `like`: what the source or its environments have, and the copy does not."
+          items:
+            type: string
+            enum:
+              - configs
+              - secrets
+              - api-keys
+              - webhooks
+              - checks
+              - retention
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - description
+        - apiKeyHint
+        - parentId
+        - environment
+        - myRole
+    CreateEnvironmentDto:
+      type: object
+      properties:
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Settings of the checkout service
+          x-omitempty: true
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: production
+          description: Must be unique within the project. Leading and trailing whitespace is trimmed.
+        like:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+          description: The ID of another environment of the project, in which you have a role. Its roles, protection, safeguards and `editorsCreateConfigs` are copied atomically. Prometheus checks and the roles of the base project are not.
+      required:
+        - name
     RestoreProjectDto:
       type: object
       properties:
@@ -20654,6 +21605,20 @@ components:
       description: "Refuse a change that has a risk: return 409 `risky-change` with the `warnings`, and write nothing."
       schema:
         type: boolean
+    teamId:
+      name: teamId
+      required: true
+      in: path
+      schema:
+        type: string
+    teamId-85830:
+      name: teamId
+      required: true
+      in: query
+      description: To find it, use `GET /v1/teams?name=NAME`.
+      schema:
+        example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        type: string
     useDefaultLabel:
       name: useDefaultLabel
       required: false
@@ -20787,8 +21752,14 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
+    name-taken-128d3:
+      description: "`name-taken`: Name already in use. `version-conflict`: Version conflict."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
     no-leader:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
       content:
         application/problem+json:
           schema:
@@ -20799,8 +21770,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    no-leader-146e9:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+    no-leader-48ee5:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
       content:
         application/problem+json:
           schema:
@@ -20849,6 +21820,12 @@ components:
             $ref: "#/components/schemas/ProblemDto"
     project-not-found-6778b:
       description: "`project-not-found`: Project not found. `webhook-not-found`: Webhook not found. `delivery-not-found`: Delivery not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    project-not-found-70f78:
+      description: "`project-not-found`: Project not found. `team-not-found`: Team not found. `role-not-found`: Role not found."
       content:
         application/problem+json:
           schema:
@@ -20957,6 +21934,18 @@ components:
             $ref: "#/components/schemas/ProblemDto"
     stages-required-5bdd5:
       description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    team-not-found:
+      description: "`team-not-found`: Team not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    team-not-found-6ea15:
+      description: "`team-not-found`: Team not found. `user-not-found`: User not found."
       content:
         application/problem+json:
           schema:

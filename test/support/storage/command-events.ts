@@ -29,6 +29,8 @@ const revokedRoles = ({ changes }: AppliedEntry): number =>
 const affectedProjects = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, after }) => table.name === deletions.name || (table.name === projects.name && !after))
     .length;
+const createdProjects = ({ changes }: AppliedEntry): number =>
+  changes.filter(({ table, before }) => table.name === projects.name && !before).length;
 const createdUsers = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, before, after }) => table.name === users.name && !before && after).length;
 const endedSessions = ({ changes }: AppliedEntry): number =>
@@ -86,6 +88,12 @@ export const commandsWithoutEvents: readonly string[] = [
   'user.unlink',
   'group-role.set',
   'group-role.revoke',
+  'team.create',
+  'team.delete',
+  'team.add-member',
+  'team.remove-member',
+  'team-role.set',
+  'team-role.revoke',
   // These purge resources that were soft-deleted at least a day ago.
   'project.remove-part',
   'project.remove',
@@ -117,6 +125,8 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'session.purge-expired': ({ purged }) => repeatEvent(purged, 'session.ended'),
   'project.create': ['project.created'],
   'environment.create': ['project.created'],
+  'environment.create-like': ['project.created'],
+  'project.create-like': (_result, applied) => repeatEvent(createdProjects(applied), 'project.created'),
   'project.update': ['project.updated'],
   // Environments are deleted and restored with their project.
   'project.delete': (_result, applied) => repeatEvent(affectedProjects(applied), 'project.deleted'),

@@ -31,6 +31,12 @@ export function projectNamesOf(state: StateView, projectId: string) {
   return { projectId, projectName, ...(parentId !== null && { parentName: requireProject(state, parentId).name }) };
 }
 
+/** Returns `PROJECT` or `PROJECT/ENVIRONMENT`, for messages. */
+export function qualifiedNameOf(state: StateView, projectId: string): string {
+  const { projectName, parentName } = projectNamesOf(state, projectId);
+  return parentName === undefined ? projectName : `${parentName}/${projectName}`;
+}
+
 export function requireProject(state: StateView, projectId: string): ProjectEntity {
   return state.of(projects).get(projectId) ?? reject('project-not-found');
 }

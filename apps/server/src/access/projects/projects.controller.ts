@@ -1,6 +1,6 @@
 import { Body, Controller, Delete, Get, Header, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { Created, CreatedAt, WithEtag } from '../../common/http/response.interceptor';
+import { CreatedAt, WithEtag } from '../../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
@@ -8,7 +8,6 @@ import { AllowManageTokens, Executes, AllowApiTokens, Requires } from '../../sto
 import { projectRole } from '../roles/roles.permissions';
 import { anyUser } from '../users/users.permissions';
 import { createApiKey } from './commands/create-api-key.command';
-import { createProject } from './commands/create-project.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { revokeApiKey } from './commands/revoke-api-key.command';
 import { updateProject } from './commands/update-project.command';
@@ -17,8 +16,6 @@ import { projectEtag } from './project.rules';
 import {
   CreateApiKeyDto,
   CreatedApiKeyDto,
-  CreatedProjectDto,
-  CreateProjectDto,
   ListProjectsQuery,
   ProjectDto,
   ProjectPermissionsDto,
@@ -50,21 +47,6 @@ export class ProjectsController {
   @Reads(PageOf(ProjectDto), { list: true })
   list(@Query() query: ListProjectsQuery, @Ctx() context: RequestContext) {
     return this.projects.list(query, context);
-  }
-
-  @Post()
-  @Executes(createProject)
-  @Created(({ id }: ProjectDto) => `/v1/projects/${id}`, projectEtag)
-  @Header('Cache-Control', 'no-store')
-  @ApiOperation({
-    operationId: 'createProject',
-    summary: 'Create a project',
-    description:
-      "The response includes the project's API key, which is returned only once. Available only to system administrators.",
-  })
-  @Writes(CreatedProjectDto, { status: 201, problems: ['name-taken'] })
-  create(@Body() dto: CreateProjectDto, @Ctx() context: RequestContext) {
-    return this.projects.create(dto, context);
   }
 
   @Get(':projectId')

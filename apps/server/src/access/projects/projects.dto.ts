@@ -5,10 +5,11 @@ import { DryRunQuery } from '../../common/http/deletion-preview';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { IsName, nameSchema } from '../../common/http/validation/is-name';
 import { SearchQuery } from '../../common/http/pagination/page';
+import { NamedTeamDto } from '../roles/named-team.dto';
 import type { RoleName } from '../roles/role.entity';
 import { roleNames } from '../roles/role.rules';
 import { UserDto } from '../users/users.dto';
-import { IsStringUpTo } from '../../common/http/validation/bounds';
+import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import type { Ability } from './project-abilities';
 import { abilities } from './project-abilities';
 
@@ -46,6 +47,16 @@ export class CreateProjectDto {
   @IsOptional()
   @IsStringUpTo(2000)
   readonly description?: string | null;
+
+  @ApiPropertyOptional({
+    example: exampleProjectId,
+    description:
+      'The ID of a project whose environments, roles, protections, safeguards and `editorsCreateConfigs` are ' +
+      'copied atomically. Configs, secrets, API keys, webhooks, Prometheus checks and retention policies are not copied.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsNonEmptyStringUpTo(200)
+  readonly like?: string;
 }
 
 export class UpdateProjectDto {
@@ -150,9 +161,42 @@ export class ProjectDto extends RestorableDto {
   readonly hasEnvironments?: boolean;
 }
 
-export class CreatedProjectDto extends ProjectDto {
-  @ApiPropertyOptional(apiKeyProperty)
+const newApiKeyProperty = {
+  ...apiKeyProperty,
+  description: `${apiKeyProperty.description} With \`like\`, it is returned only where you are an admin of the copy.`,
+};
+
+export class CopiedEnvironmentDto {
+  @ApiProperty({ example: '5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41' })
+  readonly id: string;
+
+  @ApiProperty({ example: 'production' })
+  readonly name: string;
+
+  @ApiProperty({ example: true, description: 'Whether changes require approval.' })
+  readonly isProtected: boolean;
+
+  @ApiPropertyOptional(newApiKeyProperty)
   readonly apiKey?: string;
+}
+
+export const leftOutKinds = ['configs', 'secrets', 'api-keys', 'webhooks', 'checks', 'retention'] as const;
+export type LeftOutKind = (typeof leftOutKinds)[number];
+
+export class CreatedProjectDto extends ProjectDto {
+  @ApiPropertyOptional(newApiKeyProperty)
+  readonly apiKey?: string;
+
+  @ApiPropertyOptional({ type: [CopiedEnvironmentDto], description: 'With `like`: the new environments, by name.' })
+  readonly environments?: readonly CopiedEnvironmentDto[];
+
+  @ApiPropertyOptional({
+    enum: leftOutKinds,
+    isArray: true,
+    example: ['configs', 'webhooks'],
+    description: 'With `like`: what the source or its environments have, and the copy does not.',
+  })
+  readonly leftOut?: readonly LeftOutKind[];
 }
 
 export class RegenerateApiKeyDto {
@@ -244,9 +288,13 @@ export class ProjectPermissionsDto {
     type: String,
     nullable: true,
     example: 'shop-developers',
-    description: 'The SSO group that grants you this role, or null if it was granted to you directly.',
+    description:
+      'The SSO group that grants you this role, or null if it was granted to you directly or through a team.',
   })
   readonly group: string | null;
+
+  @ApiPropertyOptional({ type: NamedTeamDto, description: 'Present if a team grants you this role.' })
+  readonly team?: NamedTeamDto;
 
   @ApiProperty({ description: 'Whether you are a system administrator.', example: false })
   readonly isAdmin: boolean;

@@ -30,6 +30,7 @@ import {
   protectionProjectRef,
   protections,
   roleProjectRef,
+  teamRoleProjectRef,
 } from './projects.table';
 
 export const projectsFeature: Feature = {
@@ -56,6 +57,7 @@ export const projectsFeature: Feature = {
     environmentParentRef,
     protectionProjectRef,
     groupRoleProjectRef,
+    teamRoleProjectRef,
     namedApiKeyProjectRef,
     delegationProjectRef,
   ],

@@ -12,6 +12,7 @@ import { toDeletionView } from '../../storage/consensus/deletions/deletion.rules
 import { actorName } from '../roles/actor-name.rules';
 import { highestRole } from '../roles/role.rules';
 import { requireMember, roleOf, visibleProjectIds } from '../roles/roles.permissions';
+import { nameTeams } from '../roles/team.rules';
 import { generateApiKey } from './api-key';
 import { defaultKeyName } from './api-key-grant';
 import { createApiKey } from './commands/create-api-key.command';
@@ -116,9 +117,11 @@ export class ProjectsService {
   permissions(projectId: string, context: RequestContext): ProjectPermissionsDto {
     const { state } = this.consensus;
     const { actor, role } = requireMember(state, context, projectId);
+    const source = context.token ? null : highestRole(state, projectId, actor.id);
     return {
       role,
-      group: (context.token ? null : highestRole(state, projectId, actor.id)?.group) ?? null,
+      group: source?.group ?? null,
+      ...(source?.teamId !== undefined && { team: nameTeams(state, [source.teamId])[0] }),
       isAdmin: actor.isAdmin,
       permissions: abilitiesOf(state, context, projectId),
       mayCopy: !environmentOf(state, projectId) && mayCopyProject(state, context, projectId),

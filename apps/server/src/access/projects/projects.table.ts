@@ -1,6 +1,7 @@
 import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
 import { deletedWith, defineTable, stamps } from '../../storage/consensus/state/table-definition';
 import { groupRoles, roles } from '../roles/roles.table';
+import { teamRoles } from '../roles/teams.table';
 import { ApiKeyEntity } from './api-key.entity';
 import { DelegationEntity } from './delegation.entity';
 import { EnvironmentEntity } from './environment.entity';
@@ -79,6 +80,8 @@ export const environmentParentRef: ReferenceDefinition<EnvironmentEntity, Projec
 };
 
 export const groupRoleProjectRef = deletedWithProject(groupRoles);
+
+export const teamRoleProjectRef = deletedWithProject(teamRoles);
 
 /** Declared here because `roles/` must not depend on `projects/`. */
 export const roleProjectRef = deletedWithProject(roles);

@@ -2,6 +2,7 @@ import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
 import type { VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
+import { isTeamMember } from '../roles/team.rules';
 import { userGroups } from '../users/user-groups.table';
 import { parseProjectName } from './environment.rules';
 import type { EmergencyRole, ProtectionEntity } from './protection.entity';
@@ -19,7 +20,7 @@ export const protectionOf = (state: StateView, projectId: string): ProtectionEnt
 /** `approvers` and `secrets` need this cluster version, as do change requests that rotate a secret. */
 export const extendedProtection = { since: 6 } as const satisfies VersionChain;
 
-/** Returns entries of the form `user:ID` or `group:NAME`. With an empty list, the role alone decides who may approve. */
+/** Returns `user:ID`, `team:ID` and `group:NAME` entries. With an empty list, the role alone decides who may approve. */
 export const listedApproversOf = (protection: Pick<ProtectionEntity, 'approvers'> | undefined): readonly string[] =>
   JSON.parse(protection?.approvers ?? '[]') as string[];
 
@@ -27,12 +28,19 @@ export const userIdOf = (approver: string): string | undefined => /^user:(.+)$/s
 
 export const groupOf = (approver: string): string | undefined => /^group:(.+)$/s.exec(approver)?.[1];
 
+export const teamIdOf = (approver: string): string | undefined => /^team:(.+)$/s.exec(approver)?.[1];
+
+export const listedTeamIdsOf = (protection: Pick<ProtectionEntity, 'approvers'> | undefined): readonly string[] =>
+  listedApproversOf(protection).flatMap((approver) => teamIdOf(approver) ?? []);
+
 /** Returns whether the project has no list of approvers, or the user is on it. Administrators are no exception. */
 export function passesApproverList(state: StateView, projectId: string, userId: string | null): boolean {
   const listed = listedApproversOf(protectionOf(state, projectId));
   if (listed.length === 0) return true;
   if (userId === null) return false;
   return listed.some((approver) => {
+    const teamId = teamIdOf(approver);
+    if (teamId !== undefined) return isTeamMember(state, teamId, userId);
     const group = groupOf(approver);
     return group === undefined ? userIdOf(approver) === userId : state.of(userGroups).get(userId, group) !== undefined;
   });

@@ -4,6 +4,7 @@ import type { UserEntity } from '../users/user.entity';
 import type { RoleEntity, RoleName } from './role.entity';
 import { userGroups } from '../users/user-groups.table';
 import { groupRoles, roles } from './roles.table';
+import { teamMembers, teamRoles } from './teams.table';
 
 export const roleNames = ['admin', 'editor', 'viewer'] as const satisfies readonly RoleName[];
 
@@ -18,23 +19,29 @@ export const lesserRole = (ownRole: RoleName, maxRole: string): RoleName | null 
   return limit ? (includesRole(ownRole, limit) ? limit : ownRole) : null;
 };
 
-/** A user's role in a project, and the group that grants it. The group is null for a directly assigned role. */
+/** A user's role in a project, and the group or team that grants it. A directly assigned role has neither. */
 export interface EffectiveRole {
   readonly role: RoleName;
   readonly group: string | null;
+  readonly teamId?: string;
 }
 
-/** Returns the user's highest role in the project. A direct role takes precedence over the same role from a group. */
+/** Returns the user's highest role in the project. Among equal roles, a direct one comes first, and a team's last. */
 export function highestRole(state: StateView, projectId: string, userId: string): EffectiveRole | null {
   const direct = state.of(roles).get(projectId, userId);
   let highest: EffectiveRole | null = direct ? { role: direct.role, group: null } : null;
   for (const { group, role } of state.of(groupRoles).list('byProject', [projectId]))
     if (!(highest && includesRole(highest.role, role)) && state.of(userGroups).get(userId, group))
       highest = { role, group };
+  // This visits the user's teams, because a shared project can have a role for every team of the company.
+  for (const { teamId } of state.of(teamMembers).list('byUser', [userId])) {
+    const role = state.of(teamRoles).get(projectId, teamId)?.role;
+    if (role && !(highest && includesRole(highest.role, role))) highest = { role, group: null, teamId };
+  }
   return highest;
 }
 
-/** Returns the user's highest role in the project, whether direct or through a group. */
+/** Returns the user's highest role in the project, whether direct or through a group or team. */
 export const roleIn = (state: StateView, projectId: string, userId: string): RoleName | null =>
   highestRole(state, projectId, userId)?.role ?? null;
 

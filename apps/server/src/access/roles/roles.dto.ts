@@ -2,6 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, ValidateIf } from 'class-validator';
 import { StampedDto } from '../../common/http/stamped.dto';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
+import { exampleTeamId } from './named-team.dto';
 import type { RoleName } from './role.entity';
 import { roleNames } from './role.rules';
 
@@ -40,6 +41,18 @@ export class RoleOfGroupDto {
   readonly role: RoleName;
 }
 
+/** A role granted through a team. */
+export class RoleOfTeamDto {
+  @ApiProperty({ example: exampleTeamId })
+  readonly teamId: string;
+
+  @ApiProperty({ example: 'payments' })
+  readonly teamName: string;
+
+  @ApiProperty({ enum: roleNames, enumName: 'RoleName', example: 'admin' })
+  readonly role: RoleName;
+}
+
 export class RoleDto extends StampedDto {
   @ApiProperty({ example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22' })
   readonly projectId: string;
@@ -58,4 +71,10 @@ export class RoleDto extends StampedDto {
     description: 'A higher role that the user has through an SSO group, if any. Returned only in lists.',
   })
   readonly higher?: RoleOfGroupDto;
+
+  @ApiPropertyOptional({
+    type: RoleOfTeamDto,
+    description: "Replaces `higher` if the user's highest role comes from a team. Returned only in lists.",
+  })
+  readonly higherTeam?: RoleOfTeamDto;
 }

@@ -12,6 +12,7 @@ import { userGroups } from '../users/user-groups.table';
 import type { RoleName } from './role.entity';
 import { includesRole, lesserRole, roleIn } from './role.rules';
 import { groupRoles, roles } from './roles.table';
+import { teamMembers, teamRoles } from './teams.table';
 
 /** Requires at least this role in the project, or a system administrator. Implemented in `projects/`. */
 export const projectRole = (required: RoleName): Permission => ({ rule: 'project-role', argument: required });
@@ -49,16 +50,21 @@ export function visibleProjectIds(state: StateView, caller: Caller, after?: stri
     .sort();
 }
 
-/** Yields the IDs of the projects in which the user has a direct or group role, in order. */
+/** Yields the IDs of the projects in which the user has a direct, group or team role, in order. */
 export function* projectsWithRole(state: StateView, userId: string, after?: string): Generator<string> {
-  const groupProjectIds = new Set<string>();
-  for (const { group } of state.of(userGroups).list('byUser', [userId]))
-    for (const { projectId } of state.of(groupRoles).list('byGroup', [group]))
-      if (after === undefined || projectId > after) groupProjectIds.add(projectId);
+  const indirectIds = [...projectsWithIndirectRole(state, userId)].filter((id) => after === undefined || id > after);
   const afterKey = after === undefined ? undefined : encodeKey([after, userId]);
   const directRoles = state.of(roles).list('byUser', [userId], { after: afterKey });
-  if (groupProjectIds.size === 0) for (const { projectId } of directRoles) yield projectId;
-  else yield* [...new Set([...groupProjectIds, ...Array.from(directRoles, ({ projectId }) => projectId)])].sort();
+  if (indirectIds.length === 0) for (const { projectId } of directRoles) yield projectId;
+  else yield* [...new Set([...indirectIds, ...Array.from(directRoles, ({ projectId }) => projectId)])].sort();
+}
+
+/** Yields the IDs of the projects in which the user's groups and teams have a role. IDs can repeat. */
+function* projectsWithIndirectRole(state: StateView, userId: string): Generator<string> {
+  for (const { group } of state.of(userGroups).list('byUser', [userId]))
+    for (const { projectId } of state.of(groupRoles).list('byGroup', [group])) yield projectId;
+  for (const { teamId } of state.of(teamMembers).list('byUser', [userId]))
+    for (const { projectId } of state.of(teamRoles).list('byTeam', [teamId])) yield projectId;
 }
 
 /** Returns the actor if they are a project member or a system administrator. Anyone else gets `project-not-found`. */
@@ -72,6 +78,10 @@ export function requireMember(
   if (role === null && !actor.isAdmin) reject('project-not-found');
   return { actor, role };
 }
+
+/** Returns whether the caller is an admin of the project or a system administrator. */
+export const isProjectAdmin = (state: StateView, caller: Caller, projectId: string): boolean =>
+  requireActor(state, caller).isAdmin || roleOf(state, caller, projectId) === 'admin';
 
 export function requireProjectRole(state: StateView, caller: Caller, projectId: string, required: RoleName): void {
   const { actor, role } = requireMember(state, caller, projectId);

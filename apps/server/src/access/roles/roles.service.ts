@@ -19,6 +19,7 @@ import type { RoleView } from './role.rules';
 import { highestRole, withEmail } from './role.rules';
 import type { GrantRoleDto, RoleDto } from './roles.dto';
 import { roles } from './roles.table';
+import { requireTeam } from './team.rules';
 
 @Injectable()
 export class RolesService {
@@ -33,7 +34,7 @@ export class RolesService {
     return toPage(
       state.of(roles).list('byProject', [projectId], { after }),
       { limit, maxBytes: this.settings.maxResponseBytes },
-      (role) => ({ ...withEmail(role, requireUser(state, role.userId)), ...this.#higherGroupRole(role) }),
+      (role) => ({ ...withEmail(role, requireUser(state, role.userId)), ...this.#higherRole(role) }),
       ({ userId }) => [userId],
     );
   }
@@ -56,8 +57,10 @@ export class RolesService {
     await this.#withEtagInRejection(projectId, userId, context, this.consensus.execute(revokeRole, payload, context));
   }
 
-  #higherGroupRole({ projectId, userId }: RoleEntity): Pick<RoleDto, 'higher'> {
-    const { role, group } = highestRole(this.consensus.state, projectId, userId) ?? {};
+  #higherRole({ projectId, userId }: RoleEntity): Pick<RoleDto, 'higher' | 'higherTeam'> {
+    const { state } = this.consensus;
+    const { role, group, teamId } = highestRole(state, projectId, userId) ?? {};
+    if (role && teamId) return { higherTeam: { teamId, teamName: requireTeam(state, teamId).name, role } };
     return role && group ? { higher: { group, role } } : {};
   }
 

@@ -7,11 +7,13 @@ import { requireProject } from '../projects/project.rules';
 import { apiKeys, delegations, namedApiKeys, projects } from '../projects/projects.table';
 import { protectionOf } from '../projects/protection.rules';
 import { groupRoles, roles } from '../roles/roles.table';
+import { teamRoles } from '../roles/teams.table';
 
 /** The tables that decide who can approve changes or read secrets in a project, with their names in messages. */
 const accessTables: ReadonlyMap<string, string> = new Map([
   [roles.name, 'roles'],
   [groupRoles.name, 'roles'],
+  [teamRoles.name, 'roles'],
   [apiKeys.name, 'API keys'],
   [namedApiKeys.name, 'API keys'],
   [delegations.name, 'delegation'],

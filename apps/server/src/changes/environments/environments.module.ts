@@ -12,6 +12,6 @@ import { SourceOverrides } from './source-overrides';
   imports: [ConfigsModule, ChangesetApiModule],
   controllers: [EnvironmentsController, PromotionsController],
   providers: [EnvironmentsService, PromotedChanges, PromotionsService, SourceOverrides],
-  exports: [PromotionsService],
+  exports: [EnvironmentsService, PromotionsService],
 })
 export class EnvironmentsModule {}

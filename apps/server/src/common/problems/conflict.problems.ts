@@ -45,6 +45,11 @@ export const conflictProblems = {
     title: 'User is already a project member',
     explanation: 'A user has one role per project. Use PATCH to change it.',
   },
+  'team-in-use': {
+    status: 409,
+    title: 'Team in use',
+    explanation: 'The team has a role or is an approver. Revoke its roles and replace it as an approver first.',
+  },
   'schema-id-taken': {
     status: 409,
     title: 'Schema $id already in use',

@@ -146,6 +146,11 @@ export const requestProblems = {
     title: 'API key not found',
     explanation: 'The project has no API key with this name. Each environment has its own keys.',
   },
+  'team-not-found': {
+    status: 404,
+    title: 'Team not found',
+    explanation: 'No team has this ID, or you are neither in the team nor in one of its projects.',
+  },
   'role-not-found': {
     status: 404,
     title: 'Role not found',

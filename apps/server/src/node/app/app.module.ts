@@ -34,6 +34,7 @@ import { InstancesModule } from '../../delivery/instances/instances.module';
 import { LimitsModule } from '../../access/limits/limits.module';
 import { MirrorModule } from '../../delivery/mirror/mirror.module';
 import { OverviewModule } from '../../views/overview/overview.module';
+import { ProjectCreationModule } from '../project-creation/project-creation.module';
 import { ReadModule } from '../../delivery/read/read.module';
 import { tracesTarget } from '../../common/settings/otlp-target';
 import { RedisModule } from '../../storage/redis/redis.module';
@@ -61,6 +62,7 @@ const remainingModules = [
   OverviewModule,
   UndoModule,
   InstancesModule,
+  ProjectCreationModule,
   DeletionsModule,
   AuditModule.with(configAuditLookup),
   MirrorModule,

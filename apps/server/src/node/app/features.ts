@@ -19,6 +19,7 @@ import { schemasFeature } from '../../content/schemas/schemas.feature';
 import { secretValuesFeature } from '../../content/secret-values/secret-values.feature';
 import { secretsFeature } from '../../content/secrets/secrets.feature';
 import { ssoFeature } from '../../access/sso/sso.feature';
+import { teamsFeature } from '../../access/teams/teams.feature';
 import { tokensFeature } from '../../access/tokens/tokens.feature';
 import { usersFeature } from '../../access/users/users.feature';
 import { webhooksFeature } from '../../delivery/webhooks/webhooks.feature';
@@ -29,6 +30,7 @@ const features: readonly Feature[] = [
   authFeature,
   rolesFeature,
   projectsFeature,
+  teamsFeature,
   tokensFeature,
   ssoFeature,
   cliLoginFeature,

@@ -18,6 +18,7 @@ export const placeholders = {
   LOGIN_SECRET: { value: loginSecret, replacement: 'the secret from which the code was derived' },
   USER_ID: { value: 'USER_ID', replacement: "a user's `id`" },
   USER_EMAIL: { value: 'user@example.com', replacement: "an existing user's email address" },
+  TEAM_ID: { value: 'TEAM_ID', replacement: "a team's `id`" },
   PROJECT_ID: { value: 'PROJECT_ID', replacement: "a project's `id`" },
   ENVIRONMENT_ID: { value: 'ENVIRONMENT_ID', replacement: "an environment's `id`" },
   SCHEMA_ID: { value: 'SCHEMA_ID', replacement: "a schema's `id`" },
@@ -88,7 +89,13 @@ const access: ExampleBodies = {
   changeRole: { Minimal: { role: 'viewer' } },
   grantGroupRole: { Minimal: { group: 'shop-developers', role: 'editor' } },
   changeGroupRole: { Minimal: { role: 'viewer' } },
-  createProject: { Minimal: { name: 'shop' } },
+  createTeam: { Minimal: { name: 'payments' } },
+  grantTeamRole: {
+    Minimal: { teamId: 'TEAM_ID', role: 'editor' },
+    'In the project and all its environments': { teamId: 'TEAM_ID', role: 'editor', allEnvironments: true },
+  },
+  changeTeamRole: { Minimal: { role: 'viewer' } },
+  createProject: { Minimal: { name: 'shop' }, 'Like another project': { name: 'checkout', like: projectId } },
   updateProject: { Describe: { description: 'Settings for the shop' }, Rename: { name: 'web-shop' } },
   restoreProject: { Minimal: {}, 'With another name': { name: 'shop-restored' } },
   setDelegation: {
@@ -187,7 +194,10 @@ const changes: ExampleBodies = {
     'To a point in time': { at: pastTime },
     'One config, to just after a change': { index: logIndex, keys: [key] },
   },
-  createEnvironment: { Minimal: { name: 'production' } },
+  createEnvironment: {
+    Minimal: { name: 'production' },
+    'Like another environment': { name: 'production-eu', like: 'ENVIRONMENT_ID' },
+  },
   promote: {
     'Dry run': { dryRun: true },
     'All configs': {},

@@ -173,7 +173,7 @@ describe('the OpenAPI document, for client generators', () => {
       for (const variant of (schema['x-exact-schema'] as Schema).oneOf ?? []) expectToCover(schema, variant);
   });
 
-  it('is smaller than 600 kB as JSON', () => {
-    expect(Buffer.byteLength(JSON.stringify(published))).toBeLessThan(600_000);
+  it('is smaller than 700 kB as JSON', () => {
+    expect(Buffer.byteLength(JSON.stringify(published))).toBeLessThan(700_000);
   });
 });

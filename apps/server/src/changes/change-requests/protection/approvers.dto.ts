@@ -1,6 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsBoolean, IsIn, IsOptional } from 'class-validator';
 import type { ItemOperation } from '../../changesets/change-input';
+import { NamedTeamDto } from '../../../access/roles/named-team.dto';
 import type { RoleName } from '../../../access/roles/role.entity';
 import { IsStringUpTo } from '../../../common/http/validation/bounds';
 import { exampleSchemaId } from '../../../content/schemas/schemas.dto';
@@ -85,6 +86,9 @@ export class ProjectApproversDto {
     description: 'Projects with the same number differ only in `projectId`: they wait for the same users.',
   })
   readonly group: number;
+
+  @ApiPropertyOptional({ type: [NamedTeamDto], description: 'The teams through which members can approve, if any.' })
+  readonly teams?: readonly NamedTeamDto[];
 }
 
 export class ApproversDto {

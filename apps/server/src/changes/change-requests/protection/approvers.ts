@@ -1,10 +1,14 @@
-import { protectionOf } from '../../../access/projects/protection.rules';
+import { listedTeamIdsOf, protectionOf } from '../../../access/projects/protection.rules';
 import { projectsVisibleTo } from '../../changesets/visible-projects';
 import type { Caller } from '../../../common/caller';
 import { TimeSlicer } from '../../../common/time-slicer';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { actorName } from '../../../access/roles/actor-name.rules';
-import { groupRoles, roles } from '../../../access/roles/roles.table';
+import { memberIdsOf } from '../../../access/roles/members.rules';
+import { includesRole } from '../../../access/roles/role.rules';
+import type { NamedTeam } from '../../../access/roles/team.rules';
+import { isTeamMember, nameTeams } from '../../../access/roles/team.rules';
+import { teamRoles } from '../../../access/roles/teams.table';
 import { userGroups } from '../../../access/users/user-groups.table';
 import { users } from '../../../access/users/users.table';
 import { mayAcknowledge } from '../rules/acknowledgement.rules';
@@ -26,10 +30,18 @@ interface Review {
   readonly approvals: readonly ProjectApprovals[];
 }
 
-function* memberIdsOf(state: StateView, projectId: string): Generator<string> {
-  for (const { userId } of state.of(roles).list('byProject', [projectId])) yield userId;
-  for (const { group } of state.of(groupRoles).list('byProject', [projectId]))
-    for (const { userId } of state.of(userGroups).list('byGroup', [group])) yield userId;
+/** Returns the teams to ask: those that are listed or, without a list, have the role, and have an eligible member. */
+function findApprovingTeams(
+  state: StateView,
+  { projectId, role }: RequiredRole,
+  eligibleIds: readonly string[],
+): readonly NamedTeam[] {
+  const protection = protectionOf(state, projectId);
+  const withRole = [...state.of(teamRoles).list('byProject', [projectId])].filter((row) =>
+    includesRole(row.role, role),
+  );
+  const teamIds = protection?.approvers ? listedTeamIdsOf(protection) : withRole.map(({ teamId }) => teamId);
+  return nameTeams(state, teamIds).filter(({ id }) => eligibleIds.some((userId) => isTeamMember(state, id, userId)));
 }
 
 /** A user is a system administrator either directly or through an SSO group. */
@@ -82,7 +94,15 @@ export async function findApprovers(
       .sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
     const hasApproverList = Boolean(protectionOf(state, projectId)?.approvers);
     const administratorCount = eligibleIds.length - members.length;
-    const groupKey = JSON.stringify([role, missing, hasApproverList, administratorCount, eligibleIds.toSorted()]);
+    const teams = findApprovingTeams(state, { projectId, role }, eligibleIds);
+    const groupKey = JSON.stringify([
+      role,
+      missing,
+      hasApproverList,
+      administratorCount,
+      eligibleIds.toSorted(),
+      teams,
+    ]);
     const group = groups.get(groupKey) ?? groups.size;
     groups.set(groupKey, group);
     projects.push({
@@ -94,6 +114,7 @@ export async function findApprovers(
       administratorCount,
       isSufficient: eligibleIds.length >= missing,
       ...(hasApproverList && { hasApproverList }),
+      ...(teams.length > 0 && { teams }),
       group,
     });
   }

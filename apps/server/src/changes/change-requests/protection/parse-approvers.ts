@@ -1,13 +1,22 @@
 import { shorten } from '@config-guardian/values';
-import { listedApproversOf, protectionOf, groupOf, userIdOf } from '../../../access/projects/protection.rules';
+import {
+  listedApproversOf,
+  protectionOf,
+  groupOf,
+  teamIdOf,
+  userIdOf,
+} from '../../../access/projects/protection.rules';
+import { teamSupport } from '../../../access/roles/team.rules';
+import { teams } from '../../../access/roles/teams.table';
 import { users } from '../../../access/users/users.table';
 import { visibleCharacter } from '../../../common/http/validation/is-name';
+import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { rejectField } from '../input/body-fields';
 
 const groupNamePattern = /^\P{Cc}{1,250}$/u;
 
-/** Validates the `approvers` of a protection, and returns them as they are stored: `user:ID` or `group:NAME`. */
+/** Validates a protection's `approvers`, and returns them as they are stored: `user:ID`, `team:ID` or `group:NAME`. */
 export function parseApprovers(state: StateView, projectId: string, input: readonly unknown[]): readonly string[] {
   const current = listedApproversOf(protectionOf(state, projectId));
   const approvers = input.map((entry, position) => {
@@ -20,6 +29,8 @@ export function parseApprovers(state: StateView, projectId: string, input: reado
 }
 
 function parseApprover(state: StateView, entry: string, pointer: string): string {
+  const team = teamIdOf(entry);
+  if (team !== undefined) return parseTeam(state, team, pointer);
   const group = groupOf(entry);
   if (group !== undefined) {
     const isValid = groupNamePattern.test(group) && visibleCharacter.test(group);
@@ -30,6 +41,13 @@ function parseApprover(state: StateView, entry: string, pointer: string): string
   if (user) return `user:${user.id}`;
   return rejectField(
     pointer,
-    `${JSON.stringify(shorten(entry, 100))} is not a user. Give the email address of an account, user:ID or group:NAME`,
+    `${JSON.stringify(shorten(entry, 100))} is not a user. Give the email address of an account, user:ID, team:NAME or group:NAME`,
   );
+}
+
+function parseTeam(state: StateView, idOrName: string, pointer: string): string {
+  if (state.clusterVersion < teamSupport.since) reject('cluster-upgrading', { retryAfterSeconds: 5 });
+  const team = state.of(teams).get(idOrName) ?? state.of(teams).find('name', idOrName);
+  if (team) return `team:${team.id}`;
+  return rejectField(pointer, `${JSON.stringify(shorten(idOrName, 100))} is not a team. Give its exact name or its ID`);
 }

@@ -7,8 +7,15 @@ import type { RequestContext } from '../../../common/http/request-context';
 import { AllowManageTokens, Executes, AllowApiTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { Protection } from '../../../access/projects/protection.rules';
-import { defaultProtection, protectionOf, listedApproversOf } from '../../../access/projects/protection.rules';
+import {
+  defaultProtection,
+  protectionOf,
+  listedApproversOf,
+  listedTeamIdsOf,
+} from '../../../access/projects/protection.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
+import { nameTeams } from '../../../access/roles/team.rules';
+import type { StateView } from '../../../storage/consensus/state/state';
 import { removeProtection } from '../commands/remove-protection.command';
 import { setProtectionV2 } from '../commands/set-protection.command';
 import { parseApprovers } from './parse-approvers';
@@ -16,14 +23,19 @@ import { precheckAccess } from '../input/precheck-access';
 import { ProtectionDto, SetProtectionDto } from './protections.dto';
 
 /** Unset fields are omitted, because released clients send back what they read, and released nodes would reject them. */
-function toDto(protection: Protection & Pick<ProtectionEntity, 'secrets' | 'approvers'>): ProtectionDto {
+function toDto(
+  state: StateView,
+  protection: Protection & Pick<ProtectionEntity, 'secrets' | 'approvers'>,
+): ProtectionDto {
   const { approvals, undoHours, emergency, secrets, approvers } = protection;
+  const approverTeams = nameTeams(state, listedTeamIdsOf(protection));
   return {
     approvals,
     undoHours,
     emergency,
     ...(secrets && { secrets }),
     ...(approvers && { approvers: listedApproversOf(protection) }),
+    ...(approverTeams.length > 0 && { approverTeams }),
   };
 }
 
@@ -43,7 +55,8 @@ export class ProtectionsController {
   })
   @Reads(ProtectionDto, { problems: ['project-not-found'] })
   get(@Param('projectId') projectId: string): ProtectionDto {
-    return toDto(protectionOf(this.consensus.state, projectId) ?? { approvals: 0, ...defaultProtection });
+    const { state } = this.consensus;
+    return toDto(state, protectionOf(state, projectId) ?? { approvals: 0, ...defaultProtection });
   }
 
   @Put()
@@ -66,7 +79,8 @@ export class ProtectionsController {
     const approvers = dto.approvers && parseApprovers(this.consensus.state, projectId, dto.approvers);
     const payload = { projectId, approvals, undoHours, emergency, secrets: dto.secrets, approvers };
     precheckAccess(this.consensus, setProtectionV2, payload, context);
-    return toDto((await this.consensus.execute(setProtectionV2, payload, context)).result);
+    const { result } = await this.consensus.execute(setProtectionV2, payload, context);
+    return toDto(this.consensus.state, result);
   }
 
   @Delete()

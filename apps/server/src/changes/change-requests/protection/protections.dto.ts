@@ -1,7 +1,8 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsIn, IsInt, Max, Min, ValidateIf, IsBoolean, IsArray, ArrayMaxSize } from 'class-validator';
+import { Allow, IsIn, IsInt, Max, Min, ValidateIf, IsBoolean, IsArray, ArrayMaxSize } from 'class-validator';
 import type { EmergencyRole } from '../../../access/projects/protection.entity';
 import { emergencyRoles } from '../../../access/projects/protection.rules';
+import { NamedTeamDto } from '../../../access/roles/named-team.dto';
 
 export class ProtectionDto {
   @ApiProperty({
@@ -37,9 +38,13 @@ export class ProtectionDto {
   @ApiPropertyOptional({
     type: [String],
     example: ['group:sre'],
-    description: 'Present if only these users (`user:ID`) and SSO groups (`group:NAME`) can review changes.',
+    description:
+      'Present if only these users (`user:ID`), teams (`team:ID`) and SSO groups (`group:NAME`) can review changes.',
   })
   readonly approvers?: readonly string[];
+
+  @ApiPropertyOptional({ type: [NamedTeamDto], description: 'The names of the teams in `approvers`, if it has any.' })
+  readonly approverTeams?: readonly NamedTeamDto[];
 }
 
 const maxApprovers = 50;
@@ -77,11 +82,15 @@ export class SetProtectionDto {
     maxItems: maxApprovers,
     example: ['group:sre'],
     description:
-      'The only users and SSO groups that can review changes: email addresses, `user:ID` or `group:NAME`. ' +
-      'An empty list lets everyone with the role review. Unchanged if omitted.',
+      'The only users, teams and SSO groups that can review changes: email addresses, `user:ID`, `team:ID`, ' +
+      '`team:NAME` or `group:NAME`. An empty list lets everyone with the role review. Unchanged if omitted.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsArray()
   @ArrayMaxSize(maxApprovers)
   readonly approvers?: readonly unknown[];
+
+  @ApiPropertyOptional({ type: [NamedTeamDto], description: 'Ignored, so that you can send back what you read.' })
+  @Allow()
+  readonly approverTeams?: unknown;
 }

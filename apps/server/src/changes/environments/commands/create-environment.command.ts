@@ -1,6 +1,8 @@
 import { reject } from '../../../common/problems/rejected';
+import type { ApplyContext } from '../../../storage/consensus/command';
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampCreation } from '../../../storage/consensus/stamp';
+import type { WritableState } from '../../../storage/consensus/state/transaction';
 import {
   environmentOf,
   environmentsOf,
@@ -11,8 +13,8 @@ import {
 import { projectCreated } from '../../../access/projects/project.events';
 import type { ProjectRow } from '../../../access/projects/project.rules';
 import { apiKeys, environments, projects } from '../../../access/projects/projects.table';
+import { copyRoles } from '../../../access/roles/copy-roles.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
-import { groupRoles, roles } from '../../../access/roles/roles.table';
 
 export interface CreateEnvironment {
   /** The base project. */
@@ -31,24 +33,9 @@ export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
   since: 2,
   requires: projectRole('admin'),
   allowsApiTokens: true,
-  apply(state, { projectId: parentId, environmentId: id, name, description, apiKeyHash, apiKeyHint }, context) {
-    if (environmentOf(state, parentId)) reject('nested-environment');
-    const count = [...environmentsOf(state, parentId)].length;
-    if (count >= maxEnvironments)
-      reject('too-many-environments', `A project has at most ${maxEnvironments} environments.`);
-    requireFreeEnvironmentName(state, parentId, name);
-    const stamp = stampCreation(context);
-    const { index: modIndex, at: createdAt } = context;
-    const row = { id, name: toStoredEnvironmentName(parentId, name), description, apiKeyHint, ...stamp };
-    const project = state.of(projects).put(row);
-    state.of(environments).put({ projectId: id, parentId, name, modIndex });
-    const key = { hash: apiKeyHash, projectId: id, hint: apiKeyHint, expiresAt: null };
-    state.of(apiKeys).put({ ...key, createdAt, modIndex });
-    for (const { userId, role } of state.of(roles).list('byProject', [parentId]))
-      state.of(roles).put({ projectId: id, userId, role, ...stamp });
-    for (const { group, role } of state.of(groupRoles).list('byProject', [parentId]))
-      state.of(groupRoles).put({ projectId: id, group, role, ...stamp });
-    state.emit(projectCreated({ project }));
+  apply(state, payload, context) {
+    const project = addEnvironment(state, payload, context);
+    copyRoles(state, payload.projectId, project.id, context);
     return project;
   },
   audit: ({ projectId, environmentId, name }) => ({
@@ -56,3 +43,24 @@ export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
     summary: `create environment ${name}`,
   }),
 });
+
+/** Adds an environment with its default API key, and without roles. */
+export function addEnvironment(
+  state: WritableState,
+  { projectId: parentId, environmentId: id, name, description, apiKeyHash, apiKeyHint }: CreateEnvironment,
+  context: ApplyContext,
+): ProjectRow {
+  if (environmentOf(state, parentId)) reject('nested-environment');
+  const count = [...environmentsOf(state, parentId)].length;
+  if (count >= maxEnvironments)
+    reject('too-many-environments', `A project has at most ${maxEnvironments} environments.`);
+  requireFreeEnvironmentName(state, parentId, name);
+  const { index: modIndex, at: createdAt } = context;
+  const row = { id, name: toStoredEnvironmentName(parentId, name), description, apiKeyHint, ...stampCreation(context) };
+  const project = state.of(projects).put(row);
+  state.of(environments).put({ projectId: id, parentId, name, modIndex });
+  const key = { hash: apiKeyHash, projectId: id, hint: apiKeyHint, expiresAt: null };
+  state.of(apiKeys).put({ ...key, createdAt, modIndex });
+  state.emit(projectCreated({ project }));
+  return project;
+}

@@ -7,6 +7,7 @@ const isId = (text: string): boolean => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f
 const idLookups: Partial<Record<ProblemCode, readonly [parameter: string, resource: string, searchRoute: string]>> = {
   'project-not-found': ['projectId', 'project', 'GET /v1/projects?q='],
   'schema-not-found': ['schemaId', 'schema', 'GET /v1/schemas?q='],
+  'team-not-found': ['teamId', 'team', 'GET /v1/teams?name='],
   'user-not-found': ['userId', 'user', 'GET /v1/users?q='],
 };
 

@@ -1,0 +1,36 @@
+import type { Caller } from '../../common/caller';
+import { reject } from '../../common/problems/rejected';
+import type { StateView } from '../../storage/consensus/state/state';
+import { roleOf, visibleProjectIds } from '../roles/roles.permissions';
+import type { TeamEntity } from '../roles/team.entity';
+import { isTeamMember, requireTeam, teamIdsOf } from '../roles/team.rules';
+import { teamRoles, teams } from '../roles/teams.table';
+import { isAdministratorId } from '../users/administrator.rules';
+import { requireActor } from '../users/users.permissions';
+
+/** Returns the caller's teams, or all teams for a system administrator, in ID order. */
+export function listedTeams(state: StateView, caller: Caller): readonly TeamEntity[] {
+  const actor = requireActor(state, caller);
+  if (actor.isAdmin) return [...state.of(teams).all()];
+  return teamIdsOf(state, actor.id).map((teamId) => requireTeam(state, teamId));
+}
+
+/** The admin of any project can find every team by its exact name, in order to give it a role. */
+export function findTeamByName(state: StateView, caller: Caller, name: string): TeamEntity | undefined {
+  const { id: actorId } = requireActor(state, caller);
+  const team = state.of(teams).find('name', name);
+  if (!team || isTeamMember(state, team.id, actorId) || isAdministratorId(state, actorId)) return team;
+  for (const projectId of visibleProjectIds(state, caller) ?? [])
+    if (roleOf(state, caller, projectId) === 'admin') return team;
+  return undefined;
+}
+
+/** A team's members are visible to each other, and to the members of the projects in which the team has a role. */
+export function requireVisibleTeam(state: StateView, caller: Caller, teamId: string): TeamEntity {
+  const actor = requireActor(state, caller);
+  const team = requireTeam(state, teamId);
+  if (actor.isAdmin || isTeamMember(state, teamId, actor.id)) return team;
+  for (const { projectId } of state.of(teamRoles).list('byTeam', [teamId]))
+    if (roleOf(state, caller, projectId) !== null) return team;
+  return reject('team-not-found');
+}

@@ -1,0 +1,38 @@
+import { environmentOf } from '../../../access/projects/environment.rules';
+import { checkProjectRole } from '../../../access/projects/projects.permissions';
+import { projectRole } from '../../../access/roles/roles.permissions';
+import { reject } from '../../../common/problems/rejected';
+import { defineCommand } from '../../../storage/consensus/command';
+import type { ProjectCopy } from '../project-copy.rules';
+import { copySettings, creatingLike } from '../project-copy.rules';
+import type { CreateEnvironment } from './create-environment.command';
+import { addEnvironment } from './create-environment.command';
+
+export interface CreateEnvironmentLike extends CreateEnvironment {
+  /** Another environment of the same base project. */
+  readonly sourceId: string;
+}
+
+/** Creates an empty environment with the roles and settings of a sibling, instead of the roles of its base project. */
+export const createEnvironmentLike = defineCommand<CreateEnvironmentLike, ProjectCopy>({
+  type: 'environment.create-like',
+  version: 1,
+  ...creatingLike,
+  requires: projectRole('admin'),
+  allowsApiTokens: true,
+  apply(state, { sourceId, ...environment }, context) {
+    const source = environmentOf(state, sourceId);
+    if (source?.parentId !== environment.projectId)
+      return reject('validation-failed', {
+        errors: [{ pointer: '/like', message: 'must be the ID of another environment of this project' }],
+      });
+    checkProjectRole(state, context, { projectId: sourceId }, 'viewer');
+    const project = addEnvironment(state, environment, context);
+    copySettings(state, sourceId, project.id, context);
+    return { project, sourceName: source.name, environments: [] };
+  },
+  audit: ({ projectId, environmentId, sourceId, name }, result) => ({
+    subject: { type: 'project', id: environmentId, projectId },
+    summary: `create environment ${name} like ${result?.sourceName ?? sourceId}`,
+  }),
+});

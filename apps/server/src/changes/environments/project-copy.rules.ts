@@ -1,0 +1,49 @@
+import { copyDelegation, requireMayCopyProject } from '../../access/projects/delegation.rules';
+import type { ProjectRow } from '../../access/projects/project.rules';
+import { protections } from '../../access/projects/projects.table';
+import { protectionOf } from '../../access/projects/protection.rules';
+import { copyRoles } from '../../access/roles/copy-roles.rules';
+import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
+import { safeguards } from '../../content/write-gate/tables/rollouts.table';
+import type { ApplyContext, Permission, PermissionRule, VersionChain } from '../../storage/consensus/command';
+import { stampCreation } from '../../storage/consensus/stamp';
+import type { WritableState } from '../../storage/consensus/state/transaction';
+
+/** Creating a project or an environment like another one needs this cluster version. */
+export const creatingLike = { since: 8 } as const satisfies VersionChain;
+
+/** Requires the permission to create a project like the one identified by `projectId`. */
+export const projectCopier: Permission = { rule: 'project-copier' };
+
+export const projectCopierRule: PermissionRule = {
+  rule: projectCopier.rule,
+  check: (state, caller, { projectId }) => requireMayCopyProject(state, caller, String(projectId)),
+};
+
+export interface CopiedEnvironment {
+  readonly id: string;
+  readonly name: string;
+  readonly isProtected: boolean;
+}
+
+export interface ProjectCopy {
+  readonly project: ProjectRow;
+  readonly sourceName: string;
+  readonly environments: readonly CopiedEnvironment[];
+}
+
+/** Gives a new project or environment the roles, protection, safeguards and `editorsCreateConfigs` of the source. */
+export function copySettings(state: WritableState, sourceId: string, projectId: string, context: ApplyContext): void {
+  copyRoles(state, sourceId, projectId, context);
+  const protection = protectionOf(state, sourceId);
+  if (protection) state.of(protections).put({ ...protection, projectId, ...stampCreation(context) });
+  copySafeguards(state, sourceId, projectId, context);
+  copyDelegation(state, sourceId, projectId, context);
+}
+
+/** Prometheus checks are not copied, because their queries measure the source's service. */
+function copySafeguards(state: WritableState, sourceId: string, projectId: string, { index }: ApplyContext): void {
+  const source = safeguardsOf(state, sourceId);
+  if (source && (source.stages || source.sizeGuard || source.requireWork))
+    state.of(safeguards).put({ ...source, projectId, checks: null, modIndex: index });
+}
