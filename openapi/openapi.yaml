@@ -895,7 +895,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -1104,7 +1104,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
           content:
             application/problem+json:
               schema:
@@ -1174,6 +1174,12 @@ paths:
           $ref: "#/components/responses/project-not-found-9135e"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-linked`: Config is linked."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -2941,7 +2947,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-in-use`: Version is in use."
+          description: "`version-in-use`: Version is in use. `too-many-copies`: Too many copies of shared configs."
           content:
             application/problem+json:
               schema:
@@ -3264,7 +3270,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -3672,6 +3678,8 @@ paths:
           $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/source-less-protected"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -3780,6 +3788,8 @@ paths:
           $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/source-less-protected"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -3821,6 +3831,8 @@ paths:
           $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/source-less-protected"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -4053,7 +4065,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step. `risky-change`: Risky change."
+          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4171,7 +4183,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request. `risky-change`: Risky change."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4426,7 +4438,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
           content:
             application/problem+json:
               schema:
@@ -4495,7 +4507,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -4566,7 +4578,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4633,7 +4645,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
           content:
             application/problem+json:
               schema:
@@ -5235,7 +5247,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -5478,7 +5490,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-5bdd5"
+          $ref: "#/components/responses/stages-required-3a01f"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -5600,7 +5612,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-5bdd5"
+          $ref: "#/components/responses/stages-required-3a01f"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -5624,6 +5636,328 @@ paths:
       summary: Revert a changeset
       tags:
         - Changesets
+  /v1/projects/{projectId}/shares/{key}/{consumerId}:
+    put:
+      description: Lets the project or environment `consumerId` link the config. Its admins can then read the config and the values of its secrets. Requires the `admin` role in the owner's project, and no role in the consumer.
+      operationId: shareConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/consumerId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ShareDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found-9135e"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-linked`: Config is linked. `link-conflict`: Config cannot be shared or linked."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Share a config with another project
+      tags:
+        - Shared configs
+    delete:
+      description: Deletes the consumer's copy, if it has one. A protected consumer must unlink the config first. Its services may still know the config's secrets, so rotate them. Requires the `admin` role in the owner's project.
+      operationId: unshareConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/consumerId"
+        - $ref: "#/components/parameters/confirm-57170"
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "With `dryRun`: a preview of the deletion."
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletionPreviewDto"
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden-ed677"
+        "404":
+          $ref: "#/components/responses/project-not-found-5f917"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-in-use`: Config in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Stop sharing a config with a project
+      tags:
+        - Shared configs
+  /v1/projects/{projectId}/shares:
+    get:
+      description: Returns one item for each config and consumer, sorted by key. Requires the `viewer` role.
+      operationId: listShares
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/key-fff17"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfShareDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-48ee5"
+      security:
+        - bearer: []
+      summary: List the consumers of shared configs
+      tags:
+        - Shared configs
+  /v1/projects/{projectId}/links/{key}:
+    put:
+      description: Creates a read-only copy that follows the shared config. If the project already has the key, services must get the same bytes from both. The owner must be protected at least as strictly as this project. In a protected project, the user who shared the config cannot link it. Requires the `admin` role.
+      operationId: linkConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkConfigDto"
+            examples:
+              Minimal:
+                description: In `sourceProjectId`, enter the `id` of the project that shared the config.
+                value:
+                  sourceProjectId: OWNER_ID
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden-ed677"
+        "404":
+          $ref: "#/components/responses/project-not-found-5f917"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-linked`: Config is linked. `link-conflict`: Config cannot be shared or linked. `source-less-protected`: Shared config is less protected than its consumer. `rollout-running`: Config is in a rollout. `too-many-copies`: Too many copies of shared configs."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-01822"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Link a shared config
+      tags:
+        - Shared configs
+    delete:
+      description: Deletes the copy. The config stays shared, so it can be linked again. In a protected project, this needs `emergency`. Requires the `admin` role.
+      operationId: unlinkConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/confirm-57170"
+        - $ref: "#/components/parameters/emergency"
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "With `dryRun`: a preview of the deletion."
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletionPreviewDto"
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden-ed677"
+        "404":
+          $ref: "#/components/responses/project-not-found-5f917"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-in-use`: Config in use. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Unlink a shared config
+      tags:
+        - Shared configs
+  /v1/projects/{projectId}/links:
+    get:
+      description: Returns the configs that the project has linked or may link, by owner. Requires the `viewer` role.
+      operationId: listLinks
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/key-fff17"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfLinkDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-48ee5"
+      security:
+        - bearer: []
+      summary: List the configs that are shared with a project
+      tags:
+        - Shared configs
   /v1/projects/{projectId}/delegation:
     get:
       description: Both settings are off by default. Requires the `viewer` role.
@@ -7541,7 +7875,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-conflict`: Version conflict. `project-has-environments`: Project has environments. `too-many-requests`: Too many open change requests."
+          description: "`version-conflict`: Version conflict. `project-has-environments`: Project has environments. `config-linked`: Config is linked. `too-many-requests`: Too many open change requests."
           content:
             application/problem+json:
               schema:
@@ -9068,7 +9402,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict. `risky-change`: Risky change."
+          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -9596,7 +9930,11 @@ paths:
         "404":
           $ref: "#/components/responses/changeset-not-found"
         "409":
-          $ref: "#/components/responses/version-conflict-28677"
+          description: "`version-conflict`: Version conflict. `config-linked`: Config is linked."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "410":
           $ref: "#/components/responses/version-gone"
         "429":
@@ -10211,6 +10549,8 @@ tags:
     description: JSON Schemas that configs are validated against.
   - name: Secrets
     description: Encrypted values that configs reference and only services can read.
+  - name: Shared configs
+    description: Share a config with other projects, which link it as a read-only copy.
   - name: Teams
     description: A team is a named set of users. It can have roles in projects, and be an approver.
   - name: Users
@@ -10796,6 +11136,33 @@ components:
           description: True if reports may have `unreadKeys`, `startupKeys` and `baseline`.
       required:
         - window
+    ConfigSourceDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+        projectName:
+          type: string
+          nullable: true
+          example: platform
+          description: The name of the project or, for an environment, of its base project. Null if it was deleted.
+        environment:
+          type: string
+          nullable: true
+          example: production
+          description: The name of the environment. Null for a base project, or if it was deleted.
+        version:
+          type: integer
+          minimum: 1
+          example: 7
+          description: The version in the owner's project.
+          format: int64
+      required:
+        - projectId
+        - projectName
+        - environment
+        - version
     ConfigItemDto:
       type: object
       properties:
@@ -10863,6 +11230,10 @@ components:
           type: boolean
           example: true
           description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -11034,6 +11405,10 @@ components:
           type: boolean
           example: true
           description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -11260,6 +11635,10 @@ components:
           type: boolean
           example: true
           description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -11542,6 +11921,10 @@ components:
           example: 3
           description: Environments only. The version of the base project's config that this config was last promoted from.
           format: int64
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         contentRemoved:
           type: string
           enum:
@@ -11681,6 +12064,10 @@ components:
           example: 3
           description: Environments only. The version of the base project's config that this config was last promoted from.
           format: int64
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - projectId
         - key
@@ -17078,6 +17465,144 @@ components:
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes. Defaults to `false`.
+    ProjectLabelDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+        projectName:
+          type: string
+          nullable: true
+          example: platform
+          description: The name of the project or, for an environment, of its base project. Null if it was deleted.
+        environment:
+          type: string
+          nullable: true
+          example: production
+          description: The name of the environment. Null for a base project, or if it was deleted.
+      required:
+        - projectId
+        - projectName
+        - environment
+    ShareDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        isLinked:
+          type: boolean
+          example: true
+          description: Whether the consumer has linked the config, and so holds a copy.
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: When it was last shared.
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+          description: The ID of the user who shared it.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        consumer:
+          description: The project or environment that may link the config.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
+        isConsumerDeleted:
+          type: boolean
+          example: false
+          description: Whether the consumer is deleted. Its copy stays current for as long as it can be restored.
+      required:
+        - key
+        - isLinked
+        - createdAt
+        - createdBy
+        - createdByName
+        - consumer
+        - isConsumerDeleted
+    PageOfShareDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ShareDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    LinkConfigDto:
+      type: object
+      properties:
+        sourceProjectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+          description: The ID of the project or environment that has shared the config.
+      required:
+        - sourceProjectId
+    LinkDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        isLinked:
+          type: boolean
+          example: true
+          description: Whether the consumer has linked the config, and so holds a copy.
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: When it was last shared.
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+          description: The ID of the user who shared it.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        source:
+          description: The project or environment that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
+      required:
+        - key
+        - isLinked
+        - createdAt
+        - createdBy
+        - createdByName
+        - source
+    PageOfLinkDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
     DelegationDto:
       type: object
       properties:
@@ -21313,6 +21838,13 @@ components:
       description: If true, confirms a change that the size guard would otherwise reject as suspicious.
       schema:
         type: boolean
+    confirm-57170:
+      name: confirm
+      required: false
+      in: query
+      description: If true, deletes the copy even if running instances use it.
+      schema:
+        type: boolean
     consistency:
       name: consistency
       required: false
@@ -21332,6 +21864,12 @@ components:
         enum:
           - linearizable
           - local
+        type: string
+    consumerId:
+      name: consumerId
+      required: true
+      in: path
+      schema:
         type: string
     content:
       name: content
@@ -21429,6 +21967,16 @@ components:
         type: string
       description: "The config key: letters, digits, dots, dashes and underscores."
       example: app
+    key-fff17:
+      name: key
+      required: false
+      in: query
+      description: Only return the shares of the config with this key.
+      schema:
+        maxLength: 255
+        pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+        example: database.primary
+        type: string
     keys:
       name: keys
       required: false
@@ -21818,6 +22366,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
+    project-not-found-5f917:
+      description: "`project-not-found`: Project not found. `share-not-found`: Share not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
     project-not-found-6778b:
       description: "`project-not-found`: Project not found. `webhook-not-found`: Webhook not found. `delivery-not-found`: Delivery not found."
       content:
@@ -21926,14 +22480,20 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    stages-required:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+    source-less-protected:
+      description: "`source-less-protected`: Shared config is less protected than its consumer."
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    stages-required-5bdd5:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+    stages-required:
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    stages-required-3a01f:
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
       content:
         application/problem+json:
           schema:

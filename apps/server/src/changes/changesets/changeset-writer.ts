@@ -13,6 +13,7 @@ import { Rejected, reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { configs } from '../../content/configs/tables/configs.table';
+import { enforceCopyLimits } from '../../content/configs/copies/copy-limits.rules';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { Executed } from '../../storage/consensus/consensus.service';
@@ -171,6 +172,10 @@ export class ChangesetWriter {
       if (result.write) writes.push(result.write);
       await setImmediate();
     }
+    const changedConfigs = writes
+      .filter(({ before, after }) => before !== after)
+      .map(({ projectId, key, after }) => ({ projectId, key, content: after }));
+    enforceCopyLimits(this.consensus.state, changedConfigs);
     await this.warnings.check(writes, { isDryRun: true, emergency }, context);
     return results;
   }

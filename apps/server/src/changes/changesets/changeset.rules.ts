@@ -29,6 +29,8 @@ import { hasTemplates } from '../../content/secret-values/secret.rules';
 import type { ChangesetItemEntity } from './tables/changeset-item.entity';
 import type { ChangesetEntity } from './tables/changeset.entity';
 import { changesOwnership } from '../../content/write-gate/value-ownership.rules';
+import { enforceCopyLimits } from '../../content/configs/copies/copy-limits.rules';
+import { allCopiesOf, isCopy } from '../../content/configs/copies/copy.rules';
 
 /**
  * A change to one config, carrying the payload of the matching single-config command. For `create`, `expectedVersion`
@@ -84,12 +86,20 @@ export function isNoOpItem(state: StateView, item: ChangesetItem): boolean {
   if (item.operation !== 'update' && item.operation !== 'rollback') return false;
   const current = state.of(configs).get(item.projectId, item.key);
   if (current?.content !== item.content || current.schemaId !== item.schemaId) return false;
+  // The write gate must see the item, to reject it.
+  if (isCopy(current)) return false;
   const changesBaseVersion = item.baseVersion !== undefined && item.baseVersion !== baseVersionOf(state, item);
   // Equal content is still a change if a `$secret` or `$template` that was stored as plain data now gets resolved.
   const activatesSecretRefs = item.secrets !== undefined && item.secrets !== '{}' && !current.secrets;
   if (changesBaseVersion || activatesSecretRefs || hasTemplates(item) !== hasTemplates(current)) return false;
   // Writing the same value can still cancel or restore the expiry of a temporary change.
   return !changesOwnership(state, item);
+}
+
+/** Rejects if the items would write too many copies of shared configs together. */
+export function enforceItemCopyLimits(state: StateView, items: readonly ChangesetItem[]): void {
+  const copiedItems = items.filter((item) => allCopiesOf(state, item).length > 0 && !isNoOpItem(state, item));
+  enforceCopyLimits(state, copiedItems);
 }
 
 /** Returns whether the config is unchanged since the given version. Version 0 means that the key never existed. */

@@ -61,6 +61,7 @@ const limitToNearest = (index: string): string => `ORDER BY abs(${index} - (
 const versionsSql = `SELECT project_id AS "projectId", version, ${matchColumn('content')} FROM (
     SELECT project_id, version, content FROM config_revisions
     WHERE project_id = ANY ($4) AND key = $2 AND content IS NOT NULL AND NOT (project_id = $1 AND version = ANY ($3))
+      AND source_project_id IS DISTINCT FROM $1 -- The linked copies of a version are erased with it.
     ${limitToNearest('mod_index')}
   ) AS revision`;
 

@@ -9,6 +9,8 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { environmentOf } from '../../access/projects/environment.rules';
 import { findProjectLabel } from '../../access/projects/project.rules';
+import { eraseVersionsAndCopies } from './commands/erase-copies.command';
+import type { CopiedVersions } from './commands/erase-copies.command';
 import { eraseVersions, requireVersions } from './commands/erase-versions.command';
 import { findCopies, findDerivedItems } from './content-copies';
 import type { ContentCopies, Copy } from './content-copies';
@@ -19,6 +21,11 @@ import { searchDependencies } from './version-dependencies';
 
 const deletionsSql = `SELECT version FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version = ANY ($3) AND operation = 'delete'`;
+
+/** Selects the versions that copy the erased ones, in current and former consumers. */
+const copiedVersionsSql = `SELECT project_id AS "projectId", array_agg(version ORDER BY version) AS versions
+  FROM config_revisions WHERE source_project_id = $1 AND key = $2 AND source_version = ANY ($3) AND operation <> 'delete'
+  GROUP BY project_id ORDER BY project_id`;
 
 /** Erases the contents of config versions, for example after a leak, and reports where copies of them remain. */
 @Injectable()
@@ -38,13 +45,15 @@ export class ErasuresService {
     if (find !== undefined && !dryRun)
       reject('validation-failed', { errors: [{ pointer: '/find', message: 'requires dryRun' }] });
     for (;;) {
-      const { payload, response } = await this.#plan(config, versions, context, find);
+      const { erasure, copiedVersions, response } = await this.#plan(config, versions, context, find);
+      const command = copiedVersions.length > 0 ? eraseVersionsAndCopies : eraseVersions;
+      const payload = { ...erasure, ...(copiedVersions.length > 0 && { copiedVersions }) };
       try {
         if (dryRun) {
-          const outcome = this.consensus.dryRun(eraseVersions, payload, context);
+          const outcome = this.consensus.dryRun(command, payload, context);
           if (outcome.status === 'rejected') throw new Rejected(outcome.code, outcome.detail);
         } else {
-          const { index } = await this.consensus.execute(eraseVersions, payload, context);
+          const { index } = await this.consensus.execute(command, payload, context);
           await this.consensus.waitForFlush(context.deadline, index);
         }
         return { ...response, dryRun };
@@ -61,8 +70,7 @@ export class ErasuresService {
     const { state, now, appliedIndex: checkedIndex } = this.consensus;
     requireVersions(state, config, versions);
     const baseId = environmentOf(state, projectId)?.parentId ?? projectId;
-    // Copies are searched in the base project and all its environments, but cleared only here and in this project's own.
-    const projectIds = [baseId, ...environmentIdsOf(state, baseId)];
+    const family = [baseId, ...environmentIdsOf(state, baseId)];
     const environmentIds = environmentIdsOf(state, projectId);
     // An emergency change blocks the erasure until it is acknowledged, provided that some user can acknowledge it.
     const requests = activeRequestsOf(state, projectId).filter((request) => !isUnreviewableEmergency(state, request));
@@ -73,6 +81,12 @@ export class ErasuresService {
     // The search cannot find the copies of a content that is already pruned or erased.
     const removed = removedRangesOf(state, config);
     const hasAllContents = !versions.some((version) => includesVersion(removed, version));
+    const copiedVersions = await this.history.at(checkedIndex, deadline, (transaction) =>
+      transaction.query<CopiedVersions[]>(copiedVersionsSql, [projectId, key, versions]),
+    );
+    // The value is searched in the base project, all its environments and the consumers, but change requests are
+    // cleared only here and in this project's own environments.
+    const projectIds = [...new Set([...family, ...copiedVersions.map((copy) => copy.projectId)])];
     const { deletion, dependencies, derivedItems, copies, textCopies } = await this.history.at(
       checkedIndex,
       deadline,
@@ -98,7 +112,8 @@ export class ErasuresService {
     const remainingItems = reported.items.filter((item) => !isCleared(item));
     const onePerKind = new Map(dependencies.map((each) => [`${each.version} ${each.kind}`, each]));
     return {
-      payload: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
+      copiedVersions,
+      erasure: { projectId, key, versions, dependencies: [...onePerKind.values()], itemIndexes, checkedIndex },
       response: {
         versions: [...new Set(versions)].sort((a, b) => a - b),
         remainingCopies: this.#describeCopies(key, projectIds, { ...reported, items: remainingItems }),

@@ -68,7 +68,14 @@ export class RetentionController {
       'times and notes stay. Works even if the config was deleted. Requires a system administrator.',
   })
   @Writes(ErasureDto, {
-    problems: ['project-not-found', 'config-not-found', 'revision-not-found', 'version-in-use', 'cluster-upgrading'],
+    problems: [
+      'project-not-found',
+      'config-not-found',
+      'revision-not-found',
+      'version-in-use',
+      'too-many-copies',
+      'cluster-upgrading',
+    ],
   })
   erase(
     @Param('projectId') projectId: string,

@@ -57,3 +57,22 @@ export class ContentRemovalEntity {
   })
   readonly environmentIds: string;
 }
+
+/** `content_removals` cannot hold these rows, because its key has no project. */
+@Entity({ name: 'copy_erasures', comment: 'The versions of copies that were erased with their source; append-only.' })
+export class CopyErasureEntity {
+  @PrimaryColumn({ ...safeInteger })
+  readonly index: number;
+
+  @PrimaryColumn({ name: 'project_id', type: 'text' })
+  readonly projectId: string;
+
+  @PrimaryColumn({ name: 'first_version', type: 'integer' })
+  readonly firstVersion: number;
+
+  @Column({ name: 'last_version', type: 'integer' })
+  readonly lastVersion: number;
+
+  @Column({ type: 'text', collation: 'C' })
+  readonly key: string;
+}

@@ -10,7 +10,6 @@ import {
 } from '../../content/write-gate/tables/change-request.table';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import { configBases, configs, removedVersions } from '../../content/configs/tables/configs.table';
-import { removedRangesOf } from '../../content/configs/removed-versions.rules';
 import type { VersionRange } from '../../content/configs/removed-versions.rules';
 import type { VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
@@ -120,6 +119,17 @@ function describeBase(state: StateView, environmentId: string): string {
 export const isCheckOutdated = (state: StateView, { projectId, checkedIndex }: CheckedRemoval): boolean =>
   activeRequestsOf(state, projectId).some(({ modIndex }) => modIndex > checkedIndex);
 
+export function markVersionsRemoved(
+  state: WritableState,
+  { projectId, key }: ConfigName,
+  ranges: readonly VersionRange[],
+  index: number,
+): void {
+  const current = state.withDeleted(removedVersions).get(projectId, key);
+  const merged = mergeRanges([...(JSON.parse(current?.ranges ?? '[]') as VersionRange[]), ...ranges]);
+  state.of(removedVersions).put({ projectId, key, ranges: JSON.stringify(merged), modIndex: index });
+}
+
 /** Records the removal. Each node clears the contents when it writes these rows to its database. */
 export function removeContents(
   state: WritableState,
@@ -128,8 +138,7 @@ export function removeContents(
   reason: RemovalReason,
   index: number,
 ): void {
-  const merged = mergeRanges([...removedRangesOf(state, { projectId, key }), ...ranges]);
-  state.of(removedVersions).put({ projectId, key, ranges: JSON.stringify(merged), modIndex: index });
+  markVersionsRemoved(state, { projectId, key }, ranges, index);
   for (const [position, [firstVersion, lastVersion]] of ranges.entries()) {
     // The change request items need clearing only once, so only the first row lists them.
     const items = position === 0 ? itemIndexes : [];

@@ -1,6 +1,6 @@
 import { defineHistory, defineTable } from '../../storage/consensus/state/table-definition';
 import { deletedWithProject } from '../../access/projects/projects.table';
-import { ContentRemovalEntity, RetentionPolicyEntity } from './retention.entity';
+import { ContentRemovalEntity, CopyErasureEntity, RetentionPolicyEntity } from './retention.entity';
 
 export const retentionPolicies = defineTable<RetentionPolicyEntity>()({
   name: 'retention_policies',
@@ -90,5 +90,16 @@ export const contentRemovals = defineHistory<ContentRemovalEntity>({
       index,
       toArray(environmentIds),
     ].map(String),
+  }),
+});
+
+/** A copy has no change requests, so there are no items to clear. */
+export const copyErasures = defineHistory<CopyErasureEntity>({
+  name: 'copy_erasures',
+  entity: CopyErasureEntity,
+  key: ['index', 'projectId', 'firstVersion'],
+  redactionOf: ({ projectId, key, firstVersion, lastVersion, index }) => ({
+    text: redactionSql,
+    values: [projectId, key, firstVersion, lastVersion, 'erased', toArray('[]'), index, toArray('[]')].map(String),
   }),
 });

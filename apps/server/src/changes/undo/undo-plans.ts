@@ -39,6 +39,7 @@ import { isUnchangedSince } from '../changesets/changeset.rules';
 import { tryEach } from '../changesets/item-errors';
 import { projectsVisibleTo } from '../changesets/visible-projects';
 import { requireNotRemoved } from '../../content/configs/removed-versions.rules';
+import { describeProject } from '../../content/configs/copies/copy.rules';
 
 export interface PastChange extends Omit<UndoneChange, 'isComplete'> {
   readonly items: readonly ItemWithRevisions[];
@@ -65,6 +66,9 @@ const changeByIndexSql = `SELECT changesets.id AS "changesetId", records.project
     records.version_after AS version
   FROM audit_records AS records LEFT JOIN changesets USING (index)
   WHERE index = $1 AND outcome = 'applied' AND (changesets.id IS NOT NULL OR subject_type = 'config')`;
+/** Selects a copy that the log entry $1 changed in one of the projects $2, or in any project if $2 is null. */
+const changedCopySql = `SELECT key, source_project_id AS "ownerId" FROM config_revisions
+  WHERE source_project_id IS NOT NULL AND mod_index = $1 AND ($2::text[] IS NULL OR project_id = ANY ($2)) LIMIT 1`;
 const changeNotFoundMessage =
   'No config change has this index, or you do not have access to its projects. To undo a secret rotation, run: cg secret undo NAME';
 
@@ -96,6 +100,31 @@ export class UndoPlans {
   /** Loads a change by its log index or changeset ID. Items in deleted projects are left out. */
   async load(reference: number | string, context: RequestContext): Promise<PastChange> {
     if (typeof reference === 'string') return this.#loadChangeset(reference, context);
+    try {
+      return await this.#loadByIndex(reference, context);
+    } catch (error) {
+      if (error instanceof Rejected && error.code === 'changeset-not-found')
+        await this.#rejectIfCopy(reference, context);
+      throw error;
+    }
+  }
+
+  /** A consumer's members see the changes of its copies, so they learn why they cannot undo one. */
+  async #rejectIfCopy(index: number, context: RequestContext): Promise<void> {
+    const { appliedIndex, state } = this.consensus;
+    const visible = projectsVisibleTo(state, context);
+    const [copy] = await this.history.at(appliedIndex, context.deadline, (transaction) =>
+      transaction.query<{ key: string; ownerId: string }[]>(changedCopySql, [index, visible && [...visible]]),
+    );
+    if (!copy) return;
+    reject(
+      'config-linked',
+      `This change wrote a copy of ${copy.key} from ${describeProject(state, copy.ownerId)}. ` +
+        'Undo a new value or a rotation in that project. To reverse a link or an unlink, unlink or link the config.',
+    );
+  }
+
+  async #loadByIndex(reference: number, context: RequestContext): Promise<PastChange> {
     const { appliedIndex, state } = this.consensus;
     const [row] = await this.history.at(appliedIndex, context.deadline, (transaction) =>
       transaction.query<ChangeRow[]>(changeByIndexSql, [reference]),

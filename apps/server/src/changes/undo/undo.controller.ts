@@ -47,7 +47,7 @@ export class UndoController {
       'first page. Requires a role in an affected project.',
   })
   @Reads(ProposedUndoDto, {
-    problems: ['changeset-not-found', 'version-gone', 'version-conflict', 'cluster-upgrading'],
+    problems: ['changeset-not-found', 'version-gone', 'version-conflict', 'config-linked', 'cluster-upgrading'],
   })
   async proposeUndo(
     @Param('index', LogIndexPipe) index: number,

@@ -7,10 +7,11 @@ import { Rejected } from '../../common/problems/rejected';
 import { configs } from '../../content/configs/tables/configs.table';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { UndoDto } from './undo.dto';
+import { findCopy } from '../../content/configs/copies/copy.rules';
 
 const reverseOperations = { create: 'delete', update: 'update', rollback: 'update', delete: 'create' } as const;
 
-/** Describes how the caller can undo these items at the log's time `now`. Returns null without the required roles. */
+/** Describes how the caller can undo these items at the log's time `now`. Returns null if they cannot. */
 export function describeUndo(
   state: StateView,
   caller: Caller,
@@ -22,6 +23,7 @@ export function describeUndo(
     role: roleForOperation(state, { projectId, operation: reverseOperations[operation] }),
   }));
   if (items.length === 0 || !hasRequiredRoles(state, caller, requiredRoles)) return null;
+  if (items.some((item) => findCopy(state, item))) return null;
   const isExact = items.every((item) => isUnchangedSince(state, item, item.version));
   const needsApproval = items.some(({ projectId, key }) => {
     const [version, before] = [lastVersionOf(state, { projectId, key }) + 1, state.of(configs).get(projectId, key)];

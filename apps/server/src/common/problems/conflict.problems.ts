@@ -17,6 +17,41 @@ export const conflictProblems = {
       'Nothing was erased, because a version is the current one, or because an environment, a change request, a ' +
       'rollout, a temporary change or the undo window depends on it. "errors" says how to release each version.',
   },
+  'config-linked': {
+    status: 409,
+    title: 'Config is linked',
+    explanation:
+      'A linked config is a read-only copy, which changes only with its source. Change it in the project that owns ' +
+      'it, or unlink it. A copy cannot be shared, and a source or its project cannot be deleted while it has copies.',
+  },
+  'link-conflict': {
+    status: 409,
+    title: 'Config cannot be shared or linked',
+    explanation:
+      'Linking must not change what services read, so an existing config must have the same value as the shared ' +
+      'one, and hold no temporary change. A config that a temporary change created cannot be shared.',
+  },
+  'source-less-protected': {
+    status: 409,
+    title: 'Shared config is less protected than its consumer',
+    explanation:
+      "The owner's protection and safeguards govern a shared config, so they must be at least as strict as those " +
+      'of each project that links it. Protect the owner first, or weaken the consumer first.',
+  },
+  'too-many-copies': {
+    status: 409,
+    title: 'Too many copies of shared configs',
+    explanation:
+      'One change, rotation or expiry writes at most 200 copies with 16 MiB in total. Change fewer shared configs ' +
+      'at a time, make them smaller, or link them in fewer projects.',
+  },
+  'config-in-use': {
+    status: 409,
+    title: 'Config in use',
+    explanation:
+      'Unlinking or unsharing would delete a copy that running instances use. Stop using it first, or repeat the ' +
+      'request with confirm=true.',
+  },
   'import-differs': {
     status: 409,
     title: 'Import conflicts with existing data',

@@ -168,6 +168,13 @@ export const requestProblems = {
     explanation:
       'The project has no config with this key. If the config was deleted, its revisions are still readable.',
   },
+  'share-not-found': {
+    status: 404,
+    title: 'Share not found',
+    explanation:
+      'The config is not shared between these projects, or not linked. An admin of the project that owns it must ' +
+      'share it before it can be linked.',
+  },
   'label-not-found': {
     status: 404,
     title: 'Label not found',

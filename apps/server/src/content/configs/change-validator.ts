@@ -23,6 +23,7 @@ import { decideTemplates } from './template-activation';
 import type { TemplatesField } from './template-activation';
 import type { ValidatedContent } from './config.rules';
 import { requireConfig } from './config.rules';
+import { findCopy, requireNotCopy } from './copies/copy.rules';
 
 /**
  * A config's content (parsed or `JsonText`) with its canonical JSON, which is computed once and reused if validation
@@ -50,7 +51,9 @@ export class ChangeValidator {
 
   /** Validates content against the config's schema without storing anything. */
   async validate({ projectId, key }: ConfigName, content: JsonValue): Promise<TruncatedResult> {
-    const { schemaId } = requireConfig(this.consensus.state, projectId, key);
+    const config = requireConfig(this.consensus.state, projectId, key);
+    requireNotCopy(this.consensus.state, config);
+    const { schemaId } = config;
     const text = this.checks.contentText(content);
     const hasTemplates = await decideTemplates(this.consensus.state, this.history, { projectId, key }, text);
     if (!hasTemplates && (await keepsPlainReferences(this.consensus.state, this.history, { projectId, key }, text)))
@@ -134,6 +137,8 @@ export class ChangeValidator {
     schemaId: string,
     { value, text }: SerializedContent,
   ): Promise<ValidatedContent> {
+    // `apply` rejects this too, but validation would first fail on the secrets that only the owner has.
+    requireNotCopy(this.consensus.state, findCopy(this.consensus.state, write));
     const hasTemplates = await decideTemplates(this.consensus.state, this.history, write, text);
     // An empty `secrets` tells `apply` that validation saw the references and resolved none.
     if (!hasTemplates && (await keepsPlainReferences(this.consensus.state, this.history, write, text)))

@@ -17,6 +17,9 @@ import type { SchemaVersionRef } from '../schemas/schema.rules';
 import { requireCurrentSecrets, templatesField } from '../secret-values/secret.rules';
 import { baseVersionOf, storeBaseVersion } from './config-base.rules';
 import type { BaseVersionField } from './config-base.rules';
+import { enforceCopyLimits } from './copies/copy-limits.rules';
+import { allCopiesOf, requireNoCopies, requireNotCopy, requirePermanent } from './copies/copy.rules';
+import { deleteShares, putCopy } from './copies/write-copies.rules';
 import type { ConfigRevisionEntity } from './tables/config-revision.entity';
 import type { ConfigEntity } from './tables/config.entity';
 import { configRevisions, configs, configTombstones } from './tables/configs.table';
@@ -99,15 +102,20 @@ interface ConfigChange extends WriteOptions, Pick<ConfigRevisionEntity, 'operati
   readonly targetVersion?: number;
 }
 
-/** Passes a change through the write gate, which may reject it, and adds it to the history. Every change comes here. */
+/**
+ * Passes a change through the write gate, which may reject it, adds it to the history, and writes it to the config's
+ * copies. Every change comes here, except those that write a copy.
+ */
 export function appendRevision(
   state: WritableState,
-  config: Pick<ConfigEntity, 'projectId' | 'key' | 'version' | 'schemaId' | 'schemaVersion' | 'secrets'>,
+  config: ConfigEntity,
   change: ConfigChange,
   context: AuthorizedContext,
 ): void {
   const { index, at, actorId } = context;
   const { projectId, key, version, schemaId, schemaVersion } = config;
+  requireNotCopy(state, change.before);
+  if (change.content === null) requireNoCopies(state, config);
   // In an environment, a config is based on a version in the base project. Most changes keep that base version.
   const currentBase = baseVersionOf(state, config);
   const { operation, content, targetVersion = null, baseVersion = currentBase } = change;
@@ -133,6 +141,26 @@ export function appendRevision(
     ...(content !== null && templatesField(config)),
     ...storeBaseVersion(state, config, change, index),
   });
+  if (content === null) deleteShares(state, config);
+  else updateCopies(state, config, change, context);
+}
+
+function updateCopies(
+  state: WritableState,
+  source: ConfigEntity,
+  change: ConfigChange,
+  context: AuthorizedContext,
+): void {
+  const copies = allCopiesOf(state, source);
+  if (copies.length === 0) return;
+  // Links and other writes keep each secret within the limits, so a rotation needs no check.
+  const isRotation = context.authorization === 'secret';
+  if (!isRotation) {
+    enforceCopyLimits(state, [source]);
+    // An undo can return a config to the temporary change that created it.
+    requirePermanent(state, source);
+  }
+  for (const { projectId } of copies) putCopy(state, source, projectId, { ...noteOf(change), isRotation }, context);
 }
 
 /** Removes the internal columns. */

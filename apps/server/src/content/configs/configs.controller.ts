@@ -156,7 +156,14 @@ export class ConfigsController {
       'wherever a string is allowed. Requires the `viewer` role.',
   })
   @Reads(VerdictDto, {
-    problems: [...bodyProblems, 'cluster-upgrading', 'project-not-found', 'config-not-found', 'validation-cut-off'],
+    problems: [
+      ...bodyProblems,
+      'cluster-upgrading',
+      'project-not-found',
+      'config-not-found',
+      'config-linked',
+      'validation-cut-off',
+    ],
   })
   validate(@Param('projectId') projectId: string, @Param('key') key: string, @Body() dto: ContentDto) {
     return this.configs.validate(projectId, key, dto.content);

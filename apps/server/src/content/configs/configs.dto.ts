@@ -14,6 +14,7 @@ import { exampleContent, exampleSchemaId } from '../schemas/schemas.dto';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import { keyPattern } from './config.rules';
 import { WarningsProperty, WarningsQuery } from '../../common/http/warnings.dto';
+import { ConfigSourceDto, SourceProperty } from './copies/config-source.dto';
 
 export const configContentProperty = {
   description: 'Any JSON value. Stored and returned in canonical form.',
@@ -183,6 +184,9 @@ class ConfigMetadataDto extends StampedDto {
 
   @ApiPropertyOptional(hasTemplatesProperty)
   readonly hasTemplates?: true;
+
+  @SourceProperty()
+  readonly source?: ConfigSourceDto;
 }
 
 export class ConfigDto extends ConfigMetadataDto {

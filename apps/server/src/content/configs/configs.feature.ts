@@ -17,12 +17,16 @@ import {
   removedVersions,
   removedVersionsProjectRef,
   configs,
+  configShares,
   configTombstones,
+  shareConsumerRef,
+  shareOwnerRef,
+  shareRecords,
   tombstoneProjectRef,
 } from './tables/configs.table';
 
 export const configsFeature: Feature = {
-  tables: [configs, configTombstones, configRevisions, configBases, removedVersions],
+  tables: [configs, configTombstones, configRevisions, configBases, removedVersions, configShares, shareRecords],
   commands: [
     createConfig,
     updateConfig,
@@ -39,7 +43,15 @@ export const configsFeature: Feature = {
     withNote(hardDeleteSchema),
     withNote(deleteSchema),
   ],
-  references: [removedVersionsProjectRef, configProjectRef, configSchemaRef, tombstoneProjectRef, configBaseProjectRef],
+  references: [
+    removedVersionsProjectRef,
+    configProjectRef,
+    configSchemaRef,
+    tombstoneProjectRef,
+    configBaseProjectRef,
+    shareOwnerRef,
+    shareConsumerRef,
+  ],
   permissions: [configCreatorRule],
   subjects: { config: (_state, key) => key },
   tags: {

@@ -37,7 +37,8 @@ const lastVersionsSql = `
   SELECT deleted.key, last.*, creation.*, deletion.* FROM unnest($2::text[], $3::integer[]) AS deleted(key, version),
   LATERAL (
     SELECT version, schema_id AS "schemaId", schema_version AS "schemaVersion", mod_index AS "modIndex",
-        created_at AS "updatedAt", created_by AS "updatedBy"
+        created_at AS "updatedAt", created_by AS "updatedBy",
+        source_project_id AS "sourceProjectId", source_version AS "sourceVersion"
       FROM config_revisions WHERE project_id = $1 AND key = deleted.key AND version = deleted.version - 1
   ) AS last,
   LATERAL (

@@ -21,7 +21,10 @@ import { configBases, configs } from './tables/configs.table';
 import { presumesTemplates } from './template-activation';
 
 /** The fields of a config that a schema change is checked against. */
-export interface CheckedConfig extends Pick<ConfigEntity, 'projectId' | 'key' | 'content' | 'secrets'> {
+export interface CheckedConfig extends Pick<
+  ConfigEntity,
+  'projectId' | 'key' | 'content' | 'secrets' | 'sourceProjectId'
+> {
   /** Set if this is the content that the config will have once that temporary change has expired. */
   readonly afterExpiryOf?: string;
   /** Set if this is the candidate of that change request's rollout. */

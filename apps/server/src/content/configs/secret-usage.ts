@@ -7,6 +7,7 @@ import { closureOf } from '../schemas/schema.rules';
 import { usesSecret, secretVersionsOf } from '../secret-values/secret.rules';
 import type { ConfigEntity } from './tables/config.entity';
 import { configs } from './tables/configs.table';
+import { isCopy } from './copies/copy.rules';
 
 /** Limits the configs that reference one secret, because a rotation updates all of them in one log entry. */
 const maxReferences = 1_000;
@@ -19,11 +20,11 @@ const smallContentChars = maxReferencingChars / maxReferences;
 /** Leaves room for the maximum number of small configs on top of the large ones, and for concurrent writes. */
 const maxCharsPerRotation = 4 * maxReferencingChars;
 
-/** Returns the configs that reference the secret, sorted by key. */
+/** Returns the configs that reference the secret, sorted by key. A copy references its owner's secrets instead. */
 export function findReferencingConfigs(state: StateView, projectId: string, name: string): readonly ConfigEntity[] {
   const referencing: ConfigEntity[] = [];
   for (const { row } of state.of(configs).walk('byProject', [projectId]))
-    if (usesSecret(row, name)) referencing.push(row);
+    if (usesSecret(row, name) && !isCopy(row)) referencing.push(row);
   return referencing;
 }
 
@@ -78,7 +79,7 @@ async function measureUsage(
   const usages = new Map(names.map((name) => [name, { count: 0, largeConfigChars: 0 }]));
   const others: ConfigEntity[] = [];
   for (const { row } of state.of(configs).walk('byProject', [projectId]))
-    if (row.secrets && row.key !== key) others.push(row);
+    if (row.secrets && row.key !== key && !isCopy(row)) others.push(row);
   const slicer = new TimeSlicer();
   for (const config of others) {
     for (const name of Object.keys(secretVersionsOf(config))) {

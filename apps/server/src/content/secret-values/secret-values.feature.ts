@@ -6,15 +6,17 @@ import {
   keptSecrets,
   secretProjectRef,
   secrets,
+  secretSourceProjectRef,
+  secretSources,
   pendingSecrets,
   pendingSecretRequestRef,
 } from './secrets.table';
 
 /** Stores and resolves secret values. The routes are registered separately, because a rotation also changes configs. */
 export const secretValuesFeature: Feature = {
-  tables: [secrets, keptSecrets, pendingSecrets],
+  tables: [secrets, keptSecrets, pendingSecrets, secretSources],
   commands: [reencryptSecrets, reencryptSecretsAndKept, reencryptAllSecrets],
-  references: [secretProjectRef, keptSecretProjectRef, pendingSecretRequestRef],
+  references: [secretProjectRef, keptSecretProjectRef, pendingSecretRequestRef, secretSourceProjectRef],
   encrypted: [encryptedSecrets],
   module: async () => (await import('./secret-values.module.js')).SecretValuesModule,
 };

@@ -13,14 +13,20 @@ import type { EncryptedSecret, SecretIdentity } from './encrypted-secrets';
 import { referencesIn, secretNamesIn, resolveReferences } from './secret-references';
 import type { SecretEntity } from './secret.entity';
 import { secretPut } from './secret.events';
-import type { SecretVersionsField } from './secret.rules';
-import { hasTemplates, secretOf, secretVersionsOf, pendingVersion } from './secret.rules';
+import type { SecretScope, SecretVersionsField } from './secret.rules';
+import {
+  hasTemplates,
+  secretOf,
+  secretSourcesOf,
+  secretsProjectOf,
+  secretVersionsOf,
+  pendingVersion,
+} from './secret.rules';
 import { secrets, pendingSecrets } from './secrets.table';
 import { createPlaceholderLookup, hideTemplates, placeholdersIn, resolveTemplates } from './templates';
 
 /** The parts of a config version needed to resolve its secret references. */
-interface ConfigWithSecrets extends SecretVersionsField {
-  readonly projectId: string;
+interface ConfigWithSecrets extends SecretScope, SecretVersionsField {
   readonly content: string;
   /** Set for a candidate of a rollout. */
   readonly requestId?: string;
@@ -62,14 +68,19 @@ export class SecretValues {
   }
 
   /** Rejects if any of the configs references a secret that this node cannot decrypt. */
-  requireKeys(projectId: string, listConfigs: () => Iterable<SecretVersionsField>): void {
+  requireKeys(projectId: string, listConfigs: () => Iterable<SecretVersionsField & Partial<SecretScope>>): void {
+    const { state } = this.consensus;
     const undecryptable: SecretEntity[] = [];
-    for (const { row } of this.consensus.state.of(secrets).walk('byProject', [projectId]))
-      if (row.sealed !== null && this.tryDecrypt(row) === undefined) undecryptable.push(row);
+    for (const id of [projectId, ...secretSourcesOf(state, projectId)])
+      for (const { row } of state.of(secrets).walk('byProject', [id]))
+        if (row.sealed !== null && this.tryDecrypt(row) === undefined) undecryptable.push(row);
     if (undecryptable.length === 0) return;
     for (const config of listConfigs()) {
       const usedVersions = secretVersionsOf(config);
-      const undecryptableSecret = undecryptable.find(({ name }) => Object.hasOwn(usedVersions, name));
+      const ownerId = config.sourceProjectId ?? projectId;
+      const undecryptableSecret = undecryptable.find(
+        (secret) => secret.projectId === ownerId && Object.hasOwn(usedVersions, secret.name),
+      );
       if (undecryptableSecret) this.#rejectUndecryptable(undecryptableSecret);
     }
   }
@@ -157,7 +168,9 @@ export class SecretValues {
     return { content, undecryptable };
   }
 
-  #findVersion({ projectId, requestId }: ConfigWithSecrets, name: string, version: number): EncryptedSecret {
+  #findVersion(config: ConfigWithSecrets, name: string, version: number): EncryptedSecret {
+    const { requestId } = config;
+    const projectId = secretsProjectOf(config);
     if (version === pendingVersion && requestId !== undefined) {
       const pending = this.consensus.state.withDeleted(pendingSecrets).get(requestId);
       if (pending?.name === name) return pending;

@@ -2,10 +2,11 @@ import { reject } from '../../common/problems/rejected';
 import type { VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf, environmentsOf } from '../../access/projects/environment.rules';
+import { projects } from '../../access/projects/projects.table';
 import type { KeptSecretEntity } from './kept-secret.entity';
 import { mayReferenceSecrets } from './secret-references';
 import type { SecretEntity } from './secret.entity';
-import { keptSecrets, secrets } from './secrets.table';
+import { keptSecrets, secrets, secretSources } from './secrets.table';
 
 /** The same format as a config key. */
 export const secretNamePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
@@ -19,6 +20,15 @@ export type SecretVersions = Readonly<Record<string, number>>;
 export interface SecretVersionsField {
   readonly secrets?: string | null;
 }
+
+export interface SecretScope {
+  readonly projectId: string;
+  /** Set for a copy of a shared config. */
+  readonly sourceProjectId?: string | null;
+}
+
+/** Returns the project whose secrets a config references. For a copy, that is the owner. */
+export const secretsProjectOf = ({ projectId, sourceProjectId }: SecretScope): string => sourceProjectId ?? projectId;
 
 /** No secret can have this name. */
 export const templatesMarker = '$templates';
@@ -83,15 +93,27 @@ export function keptValueOf(
 
 /**
  * Returns whether `{"$secret": "name"}` is treated as a reference in this project. That starts with the first secret in
- * the base project or any of its environments. Until then it is plain content, for backward compatibility.
+ * the base project, in any of its environments, or in a project that it links from. Until then it is plain content, for
+ * backward compatibility.
  * `keepsPlainReferences` exempts the content from before then.
  */
 export function secretsEnabled(state: StateView, projectId: string): boolean {
   const parentId = environmentOf(state, projectId)?.parentId ?? projectId;
   if (hasSecrets(state, parentId)) return true;
   for (const environment of environmentsOf(state, parentId)) if (hasSecrets(state, environment.projectId)) return true;
-  return false;
+  return hasHadSharedSecrets(state, projectId);
 }
+
+/** Returns the projects from which this one has ever linked a config. */
+export const secretSourcesOf = (state: StateView, projectId: string): readonly string[] =>
+  Array.from(state.of(secretSources).list('byProject', [projectId]), ({ sourceProjectId }) => sourceProjectId);
+
+/**
+ * Returns whether the project's services may have received another project's secret, in a copy or in a candidate. A
+ * deleted owner counts, because its secrets are no longer known.
+ */
+export const hasHadSharedSecrets = (state: StateView, projectId: string): boolean =>
+  secretSourcesOf(state, projectId).some((ownerId) => !state.of(projects).get(ownerId) || hasSecrets(state, ownerId));
 
 /** Deleted secrets count too. */
 export function hasSecrets(state: StateView, projectId: string): boolean {

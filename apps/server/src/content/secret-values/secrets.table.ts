@@ -1,11 +1,12 @@
 import type { ReferenceDefinition } from '../../storage/consensus/state/table-definition';
 import { defineTable, stamps, deletedWith } from '../../storage/consensus/state/table-definition';
 import type { ProjectEntity } from '../../access/projects/project.entity';
-import { projects } from '../../access/projects/projects.table';
+import { deletedWithProject, projects } from '../../access/projects/projects.table';
 import { changeRequests } from '../write-gate/tables/change-request.table';
 import { KeptSecretEntity } from './kept-secret.entity';
 import { PendingSecretEntity } from './pending-secret.entity';
 import { SecretEntity } from './secret.entity';
+import { SecretSourceEntity } from './secret-source.entity';
 
 export const secrets = defineTable<SecretEntity>()({
   name: 'secrets',
@@ -45,3 +46,13 @@ export const pendingSecrets = defineTable<PendingSecretEntity>()({
 
 /** Closing a change request deletes its row, and with it the pending value. */
 export const pendingSecretRequestRef = deletedWith(changeRequests, 'byRequest')(pendingSecrets);
+
+export const secretSources = defineTable<SecretSourceEntity>()({
+  name: 'secret_sources',
+  entity: SecretSourceEntity,
+  originalColumns: ['projectId', 'sourceProjectId', 'modIndex'],
+  key: ['projectId', 'sourceProjectId'],
+  indexes: { byProject: ['projectId'] },
+});
+
+export const secretSourceProjectRef = deletedWithProject(secretSources);

@@ -10,6 +10,7 @@ import type { InputError } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
+import { isCopy } from '../configs/copies/copy.rules';
 import { configs } from '../configs/tables/configs.table';
 import { findReferencingCandidates, findReferencingConfigs } from '../configs/secret-usage';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -261,6 +262,7 @@ export class SecretsService {
     if (usage.size === 0) return usage;
     const slicer = new TimeSlicer();
     for (const config of [...this.consensus.state.of(configs).list('byProject', [projectId])]) {
+      if (isCopy(config)) continue;
       const usedVersions = secretVersionsOf(config);
       for (const name of secretNamesIn(config.content, hasTemplates(config)))
         usage.get(name)?.[Object.hasOwn(usedVersions, name) ? 'usedBy' : 'namedBy'].push(config.key);

@@ -59,12 +59,15 @@ export interface WriteCircumstances extends Caller, ChangesetCircumstances {
   readonly keepsTemporaryValue?: boolean;
 }
 
-/** The problems with which `decideWrite` rejects a write. */
+/** The problems with which `decideWrite`, or the rules for shared configs, reject a write. */
 export const writePolicyProblems = [
   'approval-required',
   'stages-required',
   'rollout-running',
   'suspicious-change',
+  'config-linked',
+  'too-many-copies',
+  'link-conflict',
 ] as const;
 
 /** `emergency` is the role that may bypass approval. `modIndex` is the log index of the last change to these rules. */

@@ -69,7 +69,11 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     events.on(projectRestored, resync);
     node.onApplied((applied) => {
       if (this.#stage === 'behind' || !this.#isLeader) return;
-      for (const change of mirrorChanges(applied)) this.#pending.set(`${change.projectId} ${change.key}`, change);
+      for (const change of mirrorChanges(applied)) {
+        // The copies in a deleted project still follow their sources, but must not return to Redis.
+        if (change.value && !node.machine.state.of(projects).get(change.projectId)) continue;
+        this.#pending.set(`${change.projectId} ${change.key}`, change);
+      }
       if (this.#pending.size > maxPending) this.#requestCatchUp();
       else if (this.#pending.size > 0) this.#scheduleRound();
     });

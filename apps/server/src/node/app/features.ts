@@ -18,6 +18,7 @@ import { changeHealthFeature } from '../../delivery/change-health/change-health.
 import { schemasFeature } from '../../content/schemas/schemas.feature';
 import { secretValuesFeature } from '../../content/secret-values/secret-values.feature';
 import { secretsFeature } from '../../content/secrets/secrets.feature';
+import { sharesFeature } from '../../content/shares/shares.feature';
 import { ssoFeature } from '../../access/sso/sso.feature';
 import { teamsFeature } from '../../access/teams/teams.feature';
 import { tokensFeature } from '../../access/tokens/tokens.feature';
@@ -40,6 +41,7 @@ const features: readonly Feature[] = [
   configsFeature,
   secretsFeature,
   delegationFeature,
+  sharesFeature,
   changesetsFeature,
   environmentsFeature,
   changeRequestsFeature,

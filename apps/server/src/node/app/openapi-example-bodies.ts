@@ -21,6 +21,7 @@ export const placeholders = {
   TEAM_ID: { value: 'TEAM_ID', replacement: "a team's `id`" },
   PROJECT_ID: { value: 'PROJECT_ID', replacement: "a project's `id`" },
   ENVIRONMENT_ID: { value: 'ENVIRONMENT_ID', replacement: "an environment's `id`" },
+  OWNER_ID: { value: 'OWNER_ID', replacement: 'the `id` of the project that shared the config' },
   SCHEMA_ID: { value: 'SCHEMA_ID', replacement: "a schema's `id`" },
   REQUEST_ID: { value: 'REQUEST_ID', replacement: "the change request's `id`" },
   HASH: { value: hash, replacement: "the change request's `hash`" },
@@ -160,6 +161,7 @@ const content: ExampleBodies = {
   },
   createRotation: { Minimal: { value: 'n3w-s3cret' }, 'In stages': { value: 'n3w-s3cret', stages } },
   undoSecret: { Minimal: {} },
+  linkConfig: { Minimal: { sourceProjectId: 'OWNER_ID' } },
 };
 
 const changes: ExampleBodies = {

@@ -47,6 +47,7 @@ const sections: Readonly<Record<string, readonly string[]>> = {
   Read: ['readConfig'],
   Secrets: ['putSecret', 'listSecrets', 'createRotation', 'undoSecret'],
   Environments: ['createEnvironment'],
+  'Shared configs': ['shareConfig', 'listShares', 'linkConfig', 'listLinks', 'unlinkConfig', 'unshareConfig'],
   Changesets: ['createChangeset'],
   Requests: [
     'openRequest',

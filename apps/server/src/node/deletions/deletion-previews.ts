@@ -5,6 +5,7 @@ import { TimeSlicer } from '../../common/time-slicer';
 import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
 import { requireConfig } from '../../content/configs/config.rules';
+import { requireNoCopies, requireNoLinkedSources, requireNotCopy } from '../../content/configs/copies/copy.rules';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { projectedRestoreDeadline } from '../../storage/consensus/deletions/deletion.rules';
@@ -12,6 +13,7 @@ import { InstancesService } from '../../delivery/instances/instances.service';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { environmentsOf, parseProjectName } from '../../access/projects/environment.rules';
 import { projectNamesOf, requireProject } from '../../access/projects/project.rules';
+import type { ConfigName } from '../../common/config-name';
 
 interface InstanceUsage {
   readonly instances: number;
@@ -29,6 +31,7 @@ export class DeletionPreviews {
   async previewProject(projectId: string): Promise<DeletionPreviewDto> {
     const { state } = this.consensus;
     const { name, parentId } = parseProjectName(requireProject(state, projectId));
+    requireNoLinkedSources(state, projectId);
     const environments = [...environmentsOf(state, projectId)];
     const restorableUntil = projectedRestoreDeadline(state, deleteProject, this.consensus.now);
     if (restorableUntil === null && environments.length > 0)
@@ -60,7 +63,8 @@ export class DeletionPreviews {
 
   async previewConfig(projectId: string, key: string): Promise<DeletionPreviewDto> {
     const { state } = this.consensus;
-    requireConfig(state, projectId, key);
+    requireNotCopy(state, requireConfig(state, projectId, key));
+    requireNoCopies(state, { projectId, key });
     const environmentsWithKey = Array.from(environmentsOf(state, projectId), (environment) => ({
       ...environment,
       configs: 1,
@@ -71,6 +75,17 @@ export class DeletionPreviews {
       configs: 1,
       ...(await this.#summarizeUsage(projectId, environmentsWithKey, key)),
       restorableUntil: restorableForever,
+    };
+  }
+
+  /** A copy is not promoted, so its deletion affects no environment. Only a new link brings it back. */
+  async previewCopy({ projectId, key }: ConfigName): Promise<DeletionPreviewDto> {
+    return {
+      name: key,
+      ...projectNamesOf(this.consensus.state, projectId),
+      configs: 1,
+      ...(await this.#summarizeUsage(projectId, [], key)),
+      restorableUntil: null,
     };
   }
 

@@ -3,6 +3,8 @@ import { ConfigsModule } from '../../content/configs/configs.module';
 import { InstancesModule } from '../../delivery/instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { ConfigDeletionsController } from './config-deletions.controller';
+import { CopyDeletions } from './copy-deletions';
+import { CopyDeletionsController } from './copy-deletions.controller';
 import { DeletionPreviews } from './deletion-previews';
 import { ProjectDeletionsController } from './project-deletions.controller';
 import { DeletionPurger } from './deletion-purger';
@@ -10,7 +12,7 @@ import { DeletionPurger } from './deletion-purger';
 /** Previews deletions and purges expired ones. This is a separate module because it depends on most other features. */
 @Module({
   imports: [ConfigsModule, InstancesModule, ProjectsModule],
-  controllers: [ConfigDeletionsController, ProjectDeletionsController],
-  providers: [DeletionPreviews, DeletionPurger],
+  controllers: [ConfigDeletionsController, CopyDeletionsController, ProjectDeletionsController],
+  providers: [CopyDeletions, DeletionPreviews, DeletionPurger],
 })
 export class DeletionsModule {}

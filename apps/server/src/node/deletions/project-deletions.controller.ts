@@ -50,6 +50,7 @@ export class ProjectDeletionsController {
       'project-not-found',
       'version-conflict',
       'project-has-environments',
+      'config-linked',
       'too-many-requests',
     ],
   })

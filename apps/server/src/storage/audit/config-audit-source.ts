@@ -22,6 +22,8 @@ export interface ConfigAuditSource {
   firstChangesOf(transaction: EntityManager, config: NamedConfig, range: IndexBounds): Promise<readonly number[]>;
   /** Selects the changes that created the versions that `firstChangesOf` does not cover. Few configs have that many. */
   laterChangesOf(config: NamedConfig): RecordList;
+  /** Selects the records of other projects that share or link a config with this one, or change one of its copies. */
+  sharingRecordsOf(projectId: string): readonly RecordList[];
   /** Erasures create no revision. */
   erasuresOf(config: NamedConfig): RecordList;
 }

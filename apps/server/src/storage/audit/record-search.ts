@@ -37,7 +37,8 @@ export class RecordSearch {
     const { projectId, configKey: key } = filter;
     if (projectId !== undefined && key !== undefined) return this.#findForConfig({ projectId, key }, filter, configs);
     const inProject = projectId === undefined ? [] : [recordsWhere((bind) => `project_id = ${bind(projectId)}`)];
-    return this.#findInAnyScope([inProject, ...changesetLists.map((list) => [list])], filter);
+    const otherLists = [...changesetLists, ...(projectId === undefined ? [] : configs.sharingRecordsOf(projectId))];
+    return this.#findInAnyScope([inProject, ...otherLists.map((list) => [list])], filter);
   }
 
   /**

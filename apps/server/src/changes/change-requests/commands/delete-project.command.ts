@@ -7,6 +7,7 @@ import { environmentsOf } from '../../../access/projects/environment.rules';
 import { haltRollout } from '../../../content/write-gate/rollout.rules';
 import { changeRequestsOf, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import { keepInRemainingProjects } from '../rules/deleted-projects.rules';
+import { requireNoLinkedSources } from '../../../content/configs/copies/copy.rules';
 
 /** The deletion records an event in every other project of each change request, on every node's main thread. */
 const maxEvents = 10_000;
@@ -34,6 +35,7 @@ export const deleteProjectV3: typeof deleteProject = defineCommand({
     }
   },
   apply(state, payload, context) {
+    requireNoLinkedSources(state, payload.projectId);
     const affected = affectedChangeRequests(state, payload.projectId);
     // Read the roles first, because the deletion hides the rows that link a change request to its projects.
     const rolesBefore = Array.from(affected, (row) => [row, requiredRolesOf(state, row)] as const);

@@ -4,6 +4,7 @@ import { protectionOf } from '../../../access/projects/protection.rules';
 import { protections } from '../../../access/projects/projects.table';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
+import { requireProtectedLinks } from '../../../content/shares/link-protection.rules';
 
 export interface RemoveProtection {
   readonly projectId: string;
@@ -17,6 +18,7 @@ export const removeProtection = defineCommand<RemoveProtection, null>({
   apply(state, { projectId }, context) {
     if (!requireActor(state, context).isAdmin) reject('forbidden', 'This needs a system administrator.');
     if (protectionOf(state, projectId)) state.of(protections).delete(projectId);
+    requireProtectedLinks(state, projectId);
     return null;
   },
   audit: ({ projectId }) => ({

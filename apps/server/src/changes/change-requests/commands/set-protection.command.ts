@@ -14,6 +14,7 @@ import { protections } from '../../../access/projects/projects.table';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
+import { requireProtectedLinks } from '../../../content/shares/link-protection.rules';
 
 export interface SetProtection extends Protection {
   readonly projectId: string;
@@ -85,5 +86,7 @@ function saveProtection(
   const next = { ...(current ?? stampCreation(context)), ...requested, ...stampChange(context) };
   if (current && isWeaker(current, next) && !requireActor(state, context).isAdmin)
     reject('forbidden', 'A weaker protection needs a system administrator.');
-  return state.of(protections).put(next);
+  const protection = state.of(protections).put(next);
+  requireProtectedLinks(state, protection.projectId);
+  return protection;
 }

@@ -6,6 +6,8 @@ import type { ApplyContext } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { decideWrite } from '../../../content/write-gate/write-policy.rules';
 import type { ChangesetCircumstances } from '../../../content/write-gate/write-policy.rules';
+import { enforceCopyLimits } from '../../../content/configs/copies/copy-limits.rules';
+import { requireNoCopies, requireNotCopy } from '../../../content/configs/copies/copy.rules';
 
 /** A rollout can only change existing configs, all in one project. */
 export function requireStageable(items: RequestedChange['items']): void {
@@ -20,7 +22,7 @@ export function requireStageable(items: RequestedChange['items']): void {
   });
 }
 
-/** Rejects the updates of a change request that the write policy would refuse even with all approvals. */
+/** Rejects the items of a change request that the write gate would refuse even with all approvals. */
 export function requireSafeguards(
   state: StateView,
   { items, confirm, stages, isUndo, isUrgent }: Pick<RequestedChange, 'items' | 'confirm'> & ChangesetCircumstances,
@@ -29,10 +31,13 @@ export function requireSafeguards(
   tryEach(items, (item) => {
     const { projectId, key } = item;
     const before = state.of(configs).get(projectId, key);
+    requireNotCopy(state, before);
+    if (item.operation === 'delete') requireNoCopies(state, item);
     const isUpdate = before !== undefined && 'content' in item;
     if (!isUpdate) return;
     const write = { projectId, key, version: before.version + 1, before, after: item, confirm: confirm === true };
     const decision = decideWrite(state, write, { ...context, authorization: 'request', stages, isUndo, isUrgent });
     if (decision instanceof Rejected) throw decision;
   });
+  enforceCopyLimits(state, items);
 }

@@ -6,14 +6,14 @@ import type { IntentFields } from '../../../content/write-gate/change-intent.rul
 import { recordEmergencyWrite } from '../../../content/write-gate/emergency-writes.rules';
 import type { AuthorizedContext } from '../../../content/write-gate/enforce-protection.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
-import { configsChanged } from '../../../content/configs/config.events';
-import type { ConfigEvent } from '../../../content/configs/config.events';
+import { bundleConfigEvents } from '../../../content/configs/bundle-events.rules';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { checkProjectRole } from '../../../access/projects/projects.permissions';
 import { anyUser } from '../../../access/users/users.permissions';
 import type { AppliedChangeset, AppliedItem, ApplyChangeset } from '../changeset-payload';
 import {
+  enforceItemCopyLimits,
   isNoOpItem,
   commandByOperation,
   hashProjectIds,
@@ -191,19 +191,17 @@ export function applyAll(
   if (context.authorization !== 'expiry' && context.authorization !== 'rollout')
     tryEach(items, (item) => requireRoleForOperation(state, context, item));
   tryEach(items, (item) => requireExpectedVersion(state, item));
-  const eventsByProject = new Map<string, ConfigEvent[]>();
+  enforceItemCopyLimits(state, items);
   const applied: AppliedItem[] = [];
-  tryEach(items, (item, position) => {
-    const events = eventsByProject.get(item.projectId) ?? [];
-    eventsByProject.set(item.projectId, events);
-    const appliedItem = apply(collectEvents(state, events), item, intent, context);
-    applied.push(appliedItem);
-    state.append(changesetItems, { index, place: position, ...appliedItem });
-  });
+  bundleConfigEvents(state, (bundling) =>
+    tryEach(items, (item, position) => {
+      const appliedItem = apply(bundling, item, intent, context);
+      applied.push(appliedItem);
+      state.append(changesetItems, { index, place: position, ...appliedItem });
+    }),
+  );
   const undone = undo && { undoesIndex: undo.index, completesUndo: undo.isComplete };
   state.append(changesets, { index, id, title, note, reverts, ...undone, createdAt: at, createdBy: actorId });
-  for (const [projectId, events] of eventsByProject)
-    if (events.length > 0) state.emit(configsChanged({ projectId, changes: events }));
   return { id, index, at, items: applied };
 }
 
@@ -220,15 +218,3 @@ function applyItem(
   const { version } = commandByOperation[operation].apply(state, command as never, context);
   return { projectId, key, operation, version, previousVersion: operation === 'create' ? null : lastVersion };
 }
-
-/** Wraps the state to collect the events of single-config commands, which are then emitted as one event. */
-const collectEvents = (state: WritableState, events: ConfigEvent[]): WritableState => ({
-  clusterVersion: state.clusterVersion,
-  of: (table) => state.of(table),
-  withDeleted: (table) => state.withDeleted(table),
-  deleteChildBatch: (table, ...key) => state.deleteChildBatch(table, ...key),
-  deleteDependents: (table, ...key) => state.deleteDependents(table, ...key),
-  append: (history, row) => state.append(history, row),
-  emit: (event) => (event.type.startsWith('config.') ? void events.push(event as ConfigEvent) : state.emit(event)),
-  raiseClusterVersion: (version) => state.raiseClusterVersion(version),
-});

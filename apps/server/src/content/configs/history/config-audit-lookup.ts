@@ -35,6 +35,15 @@ export const configAuditLookup: ConfigAuditSource = {
     return toIndexes(await transaction.query<Row[]>(earlyChangesSql, [projectId, key, after, below]));
   },
 
+  sharingRecordsOf: (projectId) => [
+    { table: 'share_records', column: 'index', where: (bind) => `project_id = ${bind(projectId)}` },
+    {
+      table: 'config_revisions',
+      column: 'mod_index',
+      where: (bind) => `project_id = ${bind(projectId)} AND source_project_id IS NOT NULL`,
+    },
+  ],
+
   erasuresOf: ({ projectId, key }) => ({
     table: 'content_removals',
     column: 'index',

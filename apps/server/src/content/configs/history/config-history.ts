@@ -20,6 +20,7 @@ import { lastChangeIndexOf } from '../config.rules';
 import { removedVersions } from '../tables/configs.table';
 import { plainDataMarkOf } from '../plain-data-mark';
 import { requireNotRemoved } from '../removed-versions.rules';
+import { sourceFieldOf } from '../copies/copy.rules';
 
 /**
  * Larger contents are not diffed in a list, because a page has up to 200 versions and all of their contents are held
@@ -51,7 +52,8 @@ const versionWithTemplatesSql =
 
 const referencesSql = String.raw`SELECT DISTINCT found[1]
   FROM config_revisions, regexp_matches(content, '\{"\$secret":("(?:[^"\\]|\\.)*")\}', 'g') AS found
-  WHERE project_id = $1 AND key = $2 AND strpos(content, '{"$secret":') > 0 AND found[1] = ANY($3)`;
+  WHERE project_id = $1 AND key = $2 AND source_project_id IS NULL
+    AND strpos(content, '{"$secret":') > 0 AND found[1] = ANY($3)`;
 
 const newestVersionSql = `SELECT content, has_templates AS "hasTemplates" FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND version <= $3 ORDER BY version DESC LIMIT 1`;
@@ -171,7 +173,7 @@ export class ConfigHistory {
     return (await this.#select(versionWithTemplatesSql, name)).length > 0;
   }
 
-  /** Returns whether each of these distinct names is in a `$secret` of some version. */
+  /** Returns whether each of these distinct names is in a `$secret` of some version that is not a copy. */
   async hasHadReferences(name: ConfigName, secretNames: readonly string[]): Promise<boolean> {
     const texts = secretNames.map((secretName) => JSON.stringify(secretName));
     return (await this.#select(referencesSql, name, [texts])).length === texts.length;
@@ -210,7 +212,15 @@ export class ConfigHistory {
   }
 
   #toDto(
-    { baseVersion, hasTemplates, contentRemoved, content, ...revision }: ConfigRevisionEntity,
+    {
+      baseVersion,
+      hasTemplates,
+      contentRemoved,
+      content,
+      sourceProjectId,
+      sourceVersion,
+      ...revision
+    }: ConfigRevisionEntity,
     context: RequestContext,
   ) {
     const { state } = this.consensus;
@@ -221,6 +231,7 @@ export class ConfigHistory {
       createdByName: actorName(state, context, createdBy, [projectId]),
       ...(typeof baseVersion === 'number' && { baseVersion }),
       ...(hasTemplates && { hasTemplates }),
+      ...sourceFieldOf(state, { sourceProjectId, sourceVersion }),
       ...(contentRemoved ? { contentRemoved } : { content: toResponseContent(content) }),
     };
   }

@@ -20,6 +20,7 @@ import {
   versionProperty,
 } from '../configs.dto';
 import type { RemovalReason } from '../../../storage/database/columns';
+import { ConfigSourceDto, SourceProperty } from '../copies/config-source.dto';
 
 export class RollbackDto extends ChangeIntentDto {
   @ApiProperty({
@@ -119,6 +120,9 @@ export class RevisionDto {
 
   @ApiPropertyOptional({ ...versionProperty, description: baseVersionDescription })
   readonly baseVersion?: number;
+
+  @SourceProperty()
+  readonly source?: ConfigSourceDto;
 }
 
 class PatchOperationDto {

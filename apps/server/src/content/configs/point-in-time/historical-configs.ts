@@ -60,7 +60,7 @@ const revisionsAtIndexSql = `
   LATERAL (
     SELECT operation, version, schema_id AS "schemaId", schema_version AS "schemaVersion", base_version AS "baseVersion",
         mod_index AS "modIndex", created_at AS "updatedAt", created_by AS "updatedBy", coalesce(octet_length(content), 0) AS bytes,
-        has_templates AS "hasTemplates"
+        has_templates AS "hasTemplates", source_project_id AS "sourceProjectId", source_version AS "sourceVersion"
       FROM config_revisions
       WHERE project_id = $1 AND key = requested.key AND version >= lower_bound AND version < lower_bound + ${scanWindow} AND mod_index <= $5
       ORDER BY version DESC LIMIT 1

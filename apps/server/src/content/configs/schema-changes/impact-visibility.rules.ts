@@ -7,6 +7,7 @@ import { requireActor } from '../../../access/users/users.permissions';
 import { configs } from '../tables/configs.table';
 import { configsAfterExpiries } from '../expired-configs';
 import type { CheckedConfig } from '../expired-configs';
+import { isCopy } from '../copies/copy.rules';
 
 /**
  * Controls what the author of a schema change may learn about the configs that use the schema. Every validation result
@@ -66,7 +67,8 @@ export function impactVisibilityFor(
       state.withDeleted(configs).list('bySchema', [schemaId]),
       configsAfterExpiries(state, { schemaId }),
     ])
-      for (const config of rows) if (!mayRead(config)) unreadable.add(`${config.projectId} ${config.key}`);
+      for (const config of rows)
+        if (!isCopy(config) && !mayRead(config)) unreadable.add(`${config.projectId} ${config.key}`);
   const unreadableCount = unreadable.size;
   if (unreadableCount === 0) return fullVisibility;
   return isWider()

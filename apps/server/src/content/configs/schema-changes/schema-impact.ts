@@ -28,6 +28,7 @@ import { ConfigResolver } from '../resolved-configs';
 import type { ResolvedConfig } from '../resolved-configs';
 import { schemasAffectedBy } from './schema-change.rules';
 import type { BrokenConfigDto } from './schema-changes.dto';
+import { isCopy } from '../copies/copy.rules';
 
 export interface Impact {
   /** The first configs that would become invalid. */
@@ -219,6 +220,8 @@ export class SchemaImpact {
     let chunk: CheckedConfig[] = [];
     let characters = 0;
     for (const row of rows) {
+      // A copy is valid if its source is.
+      if (isCopy(row)) continue;
       const config = hasTemplates(row) ? { ...row, content: hideTemplates(row.content) } : row;
       chunk.push(config);
       characters += (this.secrets.tryResolve(config) ?? config).content.length;

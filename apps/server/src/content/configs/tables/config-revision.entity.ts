@@ -1,6 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import { contentRemoved, safeInteger, timestamp } from '../../../storage/database/columns';
 import type { RemovalReason } from '../../../storage/database/columns';
+import { sourceProjectIdColumn, sourceVersionColumn } from './source-columns';
 
 export type RevisionOperation = 'create' | 'update' | 'rollback' | 'delete';
 
@@ -11,6 +12,10 @@ export type RevisionOperation = 'create' | 'update' | 'rollback' | 'delete';
 @Index('config_revisions_by_index', ['projectId', 'modIndex'])
 @Index('config_revisions_deleted', ['projectId', 'key', 'modIndex'], { where: "operation = 'delete'" })
 @Index('config_revisions_later', ['projectId', 'key', 'modIndex'], { where: 'version > 1000' })
+@Index('config_revisions_copies', ['projectId', 'modIndex'], { where: 'source_project_id IS NOT NULL' })
+@Index('config_revisions_by_source', ['sourceProjectId', 'key', 'sourceVersion'], {
+  where: 'source_project_id IS NOT NULL',
+})
 export class ConfigRevisionEntity {
   @PrimaryColumn({ name: 'project_id', type: 'text' })
   readonly projectId: string;
@@ -71,4 +76,10 @@ export class ConfigRevisionEntity {
 
   @Column(contentRemoved)
   readonly contentRemoved?: RemovalReason | null;
+
+  @Column(sourceProjectIdColumn)
+  readonly sourceProjectId?: string | null;
+
+  @Column(sourceVersionColumn)
+  readonly sourceVersion?: number | null;
 }

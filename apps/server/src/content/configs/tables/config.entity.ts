@@ -3,6 +3,7 @@ import { StampedEntity } from '../../../storage/database/stamped.entity';
 import { ProjectEntity } from '../../../access/projects/project.entity';
 import { SchemaEntity } from '../../schemas/schema.entity';
 import { deferredKey } from '../../../storage/database/columns';
+import { sourceProjectIdColumn, sourceVersionColumn } from './source-columns';
 
 @Entity({ name: 'configs', comment: 'The current version of every config.' })
 @Index('configs_by_schema', ['schemaId'])
@@ -46,4 +47,10 @@ export class ConfigEntity extends StampedEntity {
     comment: 'The first version with this content, if later versions only rotated secrets.',
   })
   readonly sameSince?: number | null;
+
+  @Column(sourceProjectIdColumn)
+  readonly sourceProjectId?: string | null;
+
+  @Column(sourceVersionColumn)
+  readonly sourceVersion?: number | null;
 }

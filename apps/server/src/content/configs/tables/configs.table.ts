@@ -1,10 +1,11 @@
 import type { ReferenceDefinition } from '../../../storage/consensus/state/table-definition';
-import { defineHistory, defineTable, stamps } from '../../../storage/consensus/state/table-definition';
-import { deletedWithProject } from '../../../access/projects/projects.table';
+import { defineHistory, defineTable, deletedWith, stamps } from '../../../storage/consensus/state/table-definition';
+import { deletedWithProject, projects } from '../../../access/projects/projects.table';
 import type { SchemaEntity } from '../../schemas/schema.entity';
 import { schemas } from '../../schemas/schemas.table';
 import { ConfigBaseEntity } from './config-base.entity';
 import { ConfigRevisionEntity } from './config-revision.entity';
+import { ConfigShareEntity, ShareRecordEntity } from './config-share.entity';
 import { ConfigTombstoneEntity } from './config-tombstone.entity';
 import { ConfigEntity } from './config.entity';
 import { RemovedVersionsEntity } from './removed-versions.entity';
@@ -47,6 +48,20 @@ export const configRevisions = defineHistory<ConfigRevisionEntity>({
   key: ['projectId', 'key', 'version'],
 });
 
+export const configShares = defineTable<ConfigShareEntity>()({
+  name: 'config_shares',
+  entity: ConfigShareEntity,
+  originalColumns: ['projectId', 'key', 'consumerId', 'createdAt', 'createdBy', 'modIndex'],
+  key: ['projectId', 'key', 'consumerId'],
+  indexes: { byProject: ['projectId'], byConfig: ['projectId', 'key'], byConsumer: ['consumerId'] },
+});
+
+export const shareRecords = defineHistory<ShareRecordEntity>({
+  name: 'share_records',
+  entity: ShareRecordEntity,
+  key: ['projectId', 'index'],
+});
+
 export const configProjectRef = deletedWithProject(configs);
 
 export const configSchemaRef: ReferenceDefinition<ConfigEntity, SchemaEntity> = {
@@ -61,3 +76,7 @@ export const tombstoneProjectRef = deletedWithProject(configTombstones);
 export const configBaseProjectRef = deletedWithProject(configBases);
 
 export const removedVersionsProjectRef = deletedWithProject(removedVersions);
+
+export const shareOwnerRef = deletedWithProject(configShares);
+
+export const shareConsumerRef = deletedWith(projects, 'byConsumer')(configShares);

@@ -1,7 +1,8 @@
 import { extendedProtection, protectionOf } from '../../../access/projects/protection.rules';
 import { reject } from '../../../common/problems/rejected';
 import type { ConfigEntity } from '../../configs/tables/config.entity';
-import { configsChanged, configUpdated } from '../../configs/config.events';
+import { bundleConfigEvents } from '../../configs/bundle-events.rules';
+import { configUpdated } from '../../configs/config.events';
 import { appendRevision } from '../../configs/config.rules';
 import { configs } from '../../configs/tables/configs.table';
 import {
@@ -77,10 +78,9 @@ export function writeSecret(state: WritableState, write: SecretWrite, context: A
   const secret = state.of(secrets).put({ ...stamp, projectId, name, version, sealed });
   // Emit this before the config events, whose listeners need the new value.
   state.emit(secretPut({ secret, before: current }));
-  const changes = referencingConfigs.map((config) =>
-    configUpdated({ config: bumpConfigVersion(state, config, name, version, context) }),
-  );
-  if (changes.length > 0) state.emit(configsChanged({ projectId, changes }));
+  bundleConfigEvents(state, (bundling) => {
+    for (const config of referencingConfigs) bumpConfigVersion(bundling, config, name, version, context);
+  });
   for (const candidate of referencingCandidates) {
     const secretVersions = withSecretVersion(candidate, name, version);
     state.of(candidates).put({ ...candidate, secrets: secretVersions, modIndex: context.index });
@@ -158,7 +158,7 @@ function bumpConfigVersion(
   name: string,
   version: number,
   context: ApplyContext,
-): ConfigEntity {
+): void {
   const secretVersions = withSecretVersion(before, name, version);
   const sameSince = before.sameSince ?? before.version;
   const row = { ...before, secrets: secretVersions, sameSince, version: before.version + 1, ...stampChange(context) };
@@ -166,5 +166,5 @@ function bumpConfigVersion(
   const note = `The secret ${name} has a new value.`;
   const change = { operation: 'update', content: config.content, before, note } as const;
   appendRevision(state, config, change, { ...context, authorization: 'secret' });
-  return config;
+  state.emit(configUpdated({ config }));
 }

@@ -123,7 +123,7 @@ export class SafeguardsController {
       'Omitted fields are turned off, except `requireWork`. Project admins can add or tighten safeguards. Only system administrators can ' +
       'weaken them. Each environment has its own.',
   })
-  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'cluster-upgrading'] })
+  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'source-less-protected', 'cluster-upgrading'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() dto: SetSafeguardsDto,

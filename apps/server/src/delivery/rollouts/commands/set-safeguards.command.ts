@@ -12,6 +12,7 @@ import {
   stagedRollouts,
   stagesOf,
 } from '../../../content/write-gate/stages.rules';
+import { requireProtectedLinks } from '../../../content/shares/link-protection.rules';
 
 export interface SetSafeguards extends Safeguards {
   readonly projectId: string;
@@ -36,6 +37,7 @@ export const setSafeguards = defineCommand<SetSafeguards, null>({
     if (stages || checks || sizeGuard || requireWork)
       state.of(safeguards).put({ projectId, ...requested, modIndex: context.index });
     else if (current) state.of(safeguards).delete(projectId);
+    requireProtectedLinks(state, projectId);
     return null;
   },
   audit: ({ projectId, sizeGuard, ...lists }) => ({

@@ -1,0 +1,74 @@
+import { ApiProperty, ApiPropertyOptional, IntersectionType, PickType } from '@nestjs/swagger';
+import { IsOptional } from 'class-validator';
+import { DryRunQuery } from '../../common/http/deletion-preview';
+import { PageQuery } from '../../common/http/pagination/page';
+import { nameProperty } from '../../common/http/stamped.dto';
+import { IsNonEmptyStringUpTo } from '../../common/http/validation/bounds';
+import { IsFlag } from '../../common/http/validation/is-flag';
+import { keyProperty } from '../configs/configs.dto';
+import { ConfigSourceDto, ProjectLabelDto } from '../configs/copies/config-source.dto';
+import { ChangeIntentDto } from '../write-gate/change-intent.dto';
+
+export class SharesQuery extends PageQuery {
+  @ApiPropertyOptional({ ...keyProperty, description: 'Only return the shares of the config with this key.' })
+  @IsOptional()
+  @IsNonEmptyStringUpTo(255)
+  readonly key?: string;
+}
+
+export class LinkConfigDto {
+  @ApiProperty({
+    example: '9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64',
+    description: 'The ID of the project or environment that has shared the config.',
+  })
+  @IsNonEmptyStringUpTo(200)
+  readonly sourceProjectId: string;
+}
+
+export class UnshareQuery extends DryRunQuery {
+  @ApiPropertyOptional({ type: Boolean, description: 'If true, deletes the copy even if running instances use it.' })
+  @IsFlag()
+  readonly confirm?: boolean;
+}
+
+export class UnlinkQuery extends IntersectionType(UnshareQuery, PickType(ChangeIntentDto, ['emergency'])) {}
+
+export class ShareMetadataDto {
+  @ApiProperty(keyProperty)
+  readonly key: string;
+
+  @ApiProperty({ example: true, description: 'Whether the consumer has linked the config, and so holds a copy.' })
+  readonly isLinked: boolean;
+
+  @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z', description: 'When it was last shared.' })
+  readonly createdAt: string;
+
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11',
+    description: 'The ID of the user who shared it.',
+  })
+  readonly createdBy: string | null;
+
+  @ApiProperty(nameProperty)
+  readonly createdByName: string | null;
+}
+
+/** A share as its owner sees it. */
+export class ShareDto extends ShareMetadataDto {
+  @ApiProperty({ type: ProjectLabelDto, description: 'The project or environment that may link the config.' })
+  readonly consumer: ProjectLabelDto;
+
+  @ApiProperty({
+    example: false,
+    description: 'Whether the consumer is deleted. Its copy stays current for as long as it can be restored.',
+  })
+  readonly isConsumerDeleted: boolean;
+}
+
+/** A share as its consumer sees it. */
+export class LinkDto extends ShareMetadataDto {
+  @ApiProperty({ type: ConfigSourceDto, description: 'The project or environment that owns the config.' })
+  readonly source: ConfigSourceDto;
+}

@@ -1,0 +1,11 @@
+import { Module } from '@nestjs/common';
+import { SecretValuesModule } from '../secret-values/secret-values.module';
+import { SharesController } from './shares.controller';
+import { SharesService } from './shares.service';
+
+@Module({
+  imports: [SecretValuesModule],
+  controllers: [SharesController],
+  providers: [SharesService],
+})
+export class SharesModule {}
