@@ -3178,6 +3178,15 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/environments"
+        - name: shared
+          required: false
+          in: query
+          description: If true, the list includes the rollouts of the shared configs that the projects link. Defaults to `false`.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
         - name: only
           required: false
           in: query
@@ -10080,6 +10089,15 @@ paths:
           description: Omit the instances that are known not to watch this config.
           schema:
             type: string
+        - name: consumers
+          required: false
+          in: query
+          description: If true, the items include the instances of other projects that watch linked copies. With `key`, they always do. Defaults to `false`.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
         - $ref: "#/components/parameters/consistency-d8d2e"
         - $ref: "#/components/parameters/maxStaleness"
         - $ref: "#/components/parameters/minIndex-22386"
@@ -14105,6 +14123,10 @@ components:
         projectId:
           type: string
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        owner:
+          type: string
+          example: platform/production
+          description: The name of the project in `projectId`. Set only if you have no role there, but one in a project that links the configs. You then see only your own apps, and cannot read the change request.
         title:
           type: string
           example: Raise the limit
@@ -14249,6 +14271,14 @@ components:
     AssessmentDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -14325,6 +14355,14 @@ components:
     EvidenceDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -14435,6 +14473,7 @@ components:
             - stopped-working
             - failing-before
             - no-baseline
+            - absent-consumers
           example: unread
         apps:
           example:
@@ -14472,6 +14511,14 @@ components:
     RolloutAppDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -14498,6 +14545,14 @@ components:
     BystanderDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: billing
@@ -14636,6 +14691,10 @@ components:
         projectId:
           type: string
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        owner:
+          type: string
+          example: platform/production
+          description: The name of the project in `projectId`. Set only if you have no role there, but one in a project that links the configs. You then see only your own apps, and cannot read the change request.
         title:
           type: string
           example: Raise the limit
@@ -20044,6 +20103,10 @@ components:
           type: boolean
           example: true
           description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - projectId
         - key
@@ -20111,6 +20174,13 @@ components:
         projectId:
           type: string
           description: The project or environment that the app reads.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
+        sourceProjectId:
+          type: string
+          description: "Set with `consumer`: the project whose change reached the app, and can be undone."
         state:
           type: string
           enum:
@@ -20379,6 +20449,10 @@ components:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
           description: The ID of the change request, which also identifies the rollout.
+        owner:
+          type: string
+          example: platform/production
+          description: The name of the project in `projectId`. Set only if you have no role there, but one in a project that links the configs. You then see only your own apps, and cannot read the change request.
         title:
           type: string
           example: Raise the limit
@@ -20465,7 +20539,7 @@ components:
           items:
             type: string
         failingApps:
-          description: The apps that are failing now. Known only while a recent change is watched. Untrusted text.
+          description: The apps that are failing now, including those of consumers (as `PROJECT:APP`) after a change of a shared config. Known only while a recent change is watched. Untrusted text.
           type: array
           items:
             type: string
@@ -20830,6 +20904,14 @@ components:
     InstanceDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -20839,7 +20921,7 @@ components:
         sdk:
           type: string
           example: config-guardian-client/0.1.0 node/24.1.0
-          description: The instance's User-Agent.
+          description: The instance's User-Agent. Empty for a consumer's instance.
         apiKeyName:
           type: string
           example: default
@@ -20885,6 +20967,14 @@ components:
     PendingRestartDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         key:
           type: string
           example: database
@@ -20935,7 +21025,7 @@ components:
           items:
             type: string
         failingApps:
-          description: The apps that are failing now. Known only while a recent change is watched. Untrusted text.
+          description: The apps that are failing now, including those of consumers (as `PROJECT:APP`) after a change of a shared config. Known only while a recent change is watched. Untrusted text.
           type: array
           items:
             type: string
@@ -20945,7 +21035,7 @@ components:
           items:
             type: string
         pendingRestarts:
-          description: The configs that an app read only at startup, and whose value has changed since.
+          description: The configs that an app read only at startup, and whose value has changed since. Includes the apps of consumers.
           type: array
           items:
             $ref: "#/components/schemas/PendingRestartDto"

@@ -55,7 +55,13 @@ export { chatEventTypes, isChatFormat } from './product/chat-events';
 export { anyJsonSchemaId } from './product/any-json-schema';
 export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
 export { describeProxyResponse, isNodeProblem } from './product/proxy-response';
-export { countInstances, describePendingRestarts, formatProcessCount, groupByInstance } from './product/instances';
+export {
+  countInstances,
+  describePendingRestarts,
+  formatApp,
+  formatProcessCount,
+  groupByInstance,
+} from './product/instances';
 export { describeDistanceFromOnset } from './product/suspects';
 export { formatTimeSpan } from './time/time-span';
 export { webhookLabel } from './product/webhook-label';

@@ -27,7 +27,14 @@ describe('GET /v1/projects/{id}/instances', () => {
       return items.length === 2 ? items : undefined;
     });
     const sdk = expect.stringMatching(/^config-guardian-client\/\d+\.\d+\.\d+ node\//);
-    const common = { app: 'shop', sdk, node: expect.any(String), connectedSince: expect.any(String), lost: false };
+    const common = {
+      projectId: fixture.project.id,
+      app: 'shop',
+      sdk,
+      node: expect.any(String),
+      connectedSince: expect.any(String),
+      lost: false,
+    };
     expect(connected).toEqual(
       ['a', 'b'].map((instance) => ({ ...common, instance, apiKeyName: 'default', appliedIndex: expect.any(Number) })),
     );

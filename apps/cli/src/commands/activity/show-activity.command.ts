@@ -131,6 +131,11 @@ function formatOrigin(change: Activity, nameOf: NameOf): string | null {
   ].join(', ');
 }
 
+function formatOwners({ items }: Activity): readonly string[] {
+  const owners = items.flatMap(({ source }) => (source ? formatProject(source) || 'a deleted project' : []));
+  return [...new Set(owners)].map((owner) => `shared by ${owner}`);
+}
+
 function formatExpiry({ temporary }: Activity): string | null {
   if (!temporary) return null;
   return `temporary change, ${temporary.isLive ? 'due' : 'expired or replaced, was due'} to expire ${formatTime(temporary.until)}`;
@@ -159,6 +164,7 @@ function formatActivity(change: Activity, nameOf: NameOf): readonly string[] {
     title,
     note === title ? null : note,
     formatOrigin(change, nameOf),
+    ...formatOwners(change),
     formatExpiry(change),
     ...formatHealth(change),
   ].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));

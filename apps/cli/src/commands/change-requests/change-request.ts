@@ -13,6 +13,7 @@ import { describeProjectApprovals } from './approval-progress';
 import { describeRolloutStep, describeStaging } from './stages/staged-request';
 import { loadUserNames } from '../shared/user-names';
 import { formatTime } from '../../terminal/time-arguments';
+import { fetchSecretReaders } from '../secrets/secret-readers';
 import { formatWarning } from '../shared/risky-changes';
 
 /**
@@ -82,11 +83,7 @@ async function describeRotationReach(
   { rotation, state, projectIds }: ChangeRequestDetails,
 ): Promise<readonly string[]> {
   if (!rotation?.usedBy.length || state === 'published' || state === 'withdrawn') return [];
-  const key = rotation.usedBy.length === 1 ? rotation.usedBy[0] : undefined;
-  const { items, unreachableNodes } = await api.get<ApiSchemas['InstancesDto']>(
-    `/v1/projects/${projectIds[0]}/instances`,
-    { key },
-  );
+  const { items, unreachableNodes } = await fetchSecretReaders(api, projectIds[0] ?? '', rotation.usedBy);
   const count = formatCount(countInstances(items.filter(({ lost }) => !lost)), 'connected instance');
   const gap = unreachableNodes.length > 0 ? ` (possibly more: ${unreachableNodes.join(', ')} did not respond)` : '';
   return [`    ${count} may read it${gap}`];

@@ -1,4 +1,4 @@
-import { describePendingRestarts } from '@config-guardian/values';
+import { describePendingRestarts, formatApp } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { listNames } from '../change-requests/stages/rollout';
@@ -20,6 +20,8 @@ export function describeRestarts(
   if (pendingRestarts.length === 0) return [];
   return [
     `${describePendingRestarts(pendingRestarts)}, which read ${key} only at startup and still use an older value:`,
-    ...pendingRestarts.map(({ app, instances, pendingCount }) => `  ${app}: ${listNames(instances, pendingCount)}`),
+    ...pendingRestarts.map(
+      (restart) => `  ${formatApp(restart)}: ${listNames(restart.instances, restart.pendingCount)}`,
+    ),
   ];
 }

@@ -5,6 +5,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
+import { formatProject } from '../activity/show-activity.command';
 import { ignoreUnsupported } from '../change-requests/failed-checks';
 import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
 import { type Context, parseDurationMs } from '../shared/command';
@@ -104,14 +105,16 @@ function findLongDelay(
   return state === 'failing-before' && healthyMs === 0 ? { awaited: 'normal work', message } : undefined;
 }
 
-/** A changeset can span configs and environments, and work with the others says nothing about this one. */
+/** A changeset can span configs and environments, and work with the others says nothing about this one or its copies. */
 async function fetchReaders(
   { api }: Context,
   { project, key, modIndex }: AwaitedVersion,
 ): Promise<readonly AppHealth[]> {
   const query = { projectId: project.id, index: modIndex, key };
   const { items } = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query);
-  return items[0]?.health?.apps.filter(({ projectId }) => projectId === project.id) ?? [];
+  return (
+    items[0]?.health?.apps.filter(({ projectId, consumer }) => projectId === project.id || consumer !== undefined) ?? []
+  );
 }
 
 /** A fix stays `failing-before`, but its measured time grows once the app has recovered. */
@@ -139,8 +142,10 @@ export async function requireNotWorse({ api, targetFlags }: Context, target: Awa
   ]);
 }
 
-function describeUndo({ index, isUndone, rotation, undoableSecret }: Change, targetFlags: string): string {
+function describeUndo({ index, isUndone, rotation, undoableSecret, items }: Change, targetFlags: string): string {
   if (isUndone) return 'The change has been undone.';
+  const source = items.find((item) => item.source)?.source;
+  if (source) return `This change came from ${formatProject(source)}. Ask one of its editors to run: cg undo ${index}`;
   if (!rotation) return `To undo this change, run: cg undo ${index}${targetFlags}`;
   return undoableSecret
     ? `To undo this rotation, run: cg secret undo ${rotation.name}${targetFlags}`

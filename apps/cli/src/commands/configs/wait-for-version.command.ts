@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { countInstances, formatCount } from '@config-guardian/values';
+import { countInstances, formatApp, formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, Page } from '../../api/api-schemas';
@@ -144,12 +144,12 @@ const mayReportMoreRestarts = ({ pendingRestarts, items }: Instances): boolean =
   pendingRestarts !== undefined && items.some(({ unreadKeys = [] }) => unreadKeys.length === 0);
 
 export function describeFailures({ items }: Pick<Instances, 'items'>, key: string): readonly string[] {
-  const warnings = items.flatMap(({ app, instance, failures = [] }) =>
+  const warnings = items.flatMap(({ instance, failures = [], ...item }) =>
     failures
       .filter((failure) => failure.key === key)
       .map(({ kind }) => {
         const consequence = kind === 'parse' ? ', and may still use an older value' : '';
-        return `Warning: ${app} ${instance} failed on ${key} (${kind})${consequence}. See its log.`;
+        return `Warning: ${formatApp(item)} ${instance} failed on ${key} (${kind})${consequence}. See its log.`;
       }),
   );
   // The workers of an instance share its name.
@@ -167,7 +167,8 @@ export function describeArrival(
     .filter((rollout) => rollout !== active)
     .flatMap((rollout) => describeFormerHolders(rollout, items));
   const subject = formerHolders.length === 0 ? 'All instances' : 'The connected instances';
-  const problems = items.flatMap(({ app, instance, refused, problem }) => {
+  const problems = items.flatMap(({ instance, refused, problem, ...item }) => {
+    const app = formatApp(item);
     if (refused) return `${app} ${instance} will not receive further updates: its API key is rejected`;
     return problem === undefined ? [] : `${app} ${instance} reports a problem: ${escapeControls(problem)}`;
   });
@@ -210,7 +211,7 @@ export function listBlockers(
 ): readonly string[] {
   const outdated = items
     .filter(({ appliedIndex, lost }) => lost || appliedIndex < modIndex)
-    .map((item) => `${item.app} ${item.instance} ${describeBlocker(item)}`);
+    .map((item) => `${formatApp(item)} ${item.instance} ${describeBlocker(item)}`);
   return [
     ...(items.length === 0 ? ['no running instance has reported yet that it uses this config'] : []),
     ...unreachableNodes.map((node) => `${node} is unreachable, so its instances are unknown`),
@@ -244,8 +245,8 @@ async function fetchUnfinishedRollouts(api: Api, projectId: string, key: string)
 
 /** Names the instances that had a halted change, and are missing from `connected` or have not recovered. */
 function describeFormerHolders(rollout: Rollout, connected: readonly Instance[]): readonly string[] {
-  const connectedNames = new Set(connected.map(({ app, instance }) => `${app}/${instance}`));
-  const holders = rollout.apps.flatMap(({ app, instances }) => instances.map(({ instance }) => `${app}/${instance}`));
+  const connectedNames = new Set(connected.map((item) => `${formatApp(item)}/${item.instance}`));
+  const holders = rollout.apps.flatMap((app) => app.instances.map(({ instance }) => `${formatApp(app)}/${instance}`));
   const gone = holders.filter((name) => !connectedNames.has(name));
   // The instances stop reporting when the watch ends, so a final result says nothing about the present.
   const current = rollout.recovery?.final === false ? rollout.recovery : undefined;

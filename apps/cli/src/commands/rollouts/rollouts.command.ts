@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { ApiError } from '../../api/api-error';
-import type { ApiSchemas } from '../../api/api-schemas';
 import { shortId } from '../change-requests/change-request';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
 import { requireUpToDate } from '../change-requests/decide-request.commands';
@@ -21,6 +20,7 @@ import {
   hasStarted,
   withExitNotice,
 } from '../change-requests/stages/follow-rollout';
+import { findLinkedRollout, listWithShared } from '../change-requests/stages/linked-rollouts';
 import type { Rollout } from '../change-requests/stages/rollout';
 import { describeEnd, describeRollout, rethrowIfUnsupported, rolloutId } from '../change-requests/stages/rollout';
 import type { RolloutOptions } from '../change-requests/stages/rollout-options';
@@ -54,16 +54,15 @@ const listCommand = (): Command =>
     .action(
       withContext(async ({ api, out, projectFlag }, { active, limit }: { active?: true; limit: number }) => {
         const projectId = projectFlag === undefined ? undefined : (await findProject(api, projectFlag)).id;
-        const { items, nextCursor } = await api
-          .get<ApiSchemas['PageOfRolloutSummaryDto']>('/v1/rollouts', { projectId, only: active && 'active', limit })
-          .catch(rethrowIfUnsupported);
+        const query = { projectId, only: active && 'active', limit };
+        const { items, nextCursor } = await listWithShared(api, query).catch(rethrowIfUnsupported);
         const projectLabels = await fetchProjectLabels(api);
         out.list(items, {
           ID: rolloutId,
           STATE: ({ state }) => state,
           STAGE: ({ stage, stages, unstaged }) =>
             unstaged ? 'unstaged' : `${stage} of ${stages.length} (${stages[stage - 1]?.percent}%)`,
-          PROJECT: (rollout) => projectLabels.get(rollout.projectId) ?? rollout.projectId,
+          PROJECT: (rollout) => rollout.owner ?? projectLabels.get(rollout.projectId) ?? rollout.projectId,
           TITLE: ({ title }) => title,
           BY: await loadUserNames(api, items, (item) => [item.startedBy, item.startedByName]),
           STARTED: ({ startedAt }) => formatTime(startedAt),
@@ -116,21 +115,17 @@ const statusCommand = (): Command =>
     .action(
       withContext(async (context, id: string, { follow }: { follow?: true }) => {
         const { api, out, targetFlags } = context;
-        const request = await findRequest(api, id);
-        const isPending = request.state === 'open' || request.state === 'approved';
-        if (follow && isPending && !hasStarted(request)) {
-          requireStages(request);
-          const notice = `Stopped waiting. Change request ${shortId(request)} stays open.`;
-          await withExitNotice(context, [notice], () => awaitChangeRequest(context, request));
-        }
-        const rollout = await api.get<Rollout>(`/v1/rollouts/${request.id}`).catch((error: unknown) => {
-          if (!(error instanceof ApiError) || error.code !== 'rollout-not-found') return rethrowIfUnsupported(error);
-          requireStages(request);
-          const status = `The rollout has not started. Change request ${shortId(request)} is in the state "${request.state}".`;
-          return abortCommand('failed', `${status} ${request.problem ?? ''}`.trim());
-        });
+        const rollout = await findRequest(api, id).then(
+          (request) => fetchRolloutOf(context, request, { awaitsStart: follow === true }),
+          async (error: unknown) => {
+            const linked = await findLinkedRollout(api, id).catch(() => undefined);
+            if (!linked) throw error;
+            return api.get<Rollout>(`/v1/rollouts/${linked.requestId}`);
+          },
+        );
         if (follow) return followRollout(context, rollout);
-        const projectLabel = await qualifiedName(api, await api.get<Project>(`/v1/projects/${rollout.projectId}`));
+        const projectLabel =
+          rollout.owner ?? (await qualifiedName(api, await api.get<Project>(`/v1/projects/${rollout.projectId}`)));
         const starterOf = await loadUserNames(api, [rollout], (item) => [item.startedBy, item.startedByName]);
         out.object(
           rollout,
@@ -138,6 +133,25 @@ const statusCommand = (): Command =>
         );
       }),
     );
+
+async function fetchRolloutOf(
+  context: Context,
+  request: ChangeRequestDetails,
+  { awaitsStart }: { readonly awaitsStart: boolean },
+): Promise<Rollout> {
+  const isPending = request.state === 'open' || request.state === 'approved';
+  if (awaitsStart && isPending && !hasStarted(request)) {
+    requireStages(request);
+    const notice = `Stopped waiting. Change request ${shortId(request)} stays open.`;
+    await withExitNotice(context, [notice], () => awaitChangeRequest(context, request));
+  }
+  return context.api.get<Rollout>(`/v1/rollouts/${request.id}`).catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.code !== 'rollout-not-found') return rethrowIfUnsupported(error);
+    requireStages(request);
+    const status = `The rollout has not started. Change request ${shortId(request)} is in the state "${request.state}".`;
+    return abortCommand('failed', `${status} ${request.problem ?? ''}`.trim());
+  });
+}
 
 async function control(
   { api }: Context,

@@ -10,6 +10,7 @@ import { describeInstances } from '../deletions/deletion-preview';
 import type { Project } from '../../api/find-project';
 import type { Secret } from '../shared/secrets';
 import { formatReferencePath, listSecrets } from '../shared/secrets';
+import { fetchSecretReaders } from './secret-readers';
 
 const maxListed = 10;
 
@@ -79,10 +80,7 @@ export async function reportSecretUsage(
     'Published a new version of ' +
       `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${formatKeys(usedBy)}.`,
   );
-  const key = usedBy.length === 1 ? first : undefined;
-  const { items } = await api
-    .get<ApiSchemas['InstancesDto']>(`/v1/projects/${project.id}/instances`, { key })
-    .catch(() => ({ items: [] }));
+  const { items } = await fetchSecretReaders(api, project.id, usedBy).catch(() => ({ items: [] }));
   const runningCount = countInstances(items.filter(({ lost }) => !lost));
   // An instance may watch only some of the configs, so waiting for one of them is not enough.
   const command = usedBy.length === 1 ? `run: cg wait ${first}` : 'run for each of these configs: cg wait KEY';

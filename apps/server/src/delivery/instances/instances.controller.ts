@@ -64,8 +64,8 @@ export class InstancesController {
       'applied. Clients that do not identify themselves are not listed. Available to all project members.',
   })
   @Reads(InstancesDto, { problems: ['validation-failed', 'project-not-found'] })
-  list(@Param('projectId') projectId: string, @Query() { key }: InstancesQuery) {
-    return this.instances.list(projectId, key);
+  list(@Param('projectId') projectId: string, @Query() { key, consumers }: InstancesQuery) {
+    return this.instances.listWithConsumers(projectId, key, consumers === 'true');
   }
 
   @Get('projects/:projectId/api-keys')
@@ -76,7 +76,7 @@ export class InstancesController {
   @ApiOperation({ operationId: 'listApiKeys', summary: 'List API keys', description: 'Requires the `viewer` role.' })
   @Reads(ApiKeysDto, { problems: ['project-not-found'] })
   async listApiKeys(@Param('projectId') projectId: string): Promise<ApiKeysDto> {
-    const clients = await this.instances.listWithKeyUses({ projectId });
+    const clients = await this.instances.listWithKeyUses(projectId);
     const { items: instances, unreachableNodes, startingNodes, apiKeyUses } = clients;
     const connected = instances.filter(({ lost, refused }) => !lost && !refused);
     const items = this.projects.listApiKeys(projectId).map((key) => ({

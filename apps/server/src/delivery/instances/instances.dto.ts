@@ -13,6 +13,9 @@ import {
   ValidateBy,
 } from 'class-validator';
 import { ApiKeyDto } from '../../access/projects/projects.dto';
+import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
+import type { BooleanString } from '../../common/http/validation/boolean-string';
+import { AppLocationDto } from './consumer.dto';
 import { CountersDto, findPeriodProblem } from './counters.dto';
 import { failureKinds, maxNameLength } from './instance';
 import type { ValueFailure } from './instance';
@@ -25,7 +28,9 @@ const nameLength = { minLength: 1, maxLength: maxNameLength };
 const FailingAppsProperty = (): PropertyDecorator =>
   ApiProperty({
     type: [String],
-    description: 'The apps that are failing now. Known only while a recent change is watched. Untrusted text.',
+    description:
+      'The apps that are failing now, including those of consumers (as `PROJECT:APP`) after a change of a shared config. ' +
+      'Known only while a recent change is watched. Untrusted text.',
   });
 
 const WorkingAppsProperty = (): PropertyDecorator =>
@@ -162,16 +167,25 @@ export class InstancesQuery {
   @IsOptional()
   @IsString()
   readonly key?: string;
+
+  @BooleanStringProperty(
+    'false',
+    'If true, the items include the instances of other projects that watch linked copies. With `key`, they always do.',
+  )
+  readonly consumers?: BooleanString;
 }
 
-export class InstanceDto {
+export class InstanceDto extends AppLocationDto {
   @ApiProperty({ example: 'checkout' })
   readonly app: string;
 
   @ApiProperty({ example: 'checkout-7d9f' })
   readonly instance: string;
 
-  @ApiProperty({ example: 'config-guardian-client/0.1.0 node/24.1.0', description: "The instance's User-Agent." })
+  @ApiProperty({
+    example: 'config-guardian-client/0.1.0 node/24.1.0',
+    description: "The instance's User-Agent. Empty for a consumer's instance.",
+  })
   readonly sdk: string;
 
   @ApiPropertyOptional({ example: 'default', description: "The name of the instance's API key." })
@@ -217,7 +231,7 @@ export class InstanceDto {
   readonly unreadKeys?: readonly string[];
 }
 
-export class PendingRestartDto {
+export class PendingRestartDto extends AppLocationDto {
   @ApiProperty({ example: 'database' })
   readonly key: string;
 
@@ -261,7 +275,8 @@ export class InstancesDto {
 
   @ApiPropertyOptional({
     type: [PendingRestartDto],
-    description: 'The configs that an app read only at startup, and whose value has changed since.',
+    description:
+      'The configs that an app read only at startup, and whose value has changed since. Includes the apps of consumers.',
   })
   readonly pendingRestarts?: readonly PendingRestartDto[];
 }

@@ -13,6 +13,10 @@ import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { mergeConnections, toNodeConnections } from './connections.rules';
 import type { ApiKeyUse, NodeConnections } from './connections.rules';
+import { toOwnerView } from './consumer-instances.rules';
+import type { ConsumerInstances } from './consumer-instances.rules';
+import { findConsumers } from './consumers.rules';
+import type { Consumer } from './consumers.rules';
 import type { Counters } from './counters.rules';
 import { DepartedReplicas } from './departed-replicas';
 import { identityKeyOf, identityOf, parseName, sdkOf } from './instance';
@@ -50,13 +54,19 @@ interface NodeInstances {
   readonly apiKeyUses?: readonly ApiKeyUse[];
   /** Nodes before 0.8.0 omit it. */
   readonly limitedWatchers?: readonly LimitedWatchers[];
+  /** In the order of the request's consumers. */
+  readonly consumers?: readonly ProjectInstances[];
 }
+
+type ProjectInstances = Pick<NodeInstances, 'seen' | 'limitedWatchers'>;
+type NodeView = readonly [nodeId: string, instances: ProjectInstances];
 
 interface ListRequest {
   readonly projectId: string;
   readonly key?: string | undefined;
   /** Like `key`, for several configs. Older nodes ignore it. */
   readonly keys?: readonly string[] | undefined;
+  readonly consumers?: readonly Consumer[];
 }
 
 interface SummaryRequest {
@@ -153,50 +163,63 @@ export class InstancesService implements OnModuleInit {
     return this.#registry.hasNeverWorked(projectId, identity);
   }
 
-  async list(projectId: string, key?: string, keys?: readonly string[]): Promise<InstancesDto> {
-    const [{ apiKeyUses: _apiKeyUses, ...instances }, working] = await Promise.all([
-      this.listWithKeyUses({ projectId, key, keys }),
-      this.#fetchWorkingApps([projectId]),
-    ]);
-    return { ...instances, workingApps: working[projectId] ?? [] };
+  /** Lists the project's own instances. */
+  list(projectId: string, key?: string): Promise<InstancesDto> {
+    return this.listAcross({ projectId, key });
   }
 
-  async listWithKeyUses(request: ListRequest): Promise<InstancesDto & { readonly apiKeyUses: readonly ApiKeyUse[] }> {
-    const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, request);
-    const all = [[this.network.identity.nodeId, this.#listLocal(request)] as const, ...responses];
-    const instances = all.flatMap(([node, { seen }]) =>
-      seen.map((instance): InstanceAtNode => ({ ...instance, node })),
-    );
-    const startingNodes = all.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
-    const processes = mergeInstances(instances).filter(({ ignoresKey }) => !ignoresKey);
-    const limitedWatchers = all.flatMap(([, view]) => view.limitedWatchers ?? []);
-    const { restarts, unreadKeysOf } = findRestartsAmong(processes, limitedWatchers);
-    const items = processes.map(
-      ({ app, instance, sdk, apiKeyName, node, connectedSince, appliedIndex, presence, problem, failures }) => ({
-        app,
-        instance,
-        sdk,
-        apiKeyName: apiKeyName ?? defaultKeyName,
-        node,
-        connectedSince,
-        appliedIndex,
-        lost: presence === 'lost',
-        ...(presence === 'refused' && { refused: true }),
-        ...(problem !== undefined && { problem }),
-        ...(failures && { failures }),
-        unreadKeys: unreadKeysOf({ app, instance }),
-      }),
-    );
-    const apiKeyUses = all.flatMap(([, view]) => view.apiKeyUses ?? []);
+  /** Lists the instances of the project, followed by those of the request's consumers. */
+  async listAcross(request: ListRequest): Promise<InstancesDto> {
+    const { projectId, consumers = [] } = request;
+    const [{ views, unreachable }, working] = await Promise.all([
+      this.#collect(request),
+      this.#fetchWorkingApps([projectId, ...consumers.map((consumer) => consumer.projectId)]),
+    ]);
+    const describe = (id: string, ownViews: readonly NodeView[]): ConsumerInstances => ({
+      ...mergeViews(id, ownViews),
+      workingApps: working[id] ?? [],
+    });
+    const consumerLists = consumers.map((consumer, position) => {
+      const ownViews = views.map(([node, view]): NodeView => [node, view.consumers?.[position] ?? { seen: [] }]);
+      return toOwnerView(consumer, describe(consumer.projectId, ownViews));
+    });
+    const lists = [describe(projectId, views), ...consumerLists];
     return {
-      items,
+      items: lists.flatMap(({ items }) => items),
       index: this.consensus.appliedIndex,
       unreachableNodes: unreachable,
-      startingNodes,
-      failingApps: this.#failingAppsOf(request.projectId),
-      pendingRestarts: restarts,
-      apiKeyUses,
+      startingNodes: findStartingNodes(views),
+      failingApps: this.#failingAppsOf(projectId),
+      pendingRestarts: lists.flatMap(({ pendingRestarts }) => pendingRestarts),
+      workingApps: lists.flatMap(({ workingApps }) => workingApps),
     };
+  }
+
+  /**
+   * Without a key, the consumers' instances are listed only on request, because clients take the plain list for the
+   * users of the project's API keys. Their pending restarts are always reported.
+   */
+  async listWithConsumers(projectId: string, key: string | undefined, withAllItems: boolean): Promise<InstancesDto> {
+    const keys = key === undefined ? undefined : [key];
+    const consumers = findConsumers(this.consensus.state, projectId, keys);
+    const list = await this.listAcross({ projectId, key, consumers });
+    if (keys || withAllItems) return list;
+    return { ...list, items: list.items.filter(({ consumer }) => consumer === undefined) };
+  }
+
+  async listWithKeyUses(projectId: string) {
+    const { views, unreachable } = await this.#collect({ projectId });
+    return {
+      items: mergeViews(projectId, views).items,
+      unreachableNodes: unreachable,
+      startingNodes: findStartingNodes(views),
+      apiKeyUses: views.flatMap(([, view]) => view.apiKeyUses ?? []),
+    };
+  }
+
+  async #collect(request: ListRequest) {
+    const { responses, unreachable } = await this.requestFromPeers<NodeInstances>(listMethod, request);
+    return { views: [[this.network.identity.nodeId, this.#listLocal(request)] as const, ...responses], unreachable };
   }
 
   /** Counts the clients of many projects, with one request to each node. */
@@ -222,14 +245,24 @@ export class InstancesService implements OnModuleInit {
     );
   }
 
-  #listLocal({ projectId, key, keys }: ListRequest): NodeInstances {
-    const seen = this.#registry.list(projectId, key === undefined ? keys : [key]);
+  #listLocal({ projectId, key, keys, consumers = [] }: ListRequest): NodeInstances {
     const apiKeyUses = this.usage.list(projectId).flatMap(({ apiKeyHash, usedAtMs }) => {
       const grant = this.apiKeys.grantOfHash(apiKeyHash);
       return grant ? { name: grant.name, usedAtMs } : [];
     });
-    const limitedWatchers = this.#registry.listLimitedWatchers(projectId);
-    return { seen, isFilling: this.#registry.isWarmingUp, apiKeyUses, limitedWatchers };
+    return {
+      ...this.#listIn(projectId, key === undefined ? keys : [key]),
+      isFilling: this.#registry.isWarmingUp,
+      apiKeyUses,
+      consumers: consumers.map((consumer) => this.#listIn(consumer.projectId, consumer.keys)),
+    };
+  }
+
+  #listIn(projectId: string, keys: readonly string[] | undefined): ProjectInstances {
+    return {
+      seen: this.#registry.list(projectId, keys),
+      limitedWatchers: this.#registry.listLimitedWatchers(projectId),
+    };
   }
 
   /** Returns true if the instance's stream is on this node. */
@@ -272,6 +305,39 @@ export class InstancesService implements OnModuleInit {
     );
     return { responses, unreachable: unreachable.sort() };
   }
+}
+
+const findStartingNodes = (views: readonly (readonly [string, NodeInstances])[]): string[] =>
+  views.flatMap(([node, { isFilling }]) => (isFilling ? [node] : [])).sort();
+
+function mergeViews(
+  projectId: string,
+  views: readonly NodeView[],
+): Pick<ConsumerInstances, 'items' | 'pendingRestarts'> {
+  const instances = views.flatMap(([node, { seen }]) =>
+    seen.map((instance): InstanceAtNode => ({ ...instance, node })),
+  );
+  const processes = mergeInstances(instances).filter(({ ignoresKey }) => !ignoresKey);
+  const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers ?? []);
+  const { restarts, unreadKeysOf } = findRestartsAmong(processes, limitedWatchers);
+  const items = processes.map(
+    ({ app, instance, sdk, apiKeyName, node, connectedSince, appliedIndex, presence, problem, failures }) => ({
+      projectId,
+      app,
+      instance,
+      sdk,
+      apiKeyName: apiKeyName ?? defaultKeyName,
+      node,
+      connectedSince,
+      appliedIndex,
+      lost: presence === 'lost',
+      ...(presence === 'refused' && { refused: true }),
+      ...(problem !== undefined && { problem }),
+      ...(failures && { failures }),
+      unreadKeys: unreadKeysOf({ app, instance }),
+    }),
+  );
+  return { items, pendingRestarts: restarts };
 }
 
 function findRestartsAmong(processes: readonly SeenInstance[], limited: readonly LimitedWatchers[]): PendingRestarts {

@@ -2,10 +2,16 @@ import { Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import type { ApiKeyGrant, PermittedConfigs } from '../../access/projects/api-key-grant';
 import { Deadline } from '../../common/deadline';
+import { copiesIn } from '../../content/configs/copies/copy.rules';
 import { configs, configTombstones } from '../../content/configs/tables/configs.table';
 import type { EncryptedSecret } from '../../content/secret-values/encrypted-secrets';
 import { SecretValues } from '../../content/secret-values/secret-values';
-import { hasSecrets, secretNamesOf } from '../../content/secret-values/secret.rules';
+import {
+  hasHadSharedSecrets,
+  hasSecrets,
+  secretNamesOf,
+  secretsProjectOf,
+} from '../../content/secret-values/secret.rules';
 import { keptSecrets, secrets, pendingSecrets } from '../../content/secret-values/secrets.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
@@ -26,9 +32,13 @@ interface NameCheck {
 
 /** Matches a reference to a secret, one in a template, and pruned or erased content. A false match only withholds a text. */
 const mayUseSecretSql = `(content LIKE '%"$secret"%' OR content LIKE '%"$template"%secret%' OR content_removed IS NOT NULL)`;
-/** Returns a row if a version or a candidate of the configs ($2) may have used a secret. */
+/**
+ * Returns a row if a version or a candidate of the configs ($2) may have used a secret. The candidates of a copy are in
+ * its owner's history, so every copy counts if an owner has secrets ($3).
+ */
 const pastUseSql = `
-  SELECT 1 FROM config_revisions WHERE project_id = $1 AND key = ANY ($2) AND ${mayUseSecretSql}
+  SELECT 1 FROM config_revisions WHERE project_id = $1 AND key = ANY ($2)
+    AND (${mayUseSecretSql} OR ($3 AND source_project_id IS NOT NULL))
   UNION ALL
   SELECT 1 FROM request_events JOIN request_items USING (index, project_id)
   WHERE project_id = $1 AND key = ANY ($2) AND ${mayUseSecretSql}
@@ -68,7 +78,7 @@ export class ReportTexts {
 
   /** For a caller that cannot wait for the history. It assumes that the API key can read every config. */
   sanitizeReasonImmediately(reason: string, projectId: string): string {
-    return hasSecrets(this.consensus.state, projectId) ? withheldText : toBoundedText(reason);
+    return this.#hasAnySecrets(projectId) ? withheldText : toBoundedText(reason);
   }
 
   sanitizeOutcomeName(name: string, projectId: string): string {
@@ -88,9 +98,14 @@ export class ReportTexts {
     return nameCheck;
   }
 
+  #hasAnySecrets(projectId: string): boolean {
+    const { state } = this.consensus;
+    return hasSecrets(state, projectId) || hasHadSharedSecrets(state, projectId);
+  }
+
   /** To be safe, this returns true if the history cannot be read. */
   async #mayHoldSecret({ projectId, apiKeyHash, permitted }: ApiKeyGrant): Promise<boolean> {
-    if (!hasSecrets(this.consensus.state, projectId)) return false;
+    if (!this.#hasAnySecrets(projectId)) return false;
     if (!permitted) return true;
     const cacheKey = `${this.consensus.appliedIndex} ${apiKeyHash}`;
     const pastUse = this.#pastUses.get(cacheKey) ?? this.#hasEverUsedSecret(projectId, permitted);
@@ -110,7 +125,7 @@ export class ReportTexts {
     const deleted = permitted.select(state.of(configTombstones), projectId);
     const keys = [...current, ...deleted].map(({ key }) => key);
     const uses = await this.history.at(appliedIndex, Deadline.after(historyTimeoutMs), (transaction) =>
-      transaction.query<unknown[]>(pastUseSql, [projectId, keys]),
+      transaction.query<unknown[]>(pastUseSql, [projectId, keys, hasHadSharedSecrets(state, projectId)]),
     );
     return uses.length > 0;
   }
@@ -124,6 +139,7 @@ export class ReportTexts {
 
   /**
    * Returns the current values, the previous ones that are kept for an undo, and those that wait in change requests.
+   * Of an owner's secrets, it returns only those that the project can read. Otherwise it could test guesses of the rest.
    */
   #listSecrets(projectId: string): readonly EncryptedSecret[] {
     const { state } = this.consensus;
@@ -131,6 +147,9 @@ export class ReportTexts {
       ...state.of(secrets).list('byProject', [projectId]),
       ...state.of(keptSecrets).list('byProject', [projectId]),
       ...state.of(pendingSecrets).list('byProject', [projectId]),
+      ...copiesIn(state, projectId).flatMap((copy) =>
+        secretNamesOf(copy).flatMap((name) => state.of(secrets).get(secretsProjectOf(copy), name) ?? []),
+      ),
     ];
     return rows.filter(({ sealed: encryptedValue }) => encryptedValue !== null);
   }

@@ -4,6 +4,7 @@ import { filterEventNote } from '../../changes/change-requests/reading/event-not
 import { parseProtectionSummary, parseSafeguardsSummary } from '../../common/problems/released-messages';
 import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
 import type { AnnouncedFailure } from '../change-health/log/stored-window.rules';
+import { consumersOf } from '../rollouts/rule/consumers.rules';
 import { appsOf } from '../rollouts/rule/progress.rules';
 import { describeUntested, describeUntried } from '../rollouts/rule/untried.rules';
 import type { EventChangeRequest, EventRollout, WebhookEvent } from './webhook-message';
@@ -114,7 +115,7 @@ const rolloutEventsSql = `
   SELECT index, at, actor_id, type, json_build_object(
     'id', request_id, 'attempt', attempt, 'title', title, 'keys', keys::json, 'stage', stage,
     'stageCount', json_array_length(stages::json), 'isUnstaged', is_unstaged, 'reason', reason
-  ) AS rollout, CASE type WHEN 'finished' THEN apps END AS apps, require_work
+  ) AS rollout, CASE type WHEN 'finished' THEN apps END AS apps, require_work, consumers
   FROM (
     SELECT * FROM rollout_events WHERE project_id = $1 AND index > $2 AND index <= $3 AND type = ANY ($4)
     ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
@@ -122,9 +123,19 @@ const rolloutEventsSql = `
 
 const healthSteps = ['worsened', 'recovered'] as const;
 
+/** Matches a consumer's health event `h` if one of its suspects changed a shared config of the owner. */
+export const suspectsOwnerSql = (ownerId: string): string => `(
+  SELECT true FROM config_revisions AS copy JOIN config_revisions AS source
+    ON source.project_id = copy.source_project_id AND source.mod_index = copy.mod_index AND source.key = copy.key
+  WHERE copy.project_id = h.project_id AND copy.source_project_id = ${ownerId}
+    AND copy.mod_index = ANY (string_to_array(substring(h.summary FROM '"suspects":[[]([0-9,]*)'), ',')::bigint[])
+  LIMIT 1)`;
+
+/** A webhook that covers the consumer too ($5) gets the event only once. */
 const healthEventsSql = `
-  SELECT index, at, NULL AS actor_id, type, position, summary FROM (
-    SELECT * FROM health_events WHERE project_id = $1 AND index > $2 AND index <= $3 AND type = ANY ($4)
+  SELECT index, at, NULL AS actor_id, project_id, type, position, summary FROM (
+    SELECT * FROM health_events h WHERE index > $2 AND index <= $3 AND type = ANY ($4)
+      AND (project_id = $1 OR (project_id <> ALL ($5) AND ${suspectsOwnerSql('$1')}))
     ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
   ) AS e ORDER BY index, position`;
 
@@ -153,9 +164,11 @@ interface RolloutRow extends EventRow {
   readonly rollout: EventRollout;
   readonly apps: string | null;
   readonly require_work: boolean | null;
+  readonly consumers: string | null;
 }
 interface HealthRow extends EventRow {
   readonly type: (typeof healthSteps)[number];
+  readonly project_id: string;
   readonly position: number;
   readonly summary: string;
 }
@@ -167,8 +180,11 @@ export async function readProjectEvents(
 ): Promise<EventBatch> {
   let end = upTo;
   /** If a query hits its limit, the following queries must not read past its last index. */
-  const read = async <Row extends EventRow>(query: string, argument: unknown): Promise<readonly Row[]> => {
-    const rows = await transaction.query<Row[]>(query, [projectId, after, end, argument]);
+  const read = async <Row extends EventRow>(
+    query: string,
+    ...parameters: readonly unknown[]
+  ): Promise<readonly Row[]> => {
+    const rows = await transaction.query<Row[]>(query, [projectId, after, end, ...parameters]);
     const last = rows.at(-1);
     if (last && rows.length >= batchSize) end = Number(last.index);
     return rows;
@@ -177,7 +193,7 @@ export async function readProjectEvents(
   const auditedRows = await read<AuditedRow>(auditedCommandsSql, Object.keys(eventTypeByCommand));
   const requestRows = await read<RequestRow>(requestEventsSql, Object.keys(eventTypeByRequestEvent));
   const rolloutRows = await read<RolloutRow>(rolloutEventsSql, rolloutSteps);
-  const healthRows = await read<HealthRow>(healthEventsSql, healthSteps);
+  const healthRows = await read<HealthRow>(healthEventsSql, healthSteps, [...coveredProjectIds]);
   const events = new Map<number, WebhookEvent>();
   for (const row of changeRows)
     events.set(Number(row.index), { ...toEvent('config.changed', row, projectId), changes: row.changes });
@@ -200,7 +216,13 @@ export async function readProjectEvents(
   }));
   const healthEvents = healthRows.map((row) => ({
     ...toEvent(`health.${row.type}`, row, projectId),
-    health: { position: row.position, failure: JSON.parse(row.summary) as AnnouncedFailure },
+    health: {
+      position: row.position,
+      failure: {
+        ...(JSON.parse(row.summary) as AnnouncedFailure),
+        ...(row.project_id !== projectId && { consumerId: row.project_id }),
+      },
+    },
   }));
   const complete = [...events.values(), ...rolloutEvents, ...healthEvents].filter(({ index }) => index <= end);
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
@@ -237,9 +259,10 @@ function toRequestEvent(row: RequestRow, projectId: string, configEvent: Webhook
   };
 }
 
-function toEventRollout({ rollout, apps: appsText, require_work: requireWork }: RolloutRow): EventRollout {
+function toEventRollout({ rollout, apps: appsText, require_work: requireWork, consumers }: RolloutRow): EventRollout {
   if (appsText === null) return rollout;
   const apps = appsOf({ apps: appsText });
+  const untried = describeUntried(apps, consumersOf({ consumers }));
   const untested = describeUntested(apps, { requireWork, reason: rollout.reason });
-  return { ...rollout, untried: describeUntried(apps), ...(untested !== null && { untested }) };
+  return { ...rollout, untried, ...(untested !== null && { untested }) };
 }

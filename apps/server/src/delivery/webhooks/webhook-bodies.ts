@@ -64,7 +64,8 @@ export class WebhookBodies {
     // Anyone in the chat channel can read the message, so look up the name as an anonymous caller, which hides the
     // full email address.
     const actor = actorName(state, { actorId: null }, event.actorId, []);
-    const { actorId, projectId, changes = [] } = event;
+    const { actorId, changes = [], health } = event;
+    const projectId = health?.failure.consumerId ?? event.projectId;
     const projectIds =
       changes.length === 0 ? [projectId] : [...new Set(changes.map((change) => change.projectId ?? projectId))];
     const names: ChatNames = {

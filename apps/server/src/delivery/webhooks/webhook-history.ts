@@ -4,7 +4,7 @@ import { Deadline } from '../../common/deadline';
 import { History } from '../../storage/consensus/history';
 import { mergeEvents } from './merge-events';
 import type { EventBatch, EventRange } from './project-events';
-import { readProjectEvents } from './project-events';
+import { readProjectEvents, suspectsOwnerSql } from './project-events';
 import type { WebhookEvent } from './webhook-message';
 import { eventFor, parseDeliveryType, subjectIdOf } from './webhook-message';
 import type { WebhookScope } from './webhook-scope.rules';
@@ -18,7 +18,9 @@ const projectsWithEventsSql = `
     OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = ranges.project_id AND a.index > ranges.after)
     OR EXISTS (SELECT FROM request_events e WHERE e.project_id = ranges.project_id AND e.index > ranges.after)
     OR EXISTS (SELECT FROM rollout_events o WHERE o.project_id = ranges.project_id AND o.index > ranges.after)
-    OR EXISTS (SELECT FROM health_events h WHERE h.project_id = ranges.project_id AND h.index > ranges.after)`;
+    OR EXISTS (
+      SELECT FROM health_events h
+      WHERE h.index > ranges.after AND (h.project_id = ranges.project_id OR ${suspectsOwnerSql('ranges.project_id')}))`;
 
 /** A purged environment has no row in the state, but its last events may still need to be delivered. */
 const removedEnvironmentsSql = `

@@ -42,6 +42,11 @@ export interface EventRollout {
   readonly untested?: string;
 }
 
+interface EventFailure extends AnnouncedFailure {
+  /** The project of the app, if it got the change through a link to a config of the event's project. */
+  readonly consumerId?: string;
+}
+
 /** An event in one project, at one log index. */
 export interface WebhookEvent {
   readonly type: EventType;
@@ -62,7 +67,7 @@ export interface WebhookEvent {
   };
   readonly rollout?: EventRollout;
   /** `position` distinguishes the health events of one log entry. */
-  readonly health?: { readonly position: number; readonly failure: AnnouncedFailure };
+  readonly health?: { readonly position: number; readonly failure: EventFailure };
   readonly secret?: { readonly name: string; readonly version: number; readonly isUndo?: true };
   readonly namedKey?: { readonly name: string; readonly action: 'created' | 'revoked' };
   /** Set if the same log entry also has a `rollout.finished` event. */

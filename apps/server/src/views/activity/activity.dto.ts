@@ -18,6 +18,8 @@ import { ContentRemovedProperty } from '../../content/configs/history/config-rev
 import type { RemovalReason } from '../../storage/database/columns';
 import { SecretDto } from '../../content/secrets/secrets.dto';
 import { IsIntBetween, IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
+import { SourceProperty } from '../../content/configs/copies/config-source.dto';
+import type { ConfigSourceDto } from '../../content/configs/copies/config-source.dto';
 
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const actorIdExample = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
@@ -111,6 +113,9 @@ export class ActivityItemDto extends ChangesetItemDto {
 
   @PlainDataProperty()
   readonly isPlainData?: true;
+
+  @SourceProperty()
+  readonly source?: ConfigSourceDto;
 }
 
 export class ActivityEmergencyDto {
@@ -265,7 +270,7 @@ export class ActivityDto {
 
 export class ActivityRolloutDto extends IntersectionType(
   PickType(ActivityDto, ['index', 'at', 'actorId', 'actorName']),
-  PickType(RolloutSummaryDto, ['requestId', 'title', 'stage', 'stages', 'reason']),
+  PickType(RolloutSummaryDto, ['requestId', 'title', 'stage', 'stages', 'reason', 'owner']),
 ) {
   @ApiProperty({ enum: ['running', 'paused', 'started', 'halted', 'finished'], example: 'halted' })
   readonly type: string;

@@ -18,7 +18,7 @@ import type { VersionLookup } from '../../content/configs/history/config-version
 import { maxPreviewChanges } from '../../content/configs/diff/diff-preview';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import { PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
-import { keptValueOf } from '../../content/secret-values/secret.rules';
+import { keptValueOf, secretSourcesOf } from '../../content/secret-values/secret.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { environmentsOf } from '../../access/projects/environment.rules';
@@ -27,16 +27,18 @@ import { projects } from '../../access/projects/projects.table';
 import { actorName } from '../../access/roles/actor-name.rules';
 import { requireMember } from '../../access/roles/roles.permissions';
 import { describeUndo } from '../../changes/undo/undo.rules';
+import { isCopy, sourceFieldOf } from '../../content/configs/copies/copy.rules';
 import { ChangeHealthReader } from '../../delivery/change-health/api/change-health-reader';
 import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
 import { loadAppliedChanges } from './applied-changes';
-import type { AppliedChange } from './applied-changes';
+import type { AppliedChange, ChangedConfig } from './applied-changes';
 import { loadChangeOrigins } from './change-origins';
 import type { ChangeOrigin } from './change-origins';
 import { findChangesAt, findNewestChanges } from './newest-changes';
 import { RolloutActivity } from './rollout-activity';
 import { includesVersion, removalMarkOf, removedRangesOf } from '../../content/configs/removed-versions.rules';
 import type { StateView } from '../../storage/consensus/state/state';
+import { withCopies } from './changed-copies';
 
 /** Limits how many config contents are held in memory at a time. */
 const batchLimits = { items: 25, size: 25 } as const;
@@ -44,9 +46,9 @@ const batchLimits = { items: 25, size: 25 } as const;
 /** A change, filtered to the projects that the caller can see. */
 interface VisibleChange extends AppliedChange {
   readonly origin: ChangeOrigin | undefined;
-  readonly visibleItems: readonly AppliedItem[];
+  readonly visibleItems: readonly ChangedConfig[];
   /** The first few visible items. Only these include a diff in the response. */
-  readonly previewItems: readonly AppliedItem[];
+  readonly previewItems: readonly ChangedConfig[];
 }
 
 /** Lists config changes across all projects that the caller can see. */
@@ -81,7 +83,10 @@ export class ActivityService {
     const requestedIds = new Set(projectIds);
     const isRequested = (item: AppliedItem): boolean =>
       requestedIds.has(item.projectId) && (key === undefined || item.key === key);
-    const suspects = query.worse ? this.health.suspectsIn(projectIds) : undefined;
+    const suspects = query.worse
+      ? [...this.health.suspectsIn(projectIds), ...this.health.suspectsInConsumersOf(projectIds)]
+      : undefined;
+    const consumerIds = projectIds.filter((id) => secretSourcesOf(this.consensus.state, id).length > 0);
     if (suspects?.length === 0 && !query.rollouts) return { items: [], nextCursor: null };
     const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const filter = { projectIds, range, limit: limit + 1, actorId, key };
@@ -90,7 +95,8 @@ export class ActivityService {
         : findNewestChanges(transaction, filter));
       const indexes = locations.map(({ index }) => index);
       const origins = await loadChangeOrigins(transaction, indexes, visibleProjects);
-      return (await loadAppliedChanges(transaction, locations)).map((change) => ({
+      const applied = await loadAppliedChanges(transaction, locations, projectIds);
+      return (await withCopies(transaction, applied, { projectIds, consumerIds })).map((change) => ({
         ...change,
         ...selectItems(change, visibleProjects, isRequested),
         origin: origins.get(change.index),
@@ -154,8 +160,12 @@ export class ActivityService {
     } = change;
     const { state } = this.consensus;
     const projectIds = [...new Set(visibleItems.map(({ projectId }) => projectId))];
-    const { id: changesetId = null, title = null, revertedBy = null } = changeset ?? {};
+    const hasCopies = items.some(isCopy);
+    // A changeset belongs to the projects of its own items, so a consumer cannot open it.
+    const ownChangeset = visibleItems.every(isCopy) ? null : changeset;
+    const { id: changesetId = null, revertedBy = null } = ownChangeset ?? {};
     const canUndo =
+      !hasCopies &&
       visibleItems.length === items.length &&
       !isUndone &&
       !change.rotatedSecret &&
@@ -167,7 +177,7 @@ export class ActivityService {
       actorId,
       actorName: actorName(state, context, actorId, projectIds),
       changesetId,
-      title,
+      title: changeset?.title ?? null,
       note,
       ...describeOrigin(change.origin, (id) => actorName(state, context, id, projectIds)),
       ...describeExpiry(state, change.origin, projectIds),
@@ -185,18 +195,19 @@ export class ActivityService {
       ...(change.rotatedSecret && {
         rotation: { name: change.rotatedSecret.name, isUndo: change.isSecretUndo === true },
       }),
-      undoableSecret: findUndoableSecret(state, change, this.consensus.now),
+      undoableSecret: hasCopies ? undefined : findUndoableSecret(state, change, this.consensus.now),
     };
   }
 
   async #diffItems(
-    items: readonly AppliedItem[],
+    items: readonly ChangedConfig[],
     versions: VersionLookup,
   ): Promise<Pick<ActivityDto, 'items' | 'hasMore'>> {
     const dtos: ActivityItemDto[] = [];
     let remaining = maxPreviewChanges;
     let hasMore = false;
-    for (const item of items) {
+    for (const { sourceProjectId, sourceVersion, ...config } of items) {
+      const item = { ...config, ...sourceFieldOf(this.consensus.state, { sourceProjectId, sourceVersion }) };
       const [before, after] = [versions({ ...item, version: item.previousVersion }), versions(item)];
       const mark = removalMarkOf(after, before);
       if (mark.contentRemoved) {

@@ -4,6 +4,12 @@ import type { AppliedItem } from '../../changes/changesets/changeset-payload';
 import { joinAdjacentRevisions, loadUndoStatus, restoredBySql } from '../../changes/changesets/undo-status';
 import type { ChangeLocation } from './newest-changes';
 
+/** The source is set for a copy of a shared config. */
+export interface ChangedConfig extends AppliedItem {
+  readonly sourceProjectId?: string | null;
+  readonly sourceVersion?: number | null;
+}
+
 /** A log entry that changed one or more configs. */
 export interface AppliedChange {
   readonly index: number;
@@ -21,7 +27,7 @@ export interface AppliedChange {
   /** True if only some of its values or configs were undone. */
   readonly isPartlyUndone: boolean;
   /** Excludes no-op items. */
-  readonly items: readonly AppliedItem[];
+  readonly items: readonly ChangedConfig[];
 }
 
 /**
@@ -29,6 +35,7 @@ export interface AppliedChange {
  * that reference a rotated secret.
  */
 const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, revision.operation, revision.version, revision.mod_index AS index, revision.note,
+    revision.source_project_id AS "sourceProjectId", revision.source_version AS "sourceVersion",
     revision.created_at AS "createdAt", revision.created_by AS "createdBy",
     CASE records.subject_type WHEN 'secret' THEN json_build_object(
       'projectId', records.project_id, 'name', records.subject_id, 'version', records.version_after
@@ -41,7 +48,7 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
 
 type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { readonly restoredBy: number | null };
 
-type Revision = Pick<AppliedItem, 'projectId' | 'key' | 'operation' | 'version'> &
+type Revision = Omit<ChangedConfig, 'previousVersion'> &
   Pick<SingleChange, 'createdBy' | 'note' | 'rotatedSecret' | 'isSecretUndo' | 'restoredBy'> & {
     readonly index: string;
     readonly createdAt: Date | string;
@@ -53,7 +60,7 @@ async function loadSingleChanges(
 ): Promise<ReadonlyMap<number, SingleChange>> {
   const parameters = [locations.map(({ projectId }) => projectId), locations.map(({ index }) => index)];
   const rows = locations.length === 0 ? [] : await transaction.query<Revision[]>(revisionsSql, parameters);
-  const byIndex = new Map<number, SingleChange & { readonly items: AppliedItem[] }>();
+  const byIndex = new Map<number, SingleChange & { readonly items: ChangedConfig[] }>();
   for (const {
     index: indexText,
     createdAt,
@@ -81,18 +88,36 @@ async function loadSingleChanges(
   return byIndex;
 }
 
-/** Loads the changes at the given locations, preserving their order. */
+/** A location names any one project with a revision. If that is a consumer, this loads the owner's change instead. */
+async function loadPreferringSources(
+  transaction: EntityManager,
+  locations: readonly ChangeLocation[],
+  projectIds: readonly string[],
+): Promise<ReadonlyMap<number, SingleChange>> {
+  const found = await loadSingleChanges(transaction, locations);
+  const sourceLocations = [...found.values()].flatMap(({ index, items: [item] }) =>
+    item?.sourceProjectId && projectIds.includes(item.sourceProjectId)
+      ? { index, projectId: item.sourceProjectId }
+      : [],
+  );
+  // A link and its removal change no source, so they stay as they were found.
+  return new Map([...found, ...(await loadSingleChanges(transaction, sourceLocations))]);
+}
+
+/** Loads the changes at the given locations in these projects, preserving their order. */
 export async function loadAppliedChanges(
   transaction: EntityManager,
   locations: readonly ChangeLocation[],
+  projectIds: readonly string[],
 ): Promise<readonly AppliedChange[]> {
   const indexes = locations.map(({ index }) => index);
   const changesets = new Map(
     (await loadChangesets(transaction, indexes, null)).map((changeset) => [changeset.index, changeset]),
   );
-  const singleChanges = await loadSingleChanges(
+  const singleChanges = await loadPreferringSources(
     transaction,
     locations.filter(({ index }) => !changesets.has(index)),
+    projectIds,
   );
   const undoStatusOf = await loadUndoStatus(transaction, [...changesets.values(), ...singleChanges.values()]);
   return locations.flatMap(({ index }) => {

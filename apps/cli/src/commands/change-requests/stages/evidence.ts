@@ -1,5 +1,5 @@
 // Prints the evidence of a rollout. Servers before 0.6.0 send none.
-import { formatLevel, formatSample, levelOf } from '@config-guardian/values';
+import { formatApp, formatLevel, formatSample, levelOf } from '@config-guardian/values';
 import type { MeasuredCounts } from '@config-guardian/values';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import { formatTable } from '../../../terminal/table';
@@ -10,13 +10,16 @@ type Evidence = Partial<Pick<ApiSchemas['RolloutDto'], 'evidence' | 'assessments
 export const describeAssessments = ({ assessments = [] }: Evidence, { onlyCounts = false } = {}): readonly string[] =>
   assessments
     .filter(({ code }) => !onlyCounts || ['good', 'worse', 'failing-anyway'].includes(code))
-    .map(({ app, message }) => `${app}: ${message}`);
+    .map((assessment) => `${formatApp(assessment)}: ${assessment.message}`);
 
 /** Names each app once when the rollout turns out to be unable to judge it. */
 export function describeNewWarnings(previous: Evidence | undefined, { assessments = [] }: Evidence): readonly string[] {
   const warnings = assessments
     .filter(({ code }) => code === 'not-measured' || code === 'failing-anyway')
-    .filter(({ app, code }) => !previous?.assessments?.some((known) => known.app === app && known.code === code));
+    .filter(
+      (warning) =>
+        !previous?.assessments?.some((known) => formatApp(known) === formatApp(warning) && known.code === warning.code),
+    );
   return describeAssessments({ assessments: warnings });
 }
 
@@ -26,7 +29,7 @@ const formatCell = (signal: string, counts: MeasuredCounts | null): string =>
 export function formatEvidenceTable({ evidence = [] }: Evidence): readonly string[] {
   if (evidence.length === 0) return [];
   const rows = evidence.map((row) => [
-    row.app,
+    formatApp(row),
     row.signal,
     ...[row.with, row.without, row.before].map((counts) => formatCell(row.signal, counts)),
     row.finding ?? '',

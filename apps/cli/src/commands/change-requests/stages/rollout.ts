@@ -1,4 +1,4 @@
-import { formatCount } from '@config-guardian/values';
+import { formatApp, formatCount } from '@config-guardian/values';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import { shortId } from '../change-request';
@@ -37,11 +37,11 @@ export const describeCurrentStage = (rollout: Rollout): string =>
   `${describeStage(rollout, rollout.stage)}, at least until ${formatTime(rollout.stageEndsAt)}`;
 
 export const describeHolderCounts = ({ apps }: Rollout): string =>
-  listNames(apps.map(({ app, holders, total }) => `${app} ${holders} of ${total}`));
+  listNames(apps.map((app) => `${formatApp(app)} ${app.holders} of ${app.total}`));
 
 export function describeBystanders({ bystanders, bystanderCount }: Rollout): readonly string[] {
   if (bystanderCount === 0) return [];
-  const names = bystanders.map(({ app, instance }) => `${app}/${instance}`);
+  const names = bystanders.map((bystander) => `${formatApp(bystander)}/${bystander.instance}`);
   return [
     `${formatCount(bystanderCount, 'instance')} cannot take part, and will switch when the rollout finishes: ` +
       listNames(names, bystanderCount),
@@ -53,7 +53,7 @@ const stateLabels: Readonly<Record<string, string>> = { healthy: 'running', cand
 
 /** Lists the instances of each app that use or used the change, in groups of the same state. */
 const describeHolders = ({ apps }: Rollout): readonly string[] =>
-  apps.flatMap(({ app, holders, instances }) => {
+  apps.flatMap(({ holders, instances, ...app }) => {
     const listed = instances.filter(({ state }) => state !== 'value');
     const groups = ['rejected', 'silent', 'candidate', 'healthy', 'former'].flatMap((state) => {
       const names = listed.filter((holder) => holder.state === state).map(({ instance }) => instance);
@@ -62,7 +62,7 @@ const describeHolders = ({ apps }: Rollout): readonly string[] =>
         : `${listNames(names)}${state === 'former' ? '' : ` (${stateLabels[state] ?? state})`}`;
     });
     if (holders > listed.length) groups.push(`${holders - listed.length} more`);
-    return groups.length === 0 ? [] : `  ${app}: ${groups.join('; ')}`;
+    return groups.length === 0 ? [] : `  ${formatApp(app)}: ${groups.join('; ')}`;
   });
 
 export const describeHaltTime = ({ haltsAt }: Rollout): readonly string[] =>
@@ -107,7 +107,7 @@ export function describeEnd(
     `Rollout ${id} halted in stage ${stage} of ${stages.length}: ${reason ?? ''}`,
     `The change was not published.${spared ? ` ${formatCount(spared, 'instance')} never got it.` : ''}`,
     ...describeRecovery(rollout, targetFlags, isStatusCommand),
-    `To see the change request, run: cg requests show ${id}${targetFlags}`,
+    ...(rollout.owner === undefined ? [`To see the change request, run: cg requests show ${id}${targetFlags}`] : []),
   ];
 }
 

@@ -35,6 +35,9 @@ export abstract class RolloutColumns {
   @Column({ name: 'require_work', type: 'boolean', nullable: true, comment: 'Whether each stage needs measured work.' })
   readonly requireWork?: boolean | null;
 
+  @Column({ type: 'text', nullable: true, comment: 'JSON list of the projects that link its configs.' })
+  readonly consumers?: string | null;
+
   @Column({ type: 'integer', comment: 'The current stage, starting at 1.' })
   readonly stage: number;
 

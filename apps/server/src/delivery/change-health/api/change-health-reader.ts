@@ -1,19 +1,25 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
+import { projects } from '../../../access/projects/projects.table';
 import { groupBy } from '../../../common/group-by';
 import type { Deadline } from '../../../common/deadline';
+import { describeProject, findCopy } from '../../../content/configs/copies/copy.rules';
+import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
+import { findConsumers, findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
 import { InstancesService } from '../../instances/instances.service';
 import { healthOf } from '../rule/health.rules';
-import { failingAppsOf, openSuspectsOf } from '../rule/window.rules';
-import type { HealthWindow } from '../rule/window.rules';
+import { failingAppsOf, isOngoing, openSuspectsOf } from '../rule/window.rules';
+import type { Failure, HealthWindow } from '../rule/window.rules';
 import { healthWindows } from '../log/health.table';
 import { LoggedWindows } from '../log/logged-windows';
-import { windowOf } from '../log/stored-window.rules';
+import { toOwnerWindow, windowOf } from '../log/stored-window.rules';
+import { RecentChanges } from '../observation/recent-changes';
 import { WindowSurvey } from '../observation/window-survey';
 import type { Scope } from '../observation/window-survey';
 import { WindowConductor } from '../observation/window-conductor';
+import type { Link } from '../rule/health.rules';
 import type { ChangeHealthDto } from './change-health.dto';
 
 export interface PublishedChange {
@@ -26,7 +32,19 @@ export interface PublishedChange {
 /** The part of a change in one project. */
 interface ChangeScope extends Scope {
   readonly index: number;
+  /** Set if the change reached the project only through links. */
+  readonly link?: Link | undefined;
 }
+
+interface ChangedCopy {
+  readonly index: string;
+  readonly projectId: string;
+  readonly key: string;
+  readonly sourceProjectId: string;
+}
+
+const changedCopiesSql = `SELECT mod_index AS index, project_id AS "projectId", key, source_project_id AS "sourceProjectId"
+  FROM config_revisions WHERE project_id = ANY ($1) AND mod_index = ANY ($2) AND source_project_id = ANY ($3)`;
 
 /** Of the windows that closed after a change, the first may have just missed it, and the next may have rolled over. */
 const closedWindowsSql = `SELECT project_id AS "projectId", summary FROM closed_windows WHERE index = ANY (ARRAY(
@@ -48,6 +66,7 @@ export class ChangeHealthReader implements OnModuleInit {
     private readonly history: History,
     private readonly instances: InstancesService,
     private readonly windows: LoggedWindows,
+    private readonly changes: RecentChanges,
     private readonly survey: WindowSurvey,
     private readonly conductor: WindowConductor,
   ) {}
@@ -55,7 +74,7 @@ export class ChangeHealthReader implements OnModuleInit {
   onModuleInit(): void {
     this.instances.provideFailingApps((projectId) => {
       const window = this.windows.openIn(projectId);
-      return window ? failingAppsOf(window) : [];
+      return [...(window ? failingAppsOf(window) : []), ...this.#findHarmedConsumerApps(projectId)];
     });
     this.instances.provideWorkingApps((projectIds) => this.conductor.fetchWorkingApps(projectIds));
   }
@@ -68,13 +87,26 @@ export class ChangeHealthReader implements OnModuleInit {
     });
   }
 
-  /** Returns the health by log index, for the changes that were watched. `key` limits it to that config. */
+  /** Returns the suspects of ongoing failures in the consumers of these projects, each with the owner that it may be from. */
+  suspectsInConsumersOf(ownerIds: readonly string[]): readonly Pick<ChangeScope, 'projectId' | 'index'>[] {
+    const { state } = this.consensus;
+    const owners = new Set(ownerIds);
+    return this.suspectsIn(findPastConsumerIds(state, owners)).flatMap(({ projectId: consumerId, index }) =>
+      secretSourcesOf(state, consumerId).flatMap((projectId) => (owners.has(projectId) ? { projectId, index } : [])),
+    );
+  }
+
+  /**
+   * Returns the health by log index, for the changes that were watched. It covers the consumers of shared configs,
+   * whatever the caller's roles there. `key` limits it to that config.
+   */
   async read(
     changes: readonly PublishedChange[],
     deadline: Deadline,
     key?: string,
   ): Promise<ReadonlyMap<number, ChangeHealthDto>> {
-    const scopes = changes.flatMap((change) => toScopes(change, key));
+    const copies = groupBy(await this.#loadChangedCopies(changes, deadline), ({ index }) => Number(index));
+    const scopes = changes.flatMap((change) => this.#toScopes(change, copies.get(change.index) ?? [], key));
     const projectIds = [...new Set(scopes.map(({ projectId }) => projectId))];
     const [logged, live, followed] = await Promise.all([
       this.#loadWindows(scopes, deadline),
@@ -84,16 +116,72 @@ export class ChangeHealthReader implements OnModuleInit {
     const healthByIndex = new Map<number, ChangeHealthDto>();
     for (const own of groupBy(scopes, ({ index }) => String(index)).values()) {
       const [change] = own;
-      const evidence = own.map((scope) => ({
-        ...scope,
-        windows: logged.get(scope.projectId) ?? [],
-        live: live[scope.projectId],
-        isFollowed: followed.has(scope),
-      }));
+      const evidence = own.map((scope) => {
+        const show = (window: HealthWindow): HealthWindow => (scope.link ? toOwnerWindow(window, scope.keys) : window);
+        const liveWindow = live[scope.projectId];
+        return {
+          ...scope,
+          windows: (logged.get(scope.projectId) ?? []).map(show),
+          live: liveWindow && show(liveWindow),
+          isFollowed: followed.has(scope),
+        };
+      });
       const health = healthOf(change, evidence, this.consensus.now);
       if (health) healthByIndex.set(change.index, { ...health, until: new Date(health.until).toISOString() });
     }
     return healthByIndex;
+  }
+
+  /** Returns the consumers' apps whose ongoing failure has a change of one of the owner's configs as a suspect. */
+  #findHarmedConsumerApps(ownerId: string): readonly string[] {
+    const { state } = this.consensus;
+    return findConsumers(state, ownerId).flatMap(({ projectId, name, keys }) => {
+      const window = this.windows.openIn(projectId);
+      if (!window) return [];
+      const recent = this.changes.of(projectId).filter((change) => change.keys.some((key) => keys.includes(key)));
+      // A restart can first use a change that is no longer recent.
+      const latest = keys.map((key) => findCopy(state, { projectId, key })?.modIndex);
+      const indexes = new Set([...recent.map(({ index }) => index), ...latest]);
+      const isHarm = (failure: Failure): boolean =>
+        isOngoing(failure) && failure.suspects.some((index) => indexes.has(index));
+      return window.apps.filter(({ failures }) => failures.some(isHarm)).map(({ app }) => qualifyApp(name, app));
+    });
+  }
+
+  /** Former consumers count too, or unsharing would turn a harmful change green. */
+  async #loadChangedCopies(changes: readonly PublishedChange[], deadline: Deadline): Promise<readonly ChangedCopy[]> {
+    const { state, appliedIndex } = this.consensus;
+    const ownerIds = new Set(changes.flatMap(({ visibleItems }) => visibleItems.map(({ projectId }) => projectId)));
+    const consumerIds = findPastConsumerIds(state, ownerIds).filter((id) => state.of(projects).get(id));
+    if (consumerIds.length === 0) return [];
+    const parameters = [consumerIds, changes.map(({ index }) => index), [...ownerIds]];
+    return this.history.at(appliedIndex, deadline, (transaction) =>
+      transaction.query<ChangedCopy[]>(changedCopiesSql, parameters),
+    );
+  }
+
+  #toScopes(change: PublishedChange, copies: readonly ChangedCopy[], onlyKey?: string): readonly ChangeScope[] {
+    const { index, createdAt, visibleItems } = change;
+    const visibleIds = new Set(visibleItems.map(({ projectId }) => projectId));
+    const copiesOfVisible = copies.filter(({ sourceProjectId }) => visibleIds.has(sourceProjectId));
+    const items = [...visibleItems, ...copiesOfVisible].filter(({ key }) => onlyKey === undefined || key === onlyKey);
+    return Array.from(
+      groupBy(items, ({ projectId }) => projectId),
+      ([projectId, own]) => ({
+        projectId,
+        link: visibleIds.has(projectId) ? undefined : this.#toLink(copiesOfVisible, projectId),
+        index,
+        at: Date.parse(createdAt),
+        keys: [...new Set(own.map(({ key }) => key))],
+      }),
+    );
+  }
+
+  #toLink(copies: readonly ChangedCopy[], consumerId: string): Link | undefined {
+    const copy = copies.find(({ projectId }) => projectId === consumerId);
+    return (
+      copy && { consumer: describeProject(this.consensus.state, consumerId), sourceProjectId: copy.sourceProjectId }
+    );
   }
 
   /** Returns the windows of each project, oldest first. */
@@ -133,17 +221,3 @@ export class ChangeHealthReader implements OnModuleInit {
     return new Set(unseen.filter((_scope, position) => following[position] === 'followed'));
   }
 }
-
-const toScopes = ({ index, createdAt, visibleItems }: PublishedChange, onlyKey?: string): readonly ChangeScope[] =>
-  Array.from(
-    groupBy(
-      visibleItems.filter(({ key }) => onlyKey === undefined || key === onlyKey),
-      ({ projectId }) => projectId,
-    ),
-    ([projectId, items]) => ({
-      projectId,
-      index,
-      at: Date.parse(createdAt),
-      keys: items.map(({ key }) => key),
-    }),
-  );

@@ -1,4 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ConsumerProperty } from '../../instances/consumer.dto';
 import { CountDto } from '../../instances/counters.dto';
 import { healthStates } from '../rule/assessment.rules';
 import type { HealthState } from '../rule/assessment.rules';
@@ -23,6 +24,14 @@ export class AppHealthDto {
 
   @ApiProperty({ description: 'The project or environment that the app reads.' })
   readonly projectId: string;
+
+  @ConsumerProperty()
+  readonly consumer?: string;
+
+  @ApiPropertyOptional({
+    description: 'Set with `consumer`: the project whose change reached the app, and can be undone.',
+  })
+  readonly sourceProjectId?: string;
 
   @ApiProperty({ enum: healthStates, example: 'worse' })
   readonly state: HealthState;

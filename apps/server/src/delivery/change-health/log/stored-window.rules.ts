@@ -5,7 +5,7 @@ import type { Count } from '../../instances/counters.rules';
 import { outcomePrefix } from '../../instances/counters.rules';
 import { carryOver } from '../rule/baseline.rules';
 import { describeFailure, withoutOutcomeName } from '../rule/messages.rules';
-import type { HealthWindow, Transition } from '../rule/window.rules';
+import type { Failure, HealthWindow, Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from './health.entity';
 import { healthWindows } from './health.table';
 import type { RecordWindow } from './record-window.command';
@@ -69,6 +69,14 @@ const withoutOutcomeNames = (window: HealthWindow): HealthWindow => ({
     failures: app.failures.map(withoutOutcomeName),
   })),
 });
+
+/** The owner of shared configs sees neither the names of a consumer's outcomes, nor those of its other configs. */
+export function toOwnerWindow(window: HealthWindow, sharedKeys: readonly string[]): HealthWindow {
+  const hideKey = (failure: Failure): Failure =>
+    failure.key === undefined || sharedKeys.includes(failure.key) ? failure : { ...failure, key: 'another config' };
+  const { apps } = withoutOutcomeNames(window);
+  return { ...window, apps: apps.map((app) => ({ ...app, failures: app.failures.map(hideKey) })) };
+}
 
 const omitOutcomes = <Value>(bySignal: Readonly<Record<string, Value>>): Record<string, Value> =>
   Object.fromEntries(Object.entries(bySignal).filter(([signal]) => !signal.startsWith(outcomePrefix)));

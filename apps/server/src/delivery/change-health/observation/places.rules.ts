@@ -2,6 +2,7 @@
 // therefore gets its place as it connects, and a leader change moves nobody.
 import { groupBy } from '../../../common/group-by';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
+import { interleave } from '../../../common/interleave';
 import type { Follower } from '../../instances/process-registry';
 
 const maxInstancesPerApp = 20;
@@ -33,13 +34,6 @@ export function placeLimitsOf(nodeCount: number, rolloutReporters: number): Plac
     total: shareOf(Math.max(maxPlacesPerWindow, maxPlaces - rolloutReporters)),
   };
 }
-
-/** Takes one item from each list in turn, so that any prefix of the result is a fair share. */
-export const interleave = <Item>(lists: Iterable<readonly Item[]>): readonly Item[] =>
-  [...lists]
-    .flatMap((list) => list.map((item, turn) => ({ item, turn })))
-    .sort((a, b) => a.turn - b.turn)
-    .map(({ item }) => item);
 
 /** Shares the places of a window among API keys, then apps, then instances. */
 export function selectReporters<Stream extends Applicant>(

@@ -1,9 +1,9 @@
 import { groupBy } from '../../../common/group-by';
+import { interleave } from '../../../common/interleave';
 import { mergeViews, shift } from '../../rollouts/conductor/rollout-survey';
 import { mergeWatched } from '../rule/evidence.rules';
 import type { WatchedProcess } from '../rule/evidence.rules';
 import { pendingByInstance } from '../rule/pending.rules';
-import { interleave } from './places.rules';
 
 /** One node's view of a process. Sent between nodes. */
 export interface ProcessView extends WatchedProcess {

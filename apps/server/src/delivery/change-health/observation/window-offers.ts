@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
+import { interleave } from '../../../common/interleave';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
@@ -16,7 +17,7 @@ import type { NotedChange } from '../rule/window.rules';
 import { windowRecorded } from '../log/health.events';
 import { LoggedWindows } from '../log/logged-windows';
 import { RecentChanges } from './recent-changes';
-import { interleave, placeLimitsOf, selectReporters } from './places.rules';
+import { placeLimitsOf, selectReporters } from './places.rules';
 import { WatchedProcesses } from './watched-processes';
 import type { HealthStream } from './watched-processes';
 

@@ -1,6 +1,7 @@
 // Derives the health of one change from the windows that cover its ten minutes. A change is `no-harm-seen` only on
 // evidence: an app that uses it has worked well, and nothing is missing or suspicious.
 import { listNames } from '../../../common/problems/list-names';
+import { qualifyApp } from '../../instances/consumers.rules';
 import type { Count } from '../../instances/counters.rules';
 import { assessApp, cannotTell, healthStates, historiesOf } from './assessment.rules';
 import type { Assessment, HealthState } from './assessment.rules';
@@ -9,9 +10,18 @@ import type { Watch, WindowHistory } from './change-watch.rules';
 import { maxSuspects } from './window.rules';
 import type { NotedChange } from './window.rules';
 
+/** How a change reached a consumer of a shared config. */
+export interface Link {
+  /** The consumer's name. */
+  readonly consumer: string;
+  readonly sourceProjectId: string;
+}
+
 /** A project or environment in which the change took effect. */
 export interface HealthScope extends WindowHistory {
   readonly projectId: string;
+  /** Set if the project is shown to the owner of the shared configs. */
+  readonly link?: Link | undefined;
   readonly keys: readonly string[];
   /** Whether an instance that can report follows the keys now. */
   readonly isFollowed: boolean;
@@ -19,7 +29,7 @@ export interface HealthScope extends WindowHistory {
 
 type Result = Pick<Assessment, 'state' | 'reason' | 'endedFailure' | 'healthyMs' | 'message'>;
 
-export interface AppHealth extends Result {
+export interface AppHealth extends Result, Partial<Link> {
   readonly app: string;
   readonly projectId: string;
   readonly restartedAt?: string | undefined;
@@ -40,7 +50,7 @@ export interface ChangeHealth extends Result {
 /** An assessment of an app, or of the whole watch. */
 interface Finding extends Assessment {
   readonly watch: Watch;
-  readonly source?: Pick<AppHealth, 'app' | 'projectId'>;
+  readonly source?: Pick<AppHealth, 'app' | 'projectId' | keyof Link>;
 }
 
 const rankOf = (state: HealthState): number => healthStates.indexOf(state);
@@ -56,7 +66,9 @@ export function healthOf(
   scopes: readonly HealthScope[],
   now: number,
 ): ChangeHealth | undefined {
-  const all = scopes.flatMap((scope) => assessScope({ index, at, keys: scope.keys }, scope, now)).sort(byPrecedence);
+  const all = scopes
+    .flatMap((scope) => nameConsumer(assessScope({ index, at, keys: scope.keys }, scope, now), scope))
+    .sort(byPrecedence);
   const required = all.filter(({ isOptional }) => !isOptional);
   const deciding = required.length > 0 ? required : all.toSorted((a, b) => b.healthyMs - a.healthyMs).slice(0, 1);
   const [first] = deciding;
@@ -81,11 +93,20 @@ export function healthOf(
   };
 }
 
+function nameConsumer(findings: readonly Finding[], { link }: HealthScope): readonly Finding[] {
+  if (!link) return findings;
+  return findings.map((finding) => ({
+    ...finding,
+    message: `In ${link.consumer}: ${finding.message}`,
+    source: finding.source && { ...finding.source, ...link },
+  }));
+}
+
 function describeUnmeasured(all: readonly Finding[]): string {
   const unmeasured = all.filter(
     ({ state, healthyMs, isOptional }) => isOptional && (state === 'unknown' || healthyMs === 0),
   );
-  const names = unmeasured.flatMap(({ source }) => source?.app ?? []);
+  const names = unmeasured.flatMap(({ source }) => (source ? qualifyApp(source.consumer, source.app) : []));
   return names.length > 0 ? ` Too little work was measured for ${listNames(names)}.` : '';
 }
 

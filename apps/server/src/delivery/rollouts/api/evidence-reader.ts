@@ -6,6 +6,7 @@ import type { Rollout } from '../../../content/write-gate/tables/rollout.entity'
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
+import { locateApp } from '../../instances/consumers.rules';
 import { EvidenceRecorder } from '../conductor/evidence-recorder';
 import { assessApps } from '../evidence/assessment.rules';
 import { isHarmed } from '../evidence/findings.rules';
@@ -19,6 +20,8 @@ import type { AppProgress } from '../rule/progress.rules';
 import type { EvidenceCountsDto, EvidenceDto } from './evidence.dto';
 import type { RolloutDto } from './rollouts.dto';
 import { countSpared } from '../evidence/spared.rules';
+import { showRecovery } from './rollout-view.rules';
+import type { RolloutView } from './rollout-view.rules';
 
 type EvidenceFields = Pick<RolloutDto, 'evidence' | 'assessments' | 'recovery' | 'spared'>;
 
@@ -35,18 +38,26 @@ export class EvidenceReader {
     private readonly recorder: EvidenceRecorder,
   ) {}
 
-  /** The caller must have checked that the user may see the rollout. */
-  async describe(rollout: Rollout, deadline: Deadline, withSeries: boolean): Promise<EvidenceFields> {
+  async describe(
+    rollout: Rollout,
+    view: RolloutView,
+    deadline: Deadline,
+    withSeries: boolean,
+  ): Promise<EvidenceFields> {
     const stored = await this.#findStored(rollout, deadline);
-    const { rows, recovery } = stored ?? (await this.#askLeader(rollout));
-    const progress = progressOf(rollout);
+    const summary = stored ?? (await this.#askLeader(rollout));
+    const rows = summary.rows.filter(({ app }) => view.showsApp(app));
+    const recovery = summary.recovery && showRecovery(view, summary.recovery);
+    const { apps, percent } = progressOf(rollout);
+    const progress = { apps: apps.filter(({ app }) => view.showsApp(app)), percent };
     const isHalted = rollout.state === 'halted';
     const wasHarmSeen = rows.some(isHarmed) || progress.apps.some(hasFailedHolder);
     const isFinal = stored !== undefined || !this.#isWatched(rollout);
     const canAssess = isActive(rollout) || rows.length > 0;
+    const assessments = canAssess ? assessApps(progress.apps, rows, { isHalted }) : [];
     return {
-      evidence: rows.map((row) => toDto(row, withSeries)),
-      assessments: canAssess ? assessApps(progress.apps, rows, { isHalted }) : [],
+      evidence: rows.map((row) => ({ ...toDto(row, withSeries), ...locateApp(view.consumers, row.app) })),
+      assessments: assessments.map((assessment) => ({ ...assessment, ...locateApp(view.consumers, assessment.app) })),
       recovery:
         isHalted && recovery
           ? { ...recovery, final: isFinal, message: describeRecovery(recovery, { wasHarmSeen, isFinal }) }

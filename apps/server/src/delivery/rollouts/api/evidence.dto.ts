@@ -1,4 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { AppLocationDto } from '../../instances/consumer.dto';
 import { assessmentCodes } from '../evidence/assessment.rules';
 import { recoveryStates } from '../evidence/recovery.rules';
 import { findings } from '../evidence/findings.rules';
@@ -47,7 +48,7 @@ export class EvidencePointDto {
 
 const countsSchema = { type: EvidenceCountsDto, nullable: true };
 
-export class EvidenceDto {
+export class EvidenceDto extends AppLocationDto {
   @ApiProperty({ example: 'checkout' })
   readonly app: string;
 
@@ -76,7 +77,7 @@ export class EvidenceDto {
   readonly series?: readonly EvidencePointDto[];
 }
 
-export class AssessmentDto {
+export class AssessmentDto extends AppLocationDto {
   @ApiProperty({ example: 'checkout' })
   readonly app: string;
 

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import type { ContextRequest } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
@@ -6,15 +7,18 @@ import { permitsAny } from '../../../access/projects/api-key-grant';
 import { ApiKeys } from '../../../access/projects/api-keys';
 import { controlAttemptOf } from '../conductor/candidate-frames';
 import { haltOnEvidence } from '../commands/conduct-rollout.command';
-import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
+import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { withheldFromOwner } from '../../instances/consumer-instances.rules';
 import { toReportedCounters } from '../../instances/counters.dto';
 import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from '../conductor/holder-tracker';
 import { toPlainText } from '../../instances/reason.rules';
 import { ReportTexts } from '../../instances/report-texts';
 import { isStaleRolloutError } from '../conductor/rollout-conductor';
+import { findPart, qualifyName } from '../conductor/rollout-parts';
+import type { RolloutPart } from '../conductor/rollout-parts';
 import { maxNodeAgeMs } from '../conductor/rollout-survey';
 import type { HealthReport, InstanceName, Role } from '../rule/evidence.rules';
 import { describeRejection } from '../rule/verdict.rules';
@@ -45,20 +49,24 @@ export class HealthReports {
       (await this.apiKeys.rejectInvalidKey(context.address));
     const { projectId, permitted } = grant;
     this.#requireUpToDateNode(dto.attempt);
-    const rollout = this.consensus.state.of(rollouts).get(dto.rollout);
+    const { state } = this.consensus;
+    const row = state.of(rollouts).get(dto.rollout);
+    const part = row && findPart(state, row, projectId);
     // Late reports for a rollout that has ended are normal. Foreign rollouts get the same response, to reveal nothing.
-    if (rollout?.projectId !== projectId || !permitsAny(permitted, keysOf(rollout))) return;
+    if (!part || !permitsAny(permitted, part.keys)) return;
+    const { rollout, consumerName } = part;
     const role = roleOfReport(dto, rollout);
     if (!role) return;
 
     const { app, instance, client, uptimeMs = 0 } = dto;
-    const report = this.#toReport(dto, role, rollout);
+    const report = this.#toReport(dto, role, part, projectId);
     const processStartedAt = report.at - uptimeMs;
     // A rejection is recorded before its reason waits for the history, so that the stage cannot pass meanwhile.
-    this.tracker.record(rollout, { app, instance, client }, report, processStartedAt);
+    this.tracker.record({ projectId, attempt: rollout.attempt }, { app, instance, client }, report, processStartedAt);
     if (report.status !== 'rejected') return;
-    const reason = await this.texts.sanitizeReason(dto.reason ?? '', grant);
-    await this.#haltOnce(rollout, { app, instance }, reason);
+    const reason =
+      consumerName === undefined ? await this.texts.sanitizeReason(dto.reason ?? '', grant) : withheldFromOwner;
+    await this.#haltOnce(rollout, qualifyName(consumerName, { app, instance }), reason);
   }
 
   #requireUpToDateNode(attempt: number): void {
@@ -71,18 +79,25 @@ export class HealthReports {
 
   /**
    * Removes secrets from the texts that the instance has chosen: the reason for a rejection, and the names of outcomes.
+   * The owner of a shared config sees neither text of a consumer.
    */
-  #toReport(dto: HealthReportDto, role: Role, rollout: Rollout): HealthReport {
+  #toReport(dto: HealthReportDto, role: Role, { keys, consumerName }: RolloutPart, projectId: string): HealthReport {
     const { status, used = false, healthyMs = 0, counters } = dto;
-    const maskSecrets = (name: string): string => this.texts.sanitizeOutcomeName(name, rollout.projectId);
+    const isConsumer = consumerName !== undefined;
+    const sanitizeReason = (reason: string): string =>
+      isConsumer ? withheldFromOwner : this.texts.sanitizeReasonImmediately(reason, projectId);
+    const maskSecrets = (name: string): string => {
+      const masked = this.texts.sanitizeOutcomeName(name, projectId);
+      return isConsumer ? toPseudonym(masked) : masked;
+    };
     const at = this.tracker.now;
     return {
       role,
       status,
       isUsed: used,
       // After a halt, clients list every pending config.
-      unreadKeys: dto.unreadKeys ? keysOf(rollout).filter((key) => dto.unreadKeys?.includes(key)) : undefined,
-      reason: status === 'rejected' ? this.texts.sanitizeReasonImmediately(dto.reason ?? '', rollout.projectId) : null,
+      unreadKeys: dto.unreadKeys ? keys.filter((key) => dto.unreadKeys?.includes(key)) : undefined,
+      reason: status === 'rejected' ? sanitizeReason(dto.reason ?? '') : null,
       at,
       healthySince: at - healthyMs,
       signals: dto.signals ?? undefined,
@@ -102,6 +117,9 @@ export class HealthReports {
     });
   }
 }
+
+/** Outcomes must stay apart, because a busy one would dilute the failures of a rare one. */
+const toPseudonym = (name: string): string => `#${hash('sha256', name, 'hex').slice(0, 6)}`;
 
 /** Returns undefined for a stale report. */
 function roleOfReport({ attempt, status }: HealthReportDto, rollout: Rollout): 'holder' | 'control' | undefined {

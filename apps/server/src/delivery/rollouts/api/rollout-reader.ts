@@ -12,24 +12,29 @@ import { History } from '../../../storage/consensus/history';
 import { projects } from '../../../access/projects/projects.table';
 import { actorName } from '../../../access/roles/actor-name.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
+import { reject } from '../../../common/problems/rejected';
 import { RolloutEventEntity } from '../../../content/write-gate/tables/rollout.entity';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import { activeRolloutOf, isActive, keysOf, publicStateOf } from '../../../content/write-gate/rollout.rules';
+import { activeRolloutOf, isActive, publicStateOf } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { checksOf, ignoreOf, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
+import { locateApp } from '../../instances/consumers.rules';
+import { isVisible } from '../commands/rollout-access.rules';
 import { rolesOf } from '../rule/cuts.rules';
 import { holds, isLive, keyOf, reportOf } from '../rule/evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess } from '../rule/evidence.rules';
 import { isSuspicious } from '../rule/failures.rules';
 import { appsOf, progressOf, stageEndOf } from '../rule/progress.rules';
 import type { PickedInstance, Progress } from '../rule/progress.rules';
-import { requireVisible } from '../commands/rollout-access.rules';
-import { RolloutSurvey } from '../conductor/rollout-survey';
+import { configsOf, RolloutSurvey } from '../conductor/rollout-survey';
 import { EvidenceReader } from './evidence-reader';
 import { instanceStates } from './rollouts.dto';
 import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
 import { describeUntested, describeUntried } from '../rule/untried.rules';
 import { judge } from '../rule/verdict.rules';
+import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from './linked-rollouts';
+import { findView, showReason, viewOf } from './rollout-view.rules';
+import type { RolloutView } from './rollout-view.rules';
 
 type Details = Pick<
   RolloutDto,
@@ -39,11 +44,11 @@ type Details = Pick<
 const maxListedInstances = 500;
 const maxListedEvents = 100;
 
-/** Selects the last step of each change request's latest attempt. */
+/** Selects the last step of each change request's latest attempt, also from the owners ($4) that $1 links from. */
 const latestEventsSql = `SELECT request_id, index, type FROM (
-    SELECT DISTINCT ON (request_id) request_id, index, type, attempt FROM rollout_events
-    WHERE project_id = ANY ($1) ORDER BY request_id, index DESC
-  ) AS latest WHERE attempt < $2 ORDER BY attempt DESC LIMIT $3`;
+    SELECT DISTINCT ON (request_id) request_id, index, type, attempt, project_id, consumers FROM rollout_events
+    WHERE project_id = ANY ($1::text[] || $4::text[]) ORDER BY request_id, index DESC
+  ) AS latest WHERE attempt < $2 AND ${concernsProjectsSql} ORDER BY attempt DESC LIMIT $3`;
 
 const eventsSql = `SELECT index, type, at, actor_id, attempt, stage, reason FROM rollout_events
   WHERE request_id = $1 ORDER BY index DESC LIMIT ${maxListedEvents}`;
@@ -67,7 +72,7 @@ export class RolloutReader {
   ) {}
 
   async list(
-    { projectId, environments, only, limit, cursor }: ListRolloutsQuery,
+    { projectId, environments, shared, only, limit, cursor }: ListRolloutsQuery,
     context: RequestContext,
   ): Promise<Page<RolloutSummaryDto>> {
     this.consensus.requireSupported(stagedRollouts);
@@ -81,19 +86,23 @@ export class RolloutReader {
         ? (projectsVisibleTo(state, context) ?? Array.from(state.of(projects).all(), ({ id }) => id))
         : (family ?? [projectId]);
     const projectIds = new Set([...visible].filter((id) => state.of(projects).get(id)));
+    const ownerIds = shared === 'true' ? ownersLinkedBy(state, [...projectIds]) : [];
+    const isListed = (row: Rollout): boolean =>
+      projectIds.has(row.projectId) || (ownerIds.includes(row.projectId) && hasConsumerIn(row, projectIds));
+    const canSee = (id: string): boolean => projectIds.has(id) || isVisible(state, context, id);
     const below = cursor === undefined ? Number.MAX_SAFE_INTEGER : Number(decodeCursor(cursor, 1)[0]);
     if (!Number.isSafeInteger(below)) rejectCursor();
     const rows: readonly Rollout[] = only
       ? [...state.of(rollouts).all()].filter(
           (row) =>
             (isActive(row) || (only === 'unfinished' && row.state === 'halted')) &&
-            projectIds.has(row.projectId) &&
+            isListed(row) &&
             row.attempt < below,
         )
       : await this.history.at(appliedIndex, context.deadline, async (transaction) => {
           const keys = await transaction.query<
             { request_id: string; index: string; type: RolloutEventEntity['type'] }[]
-          >(latestEventsSql, [[...projectIds], below, limit + 1]);
+          >(latestEventsSql, [[...projectIds], below, limit + 1, ownerIds]);
           const where = keys.map(({ request_id: requestId, index, type }) => ({
             requestId,
             index: Number(index),
@@ -104,7 +113,10 @@ export class RolloutReader {
     return toPage(
       rows.toSorted((a, b) => b.attempt - a.attempt),
       { limit, maxBytes: this.settings.maxResponseBytes },
-      (row) => this.#toSummary((isActive(row) && activeRolloutOf(state, row.requestId)) || row, context),
+      (row) => {
+        const current = (isActive(row) && activeRolloutOf(state, row.requestId)) || row;
+        return this.#toSummary(current, viewOf(state, row, canSee), context);
+      },
       ({ attempt }) => [attempt],
     );
   }
@@ -118,7 +130,8 @@ export class RolloutReader {
         current ?? (await transaction.findOne(RolloutEventEntity, { where: { requestId }, order: { index: 'DESC' } })),
       eventRows: await transaction.query<EventRow[]>(eventsSql, [requestId]),
     }));
-    const rollout = requireVisible<Rollout>(this.consensus.state, context, last);
+    const rollout: Rollout = last ?? reject('rollout-not-found');
+    const view = findView(this.consensus.state, context, rollout) ?? reject('rollout-not-found');
     const { projectId, attempt } = rollout;
     const events = eventRows.toReversed().map(({ index, type, at, actor_id: actorId, stage, reason }) => ({
       index: Number(index),
@@ -127,33 +140,35 @@ export class RolloutReader {
       actorId,
       actorName: actorName(state, context, actorId, [projectId]),
       stage,
-      reason,
+      reason: showReason(view, reason),
     }));
     const [details, evidence] = await Promise.all([
-      isActive(rollout) ? this.#describeActive(rollout) : describeEnded(rollout),
-      this.evidence.describe(rollout, context.deadline, withSeries),
+      isActive(rollout) ? this.#describeActive(rollout, view) : describeEnded(rollout, view),
+      this.evidence.describe(rollout, view, context.deadline, withSeries),
     ]);
+    const apps = appsOf(rollout).filter(({ app }) => view.showsApp(app));
+    const earlierHalt = eventRows.find((event) => event.type === 'halted' && Number(event.attempt) < attempt);
     return {
-      ...this.#toSummary(rollout, context),
+      ...this.#toSummary(rollout, view, context),
       ...details,
       ...evidence,
-      untried: rollout.state === 'finished' ? describeUntried(appsOf(rollout)) : [],
-      untested: rollout.state === 'finished' ? describeUntested(appsOf(rollout), rollout) : null,
-      earlierReason:
-        eventRows.find((event) => event.type === 'halted' && Number(event.attempt) < attempt)?.reason ?? null,
+      untried: rollout.state === 'finished' ? describeUntried(apps, view.consumers) : [],
+      untested: rollout.state === 'finished' ? describeUntested(apps, rollout) : null,
+      earlierReason: showReason(view, earlierHalt?.reason ?? null),
       events,
     };
   }
 
-  #toSummary(rollout: Rollout, context: RequestContext): RolloutSummaryDto {
+  #toSummary(rollout: Rollout, view: RolloutView, context: RequestContext): RolloutSummaryDto {
     const { state } = this.consensus;
     const { requestId, projectId, title, stage, reason, isUnstaged, startedAt, startedBy, stageStartedAt } = rollout;
     const mayControl = isActive(rollout) && hasRequiredRoles(state, context, [{ projectId, role: 'editor' }]);
     return {
       requestId,
       projectId,
+      owner: view.owner,
       title,
-      keys: keysOf(rollout),
+      keys: view.keys,
       state: publicStateOf(rollout),
       stage,
       stages: stagesOf(rollout) ?? [],
@@ -161,7 +176,7 @@ export class RolloutReader {
       requireWork: rollout.requireWork ?? false,
       stageStartedAt,
       stageEndsAt: new Date(stageEndOf(rollout)).toISOString(),
-      reason,
+      reason: showReason(view, reason),
       unstaged: isUnstaged,
       startedAt,
       startedBy,
@@ -171,10 +186,10 @@ export class RolloutReader {
     };
   }
 
-  async #describeActive(rollout: Rollout): Promise<Details> {
-    const [survey, { participants, bystanders }] = await Promise.all([
+  async #describeActive(rollout: Rollout, view: RolloutView): Promise<Details> {
+    const [survey, audience] = await Promise.all([
       this.survey.survey(rollout),
-      this.survey.audienceOf({ projectId: rollout.projectId, keys: keysOf(rollout) }, { withPolling: true }),
+      this.survey.audienceOf(configsOf(rollout), { withPolling: true }),
     ]);
     const progress = progressOf(rollout);
     const { outcome } = judge(progress, survey, survey.scorecards);
@@ -182,14 +197,19 @@ export class RolloutReader {
     const failingApps = survey.scorecards
       .filter((scorecard) => isSuspicious(scorecard, progress))
       .map(({ app }) => app);
+    const instances = listInstances(progress, survey, audience.participants, new Set(failingApps));
+    const bystanders = audience.bystanders.filter(({ app }) => view.showsApp(app));
+    const namesNoApp = obstacle?.cause === 'time' || obstacle?.cause === 'pause';
     return {
-      waitingFor: obstacle?.waitingFor ?? null,
+      waitingFor: namesNoApp ? obstacle.waitingFor : showReason(view, obstacle?.waitingFor ?? null),
       waitingCause: obstacle?.cause ?? null,
       haltsAt: obstacle?.haltsAt === undefined ? null : new Date(obstacle.haltsAt).toISOString(),
-      apps: describeApps(progress, survey, participants, new Set(failingApps)),
-      bystanders: bystanders.slice(0, maxListedInstances),
+      apps: groupByApp(instances, rollout, view),
+      bystanders: bystanders
+        .slice(0, maxListedInstances)
+        .map(({ app, instance }) => ({ ...locateApp(view.consumers, app), instance })),
       bystanderCount: bystanders.length,
-      checks: checksOf(rollout).map((check) => {
+      checks: visibleChecksOf(rollout, view).map((check) => {
         const { sentQuery = null, results = [] } = survey.checks.find(({ name }) => name === check.name) ?? {};
         return { ...check, sentQuery, results };
       }),
@@ -199,12 +219,15 @@ export class RolloutReader {
 
 type StatedInstance = InstanceName & { readonly state: InstanceState };
 
-function describeApps(
+/** A query can name the holders of all consumers. */
+const visibleChecksOf = (rollout: Rollout, { owner }: RolloutView) => (owner === undefined ? checksOf(rollout) : []);
+
+function listInstances(
   rollout: Progress,
   { processes, now }: Evidence,
   participants: readonly InstanceName[],
   failingApps: ReadonlySet<string>,
-): readonly RolloutAppDto[] {
+): readonly StatedInstance[] {
   const byInstance = groupBy(processes, keyOf);
   const holders = rollout.apps.flatMap(({ app, picked }) =>
     picked
@@ -219,7 +242,7 @@ function describeApps(
   const others = participants
     .filter((name) => !picked.has(keyOf(name)))
     .map((name): StatedInstance => ({ ...name, state: holds(roleOf(name)) ? 'candidate' : 'value' }));
-  return groupByApp([...holders, ...others]);
+  return [...holders, ...others];
 }
 
 /** One hung process makes the instance silent, even if its other processes report. */
@@ -231,7 +254,7 @@ function stateOf({ lostAt }: PickedInstance, processes: readonly ObservedProcess
 }
 
 /** Lists the former holders, because programs that copied a candidate need a restart after a halt. */
-function describeEnded(rollout: Rollout): Details {
+function describeEnded(rollout: Rollout, view: RolloutView): Details {
   const former = appsOf(rollout).flatMap(({ app, picked }) =>
     picked.map(({ instance, hasRejected, lostAt }): StatedInstance => ({
       app,
@@ -239,32 +262,40 @@ function describeEnded(rollout: Rollout): Details {
       state: hasRejected ? 'rejected' : lostAt === undefined ? 'former' : 'silent',
     })),
   );
-  const checks = checksOf(rollout).map((check) => ({ ...check, sentQuery: null, results: [] }));
+  const checks = visibleChecksOf(rollout, view).map((check) => ({ ...check, sentQuery: null, results: [] }));
   return {
     waitingFor: null,
     waitingCause: null,
     haltsAt: null,
-    apps: groupByApp(former),
+    apps: groupByApp(former, rollout, view),
     bystanders: [],
     bystanderCount: 0,
     checks,
   };
 }
 
-function groupByApp(all: readonly StatedInstance[]): readonly RolloutAppDto[] {
+function groupByApp(
+  all: readonly StatedInstance[],
+  { projectId }: Rollout,
+  view: RolloutView,
+): readonly RolloutAppDto[] {
   const byApp = groupBy(all, ({ app }) => app);
   const byUrgency = (a: StatedInstance, b: StatedInstance): number =>
     instanceStates.indexOf(a.state) - instanceStates.indexOf(b.state) || byName(a, b);
-  return [...byApp.keys()].sort().map((app) => {
-    const entries: StatedInstance[] = byApp.get(app) ?? [];
-    const listed = entries.sort(byUrgency).slice(0, maxListedInstances).sort(byName);
-    return {
-      app,
-      total: entries.length,
-      holders: entries.filter(({ state }) => state !== 'value').length,
-      instances: listed.map(({ instance, state }) => ({ instance, state })),
-    };
-  });
+  return [...byApp.keys()]
+    .filter(view.showsApp)
+    .sort()
+    .map((app) => {
+      const entries: StatedInstance[] = byApp.get(app) ?? [];
+      const listed = entries.sort(byUrgency).slice(0, maxListedInstances).sort(byName);
+      return {
+        projectId,
+        ...locateApp(view.consumers, app),
+        total: entries.length,
+        holders: entries.filter(({ state }) => state !== 'value').length,
+        instances: listed.map(({ instance, state }) => ({ instance, state })),
+      };
+    });
 }
 
 const byName = (a: InstanceName, b: InstanceName): number => (a.instance < b.instance ? -1 : 1);

@@ -19,6 +19,7 @@ import {
   StagesProperty,
 } from '../../../changes/change-requests/input/stages.dto';
 import type { IgnorableSignal } from '../../../content/write-gate/stages.rules';
+import { AppLocationDto } from '../../instances/consumer.dto';
 import { untriedCodes } from '../rule/untried.rules';
 import { warningCodes } from '../evidence/warnings.rules';
 import { AssessmentDto, EvidenceDto, RecoveryDto } from './evidence.dto';
@@ -113,6 +114,12 @@ export class ListRolloutsQuery extends PageQuery {
   @BooleanStringProperty('false', "If true, `projectId` includes the project's environments that you can access.")
   readonly environments?: BooleanString;
 
+  @BooleanStringProperty(
+    'false',
+    'If true, the list includes the rollouts of the shared configs that the projects link.',
+  )
+  readonly shared?: BooleanString;
+
   @ApiPropertyOptional({
     enum: ['active', 'unfinished'],
     description:
@@ -130,6 +137,14 @@ export class RolloutSummaryDto {
 
   @ApiProperty({ example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' })
   readonly projectId: string;
+
+  @ApiPropertyOptional({
+    example: 'platform/production',
+    description:
+      'The name of the project in `projectId`. Set only if you have no role there, but one in a project that links the ' +
+      'configs. You then see only your own apps, and cannot read the change request.',
+  })
+  readonly owner?: string;
 
   @ApiProperty({ example: 'Raise the limit' })
   readonly title: string;
@@ -206,7 +221,7 @@ export class RolloutInstanceDto {
   readonly state: InstanceState;
 }
 
-export class RolloutAppDto {
+export class RolloutAppDto extends AppLocationDto {
   @ApiProperty({ example: 'checkout' })
   readonly app: string;
 
@@ -227,7 +242,7 @@ export class RolloutAppDto {
   readonly instances: readonly RolloutInstanceDto[];
 }
 
-export class BystanderDto {
+export class BystanderDto extends AppLocationDto {
   @ApiProperty({ example: 'billing' })
   readonly app: string;
 

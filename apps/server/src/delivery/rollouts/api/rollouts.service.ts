@@ -35,6 +35,7 @@ import type { StartRotation } from '../commands/roll-out-rotation.command';
 import { startRotation } from '../commands/roll-out-rotation.command';
 import { checksFor, startRollout } from '../commands/start-rollout.command';
 import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
+import { findConsumers } from '../../instances/consumers.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
 import { cutStage } from '../rule/cuts.rules';
 import { nameOf } from '../rule/evidence.rules';
@@ -45,6 +46,7 @@ import { RolloutConductor } from '../conductor/rollout-conductor';
 import { DueChanges } from './due-changes';
 import { RolloutReader } from './rollout-reader';
 import { InstancesService } from '../../instances/instances.service';
+import { qualifyName } from '../conductor/rollout-parts';
 import { RolloutSurvey } from '../conductor/rollout-survey';
 import type {
   FinishRolloutDto,
@@ -110,7 +112,8 @@ export class RolloutsService implements OnModuleInit {
     const planned = { projectId, keys, stages: stagesOf(changeRequest) ?? [] };
     if (keys.length === 0) return { stages: planned.stages, warnings: [] };
     await this.#cutFirstStage(changeRequest, keys, unstaged);
-    const audience = await this.survey.audienceOf({ projectId, keys });
+    const consumers = findConsumers(this.consensus.state, projectId, keys);
+    const audience = await this.survey.audienceOf({ projectId, keys, consumers });
     const dueChanges = await this.dueChanges.findWarnings(planned, deadline);
     return { stages: planned.stages, warnings: [...audience.warnings, ...dueChanges] };
   }
@@ -131,7 +134,8 @@ export class RolloutsService implements OnModuleInit {
       await this.consensus.execute(controlRollout, payload, context);
     } catch (error) {
       if (!(error instanceof Rejected) || error.code !== 'rollout-not-found') throw error;
-      const { state } = await this.reader.get(requestId, context);
+      const { state, owner } = await this.reader.get(requestId, context);
+      if (owner !== undefined) reject('forbidden', `This rollout belongs to ${owner}. Ask one of its editors.`);
       const hint =
         state === 'finished'
           ? ' Undo the change instead (cg activity, then cg undo), or a rotation with cg secret undo.'
@@ -208,7 +212,8 @@ export class RolloutsService implements OnModuleInit {
     allowsUnstaged: boolean,
   ): Promise<readonly AppProgress[]> {
     const { id: rolloutId, projectId } = changeRequest;
-    const audience = await this.survey.audienceOf({ projectId, keys }, { withPolling: true });
+    const consumers = findConsumers(this.consensus.state, projectId, keys);
+    const audience = await this.survey.audienceOf({ projectId, keys, consumers }, { withPolling: true });
     const { participants, bystanders, uncertainNodes } = audience;
     if (uncertainNodes.length > 0)
       reject('not-ready', {
@@ -217,7 +222,7 @@ export class RolloutsService implements OnModuleInit {
       });
     if (participants.length === 0) {
       if (allowsUnstaged) return [];
-      const { items } = await this.instances.list(projectId, undefined, keys);
+      const { items } = await this.instances.listAcross({ projectId, keys, consumers });
       const broken = items.find(({ appliedIndex, problem }) => appliedIndex === 0 && problem !== undefined);
       const cause =
         bystanders.length === 0
@@ -225,7 +230,9 @@ export class RolloutsService implements OnModuleInit {
           : `None of the connected instances can use candidates: ${listNames(bystanders.map(nameOf))}.`;
       throw rejectionWithAdvice(
         'no-participants',
-        broken ? `${cause} ${nameOf(broken)} has never been healthy: ${broken.problem}.` : cause,
+        broken
+          ? `${cause} ${nameOf(qualifyName(broken.consumer, broken))} has never been healthy: ${broken.problem}.`
+          : cause,
         'To publish the change immediately instead, start it with "unstaged": true (cg: --unstaged).',
       );
     }
@@ -234,7 +241,7 @@ export class RolloutsService implements OnModuleInit {
       participants.map(({ instance }) => instance),
     );
     const { percent } = stageOf({ stages: changeRequest.stages ?? '', stage: 1 });
-    const apps = cutStage([], { ...audience, rolloutId, percent, now: this.consensus.now });
+    const apps = cutStage([], { ...audience, rolloutId, percent, now: this.consensus.now, consumers });
     if (this.consensus.state.clusterVersion >= comparingRollouts.since) return apps;
     // A leader of release 0.4.0 records no reads, so the result would list every app that has a size as unread.
     return apps.map(({ size: _size, ...app }) => app);

@@ -11,6 +11,7 @@ import { reject } from '../../../common/problems/rejected';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import { activeRolloutOf, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { stagedRollouts } from '../../../content/write-gate/stages.rules';
+import { withoutLostLinks } from '../rule/consumers.rules';
 import type { InstanceName } from '../rule/evidence.rules';
 import { appsOf, isLastStage } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
@@ -38,7 +39,7 @@ export const updateRollout = defineCommand<UpdateRollout, RolloutResult>({
       ...(step !== 'note' && { stageStartedAt: context.at }),
       ...(step === 'advance' && { stage: rollout.stage + 1 }),
     };
-    return resultOf(saveRollout(state, next, step === 'advance' ? 'advanced' : null, context));
+    return resultOf(saveRollout(state, withoutLostLinks(state, next), step === 'advance' ? 'advanced' : null, context));
   },
   audit: ({ requestId }, result) => rolloutAuditNote('update', requestId, result),
 });

@@ -21,17 +21,17 @@ export const rolloutAuditNote = (verb: string, requestId: string, result: Rollou
   summary: result ? `${verb} rollout ${JSON.stringify(result.title)}` : `${verb} rollout`,
 });
 
+export const isVisible = (state: StateView, caller: Caller, projectId: string): boolean =>
+  state.of(projects).get(projectId) !== undefined &&
+  (requireActor(state, caller).isAdmin || roleOf(state, caller, projectId) !== null);
+
 /** Reports the rollout as not found unless the caller has a role in its project. */
 export function requireVisible<Row extends Rollout>(
   state: StateView,
   caller: Caller,
   rollout: Row | null | undefined,
 ): Row {
-  const isVisible =
-    rollout &&
-    state.of(projects).get(rollout.projectId) &&
-    (requireActor(state, caller).isAdmin || roleOf(state, caller, rollout.projectId) !== null);
-  return isVisible ? rollout : reject('rollout-not-found');
+  return rollout && isVisible(state, caller, rollout.projectId) ? rollout : reject('rollout-not-found');
 }
 
 /** Names the exact state that the leader has judged, so that a halt or pause in the meantime wins. */

@@ -25,6 +25,7 @@ import { findIgnoredReadsRejection, requiresWork, safeguardsOf } from '../../../
 import { checksOf, stagedRollouts } from '../../../content/write-gate/stages.rules';
 import type { Check } from '../../../content/write-gate/stages.rules';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
+import { findConsumers } from '../../instances/consumers.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { resultOf, rolloutAuditNote } from './rollout-access.rules';
 import type { RolloutResult } from './rollout-access.rules';
@@ -124,6 +125,7 @@ export function recordStart(
   setTimer(state, requestId, null, context);
   state.of(changeRequests).put({ ...changeRequest, state: 'open', problem: null, modIndex: index });
   const checks = checksFor(state, changeRequest);
+  const consumers = findConsumers(state, projectId, keys);
   const isUnstaged = apps.length === 0;
   const rollout = {
     requestId,
@@ -136,6 +138,7 @@ export function recordStart(
     checks: checks.length === 0 ? null : JSON.stringify(checks),
     ...(ignore && { ignore }),
     ...(requiresWork(state, changeRequest) && { requireWork: true }),
+    ...(consumers.length > 0 && { consumers: JSON.stringify(consumers) }),
     stage: 1,
     apps: JSON.stringify(apps),
     reason: null,

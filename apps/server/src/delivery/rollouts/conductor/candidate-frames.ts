@@ -3,17 +3,16 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { WatchedKeys } from '../../read/watch/event-frames';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
-import { keysOf } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
-import { recoveryRolesOf, reportedRolloutsIn } from '../evidence/recovery-window.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
 import { rolloutCountersFeature } from '../../instances/counters.rules';
-import { maxRank, rolesOf, selectionOf } from '../rule/cuts.rules';
+import { expectsReports } from '../evidence/recovery-window.rules';
+import { maxRank } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import type { InstanceName, Role } from '../rule/evidence.rules';
-import { progressOf } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
 import { counterPeriodsOf, reportIntervalOf, legacyWindowsOf } from '../rule/report-periods.rules';
+import { listParts } from './rollout-parts';
 
 interface Offer {
   readonly rollout: Progress;
@@ -103,26 +102,19 @@ export class CandidateFrames {
 
   #load(projectId: string): ProjectFrames {
     const { state, now } = this.consensus;
-    const offers = reportedRolloutsIn(state, projectId, now).map((row): Offer => {
-      const rollout = progressOf(row);
-      const rows = [...state.of(candidates).list('byRequest', [row.requestId])];
+    const parts = listParts(state, projectId).filter(({ rollout }) => expectsReports(state, rollout, now));
+    const offers = parts.map(({ rollout: row, progress, keys, selection, roleOf }): Offer => {
+      // The candidates keep the owner's project, so a consumer gets the owner's secrets.
+      const rows = [...state.of(candidates).list('byRequest', [row.requestId])].filter(({ key }) => keys.includes(key));
       const known = this.#byProject.get(projectId)?.offers.find(({ attempt }) => attempt === row.attempt);
       const isHalted = row.state === 'halted';
       const isSame =
         known?.rollout.stage === row.stage &&
         known.isHalted === isHalted &&
+        known.rows.length === rows.length &&
         rows.every((candidate, n) => known.rows[n] === candidate);
       const revision = isSame ? known.revision : ++this.#lastRevision;
-      return {
-        rollout,
-        attempt: row.attempt,
-        isHalted,
-        keys: keysOf(row),
-        rows,
-        revision,
-        selection: selectionOf(rollout),
-        roleOf: isHalted ? recoveryRolesOf(rollout) : rolesOf(rollout),
-      };
+      return { rollout: progress, attempt: row.attempt, isHalted, keys, rows, revision, selection, roleOf };
     });
     const frames = { offers, byContent: new Map<string, Buffer>() };
     this.#byProject.set(projectId, frames);

@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { configDeleted } from '../../../content/configs/config.events';
+import { isCopy } from '../../../content/configs/copies/copy.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import type { InstanceIdentity } from '../../instances/instance';
@@ -12,13 +14,14 @@ import { Watchers } from '../../read/watch/watchers';
 import { CandidateFrames } from './candidate-frames';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rolloutChanged } from '../../../content/write-gate/rollout.events';
-import { keysOf } from '../../../content/write-gate/rollout.rules';
-import { nextRecoveryChangeMs, reportedRolloutsIn } from '../evidence/recovery-window.rules';
+import { findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
+import { expectsReports, nextRecoveryChangeMs } from '../evidence/recovery-window.rules';
 import { youthMs } from '../rule/comparison.rules';
 import { holds, reports } from '../rule/evidence.rules';
 import type { HealthReport, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
 import { ProcessRecords, toProcess } from './process-records';
-import { progressOf } from '../rule/progress.rules';
+import { listParts } from './rollout-parts';
+import type { RolloutPart } from './rollout-parts';
 
 /** The streams on one node, by how they relate to some configs. */
 export interface Followers {
@@ -44,6 +47,7 @@ interface Participation {
 /** Editing or withdrawing a halted rollout ends its recovery, but emits no event. */
 const recoveryCheckMs = 1_000;
 
+/** `projectId` is the project of the streams, which may be a consumer. */
 type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;
 
 /** Connects the streams on this node to the rollouts of their projects. Times are from `ProcessRegistry.now`. */
@@ -73,7 +77,10 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     this.instances.onReport((report) => {
       if (report.isLeaving) this.#recordGoodbye(report);
     });
-    this.events.on(rolloutChanged, ({ payload }) => this.#refresh(payload.projectId));
+    this.events.on(rolloutChanged, ({ payload }) => this.#refreshWithConsumers(payload.projectId));
+    this.events.on(configDeleted, ({ payload: { config } }) => {
+      if (isCopy(config)) this.#refresh(config.projectId);
+    });
     this.events.onReplaced(() => {
       for (const projectId of new Set([...this.registry.projectIds, ...this.#rollouts.keys()]))
         this.#refresh(projectId);
@@ -182,6 +189,11 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     else if (participation.holding.state === 'holding') participation.holding = { state: 'released', at: this.now };
   }
 
+  #refreshWithConsumers(ownerId: string): void {
+    const consumerIds = findPastConsumerIds(this.consensus.state, new Set([ownerId]));
+    for (const projectId of [ownerId, ...consumerIds]) this.#refresh(projectId);
+  }
+
   #refresh(projectId: string): void {
     clearTimeout(this.#recoveryTimers.get(projectId));
     this.#recoveryTimers.delete(projectId);
@@ -190,13 +202,14 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   }
 
   /** A service that has never worked would halt any change. One that starts later may fail because of the change. */
-  #skipBrokenServices(rollout: Rollout): void {
-    const { projectId, attempt } = rollout;
-    const { apps } = progressOf(rollout);
+  #skipBrokenServices(
+    projectId: string,
+    { rollout: { attempt }, progress: { apps }, consumerName }: RolloutPart,
+  ): void {
     for (const [follower] of this.#streamsIn(projectId)) {
       if (!this.instances.hasNeverWorked(projectId, follower)) continue;
       // If the problem was reported after the pick, the rollout expects this holder's reports.
-      const picked = apps.find(({ app }) => app === follower.app)?.picked ?? [];
+      const picked = apps.find(({ app }) => app === qualifyApp(consumerName, follower.app))?.picked ?? [];
       if (!picked.some(({ instance }) => instance === follower.instance))
         this.#participations.get(follower)?.skippedAttempts.push(attempt);
     }
@@ -213,16 +226,22 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
 
   #track(projectId: string): readonly ProcessRecords[] {
     const { state, now } = this.consensus;
-    this.#refreshAfter(projectId, nextRecoveryChangeMs(state, projectId, now));
+    const parts = listParts(state, projectId).toSorted((a, b) => b.rollout.attempt - a.rollout.attempt);
+    const rows = parts.map(({ rollout }) => rollout);
+    this.#refreshAfter(projectId, nextRecoveryChangeMs(state, rows, now));
     const previous = this.#rollouts.get(projectId);
     const current: ProcessRecords[] = [];
     let hasNewRoles = false;
-    for (const row of reportedRolloutsIn(state, projectId, now).toSorted((a, b) => b.attempt - a.attempt)) {
-      const isHalted = row.state === 'halted';
-      const known = previous?.find((records) => records.attempt === row.attempt && records.isHalted === isHalted);
-      if (!known && !isHalted) this.#skipBrokenServices(row);
-      const records = known ?? new ProcessRecords(this.registry, row.attempt, keysOf(row), isHalted);
-      if (records.select(progressOf(row))) hasNewRoles = true;
+    for (const part of parts.filter(({ rollout }) => expectsReports(state, rollout, now))) {
+      const { rollout, keys } = part;
+      const isHalted = rollout.state === 'halted';
+      const known = previous?.find(
+        (records) =>
+          records.attempt === rollout.attempt && records.isHalted === isHalted && records.keys.length === keys.length,
+      );
+      if (!known && !isHalted) this.#skipBrokenServices(projectId, part);
+      const records = known ?? new ProcessRecords(this.registry, rollout.attempt, keys, isHalted);
+      if (records.select(part)) hasNewRoles = true;
       current.push(records);
     }
     const hasEndedRollout = current.length < (previous?.length ?? 0);

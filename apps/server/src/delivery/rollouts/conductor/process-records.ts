@@ -1,14 +1,13 @@
 import { permitsAny } from '../../../access/projects/api-key-grant';
 import type { InstanceIdentity } from '../../instances/instance';
 import type { Follower, KnownProcess, ProcessRegistry } from '../../instances/process-registry';
-import { recoveryRolesOf } from '../evidence/recovery-window.rules';
-import { maxReporters, rolesOf, selectionOf } from '../rule/cuts.rules';
+import { maxReporters } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import { processKeyOf, reports } from '../rule/evidence.rules';
 import type { HealthReport, ObservedProcess, Process, Role } from '../rule/evidence.rules';
 import { lossMemoryMs } from '../rule/losses.rules';
 import { findFirstHolders } from '../rule/pools.rules';
-import type { Progress } from '../rule/progress.rules';
+import type { RolloutPart } from './rollout-parts';
 
 export function toProcess(process: KnownProcess, now: number): Process {
   const { app, instance, client, presence, follower, startedAt, lastSeenAt, goodbye } = process;
@@ -56,10 +55,10 @@ export class ProcessRecords {
   }
 
   /** Returns whether roles may have changed, in which case every stream must be attached again. */
-  select(rollout: Progress): boolean {
+  select({ selection, roleOf }: RolloutPart): boolean {
     const previous = this.#selection;
-    this.#selection = selectionOf(rollout);
-    this.roleOf = this.isHalted ? recoveryRolesOf(rollout) : rolesOf(rollout);
+    this.#selection = selection;
+    this.roleOf = roleOf;
     return this.#selection !== previous;
   }
 

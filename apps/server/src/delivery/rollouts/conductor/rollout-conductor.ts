@@ -21,13 +21,14 @@ import type { CandidateEntity, RolloutEntity } from '../../../content/write-gate
 import { activeRolloutOf, isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import { candidates, rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { cutStage } from '../rule/cuts.rules';
-import { isLastStage, progressOf, stageOf } from '../rule/progress.rules';
+import { appsOf, isLastStage, progressOf, stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { toPlainText } from '../../instances/reason.rules';
+import { hasLostLinks } from '../rule/consumers.rules';
 import { EvidenceRecorder } from './evidence-recorder';
 import { RolloutChecks } from './rollout-checks';
 import { RolloutLedgers } from './rollout-ledgers';
-import { RolloutSurvey } from './rollout-survey';
+import { configsOf, RolloutSurvey } from './rollout-survey';
 import { judge } from '../rule/verdict.rules';
 
 /** The leader's task that judges each rollout, and then advances, halts or finishes it. */
@@ -134,6 +135,8 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     this.checks.runIfDue(rollout);
     const survey = await this.survey.survey(rollout);
     if (activeRolloutOf(this.consensus.state, requestId) !== rollout) return;
+    // The update drops the apps of a former consumer, whose holders the survey may already lack.
+    if (hasLostLinks(this.consensus.state, rollout)) return this.#update(rollout, 'note', appsOf(rollout));
     const scorecards = this.ledgers.step(rollout, survey);
     this.recorder.record(rollout, survey, scorecards);
     const { outcome, apps } = judge(progressOf(rollout), survey, scorecards);
@@ -157,14 +160,15 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   }
 
   async #advance(rollout: RolloutEntity, apps: readonly AppProgress[]): Promise<void> {
-    const { requestId: rolloutId, projectId, stages, stage } = rollout;
-    const audience = await this.survey.audienceOf({ projectId, keys: keysOf(rollout) }, { withPolling: true });
+    const { requestId: rolloutId, stages, stage } = rollout;
+    const configs = configsOf(rollout);
+    const audience = await this.survey.audienceOf(configs, { withPolling: true });
     if (audience.uncertainNodes.length > 0) return;
     const { percent } = stageOf({ stages, stage: stage + 1 });
     await this.#update(
       rollout,
       'advance',
-      cutStage(apps, { ...audience, rolloutId, percent, now: this.consensus.now }),
+      cutStage(apps, { ...audience, rolloutId, percent, now: this.consensus.now, consumers: configs.consumers }),
     );
   }
 

@@ -10,10 +10,12 @@ import { InstancesService } from '../../instances/instances.service';
 import { projects } from '../../../access/projects/projects.table';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { keysOf } from '../../../content/write-gate/rollout.rules';
+import type { Consumer } from '../../instances/consumers.rules';
 import { findWarnings } from '../evidence/warnings.rules';
 import type { RolloutWarning } from '../evidence/warnings.rules';
 import type { Scorecard } from '../rule/scorecard.rules';
 import { comparingRollouts } from '../rule/comparison.rules';
+import { consumersOf } from '../rule/consumers.rules';
 import type { Audience } from '../rule/cuts.rules';
 import { keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
 import type { Evidence, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
@@ -23,13 +25,19 @@ import type { Followers } from './holder-tracker';
 import { RolloutChecks } from './rollout-checks';
 import type { CheckHistory } from './rollout-checks';
 import { RolloutLedgers } from './rollout-ledgers';
+import { qualifyName } from './rollout-parts';
 import { UnreachableNodes } from './unreachable-nodes';
 import { fromVersion4Holder, fromVersion4Participant, toVersion4Holder, version4Methods } from './version-4-survey';
 
 interface ConfigsQuery {
   readonly projectId: string;
   readonly keys: readonly string[];
+  /** Older nodes omit it. */
+  readonly consumers?: readonly Consumer[];
 }
+
+/** The owner or a consumer, with the configs that it has. */
+type QueriedProject = Omit<Consumer, 'name'> & Partial<Pick<Consumer, 'name'>>;
 
 type HoldersQuery = ConfigsQuery & Pick<Rollout, 'requestId' | 'attempt'>;
 
@@ -121,8 +129,10 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const { running, ended } = splitByEnd(mergeViews(views, mergeProcess));
     const participants = distinct(running);
     const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(keyOf));
-    const listed = withPolling ? (await this.instances.list(query.projectId, undefined, query.keys)).items : [];
-    const polling = listed.filter((item) => !item.lost && !streaming.has(keyOf(item)));
+    const listed = withPolling ? (await this.instances.listAcross(query)).items : [];
+    const polling = listed
+      .map((item) => qualifyName(item.consumer, item))
+      .filter((item) => !item.lost && !streaming.has(keyOf(item)));
     const bystanders = distinct([...nodes.flatMap((node) => node.bystanders), ...polling]);
     return {
       participants,
@@ -134,8 +144,8 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   }
 
   async survey(rollout: Rollout): Promise<Survey> {
-    const { requestId, attempt, projectId, stage, startedAt } = rollout;
-    const query = { requestId, attempt, projectId, keys: keysOf(rollout) };
+    const { requestId, attempt, stage, startedAt } = rollout;
+    const query = { requestId, attempt, ...configsOf(rollout) };
     // The earlier time makes reports look older than they are, never newer.
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.#askForHolders(query);
@@ -227,19 +237,35 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     };
   }
 
-  #localFollowers({ projectId, keys }: ConfigsQuery): Followers & NodeStatus {
-    return { ...this.tracker.followersOf(projectId, keys), ...this.statusFor(projectId) };
+  #localFollowers(query: ConfigsQuery): Followers & NodeStatus {
+    const all = projectsOf(query).map(({ projectId, keys, name }) => ({
+      ...this.tracker.followersOf(projectId, keys),
+      qualify: <Name extends InstanceName>(instance: Name): Name => qualifyName(name, instance),
+    }));
+    return {
+      processes: all.flatMap(({ processes, qualify }) => processes.map(qualify)),
+      bystanders: all.flatMap(({ bystanders, qualify }) => bystanders.map(qualify)),
+      unaffected: all.flatMap(({ unaffected, qualify }) => unaffected.map(qualify)),
+      ...this.#statusForAll(query),
+    };
   }
 
   #localHolders(query: HoldersQuery): NodeHolders {
     const sinceMs = this.leadershipMs();
     return {
-      processes: this.tracker.processesOf(query),
-      ...this.statusFor(query.projectId),
+      processes: projectsOf(query).flatMap(({ projectId, name }) =>
+        this.tracker.processesOf({ projectId, attempt: query.attempt }).map((process) => qualifyName(name, process)),
+      ),
+      ...this.#statusForAll(query),
       ...(sinceMs !== undefined && {
         leader: { sinceMs, checks: this.checks.historiesOf(query), scorecards: this.ledgers.scorecardsOf(query) },
       }),
     };
+  }
+
+  #statusForAll(query: ConfigsQuery): NodeStatus {
+    const isStarting = projectsOf(query).some(({ projectId }) => this.statusFor(projectId).isStarting);
+    return { clock: this.tracker.now, isStarting };
   }
 
   statusFor(projectId: string): NodeStatus {
@@ -250,6 +276,17 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return { clock: this.tracker.now, isStarting: isNew || performance.now() - this.#outageAt < warmUpMs };
   }
 }
+
+export const configsOf = (rollout: Rollout): Required<ConfigsQuery> => ({
+  projectId: rollout.projectId,
+  keys: keysOf(rollout),
+  consumers: consumersOf(rollout),
+});
+
+const projectsOf = ({ projectId, keys, consumers = [] }: ConfigsQuery): readonly QueriedProject[] => [
+  { projectId, keys },
+  ...consumers,
+];
 
 const distinct = <Name extends InstanceName>(names: readonly Name[]): readonly Name[] => [
   ...new Map(names.map((name) => [keyOf(name), name])).values(),

@@ -1,8 +1,7 @@
 // After a halt, the former holders report as controls for two minutes. An edit, a withdrawal or a restart ends this,
 // because each removes or replaces the halted rollout.
 import { isActive } from '../../../content/write-gate/rollout.rules';
-import type { Rollout, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
-import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { rolloutCountersFeature } from '../../instances/counters.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
@@ -24,12 +23,9 @@ export const isInRecoveryWindow = (state: StateView, rollout: Rollout, now: numb
 export const expectsReports = (state: StateView, rollout: Rollout, now: number): boolean =>
   isActive(rollout) || (isInRecoveryWindow(state, rollout, now) && ageOf(rollout, now) >= offerDelayMs);
 
-export const reportedRolloutsIn = (state: StateView, projectId: string, now: number): readonly RolloutEntity[] =>
-  [...state.of(rollouts).list('byProject', [projectId])].filter((rollout) => expectsReports(state, rollout, now));
-
-/** Returns the time until `reportedRolloutsIn` changes without a log entry, or Infinity. */
-export function nextRecoveryChangeMs(state: StateView, projectId: string, now: number): number {
-  const delays = [...state.of(rollouts).list('byProject', [projectId])]
+/** Returns the time until `expectsReports` changes for one of the rollouts without a log entry, or Infinity. */
+export function nextRecoveryChangeMs(state: StateView, rollouts: readonly Rollout[], now: number): number {
+  const delays = rollouts
     .filter((rollout) => isInRecoveryWindow(state, rollout, now))
     .map((rollout) => ageOf(rollout, now))
     .map((ageMs) => (ageMs < offerDelayMs ? offerDelayMs : recoveryMs) - ageMs);

@@ -40,6 +40,24 @@ describe('the cuts of a stage', () => {
     );
   });
 
+  it('share the limit on apps among the owner and its consumers, whose apps may have the same names', () => {
+    const consumers = ['a', 'b'].map((name) => ({ projectId: name, name, keys: ['kafka'] }));
+    const appsOf = (prefix: string, count: number): Process[] =>
+      Array.from({ length: count }, (_, n) => fleet(`${prefix}app-${n}`, 2)).flat();
+    const participants = [...appsOf('a:', 300), ...appsOf('', 300), ...appsOf('b:', 2)];
+    const apps = cutStage([], {
+      rolloutId: 'r',
+      percent: 10,
+      participants,
+      ended: [],
+      bystanders: [],
+      now: 0,
+      consumers,
+    });
+    const counts = ['a:', 'app-', 'b:'].map((prefix) => apps.filter(({ app }) => app.startsWith(prefix)).length);
+    expect(counts).toEqual([99, 99, 2]);
+  });
+
   it('keep to the share when the fleet grows, also in a rollout that release 0.4.0 started', () => {
     const apps = [{ app: 'shop', cut: maxRank, reportCut: null, picked: [{ instance: 'pod-0', pickedAt: 0 }] }];
     const roleOf = rolesOf({ rolloutId: 'r', percent: 10, apps });

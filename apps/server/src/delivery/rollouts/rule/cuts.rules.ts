@@ -1,6 +1,9 @@
 // Decides at the start of each stage which instances hold the candidates, and which are compared with them.
 import { hash } from 'node:crypto';
 import { groupBy } from '../../../common/group-by';
+import { interleave } from '../../../common/interleave';
+import { findConsumerOf } from '../../instances/consumers.rules';
+import type { Consumer } from '../../instances/consumers.rules';
 import { groupsOf, youthMs } from './comparison.rules';
 import type { InstanceName, Process, Role } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
@@ -70,6 +73,8 @@ export interface CutInput extends Audience {
   readonly rolloutId: string;
   readonly percent: number;
   readonly now: number;
+  /** The projects whose apps take part besides the owner's. */
+  readonly consumers?: readonly Consumer[];
 }
 
 interface RankedInstance {
@@ -95,7 +100,9 @@ export function cutStage(previous: readonly AppProgress[], input: CutInput): rea
   // Once the rollout runs, the candidate may be why a process has ended.
   const ended = groupBy(previous.length === 0 ? input.ended : [], ({ app }) => app);
   const known = new Map(previous.map((app) => [app.app, app]));
-  const names = new Set([...known.keys(), ...[...participants.keys()].sort(), ...bystanders.keys(), ...ended.keys()]);
+  // The projects take turns, so that one with many apps leaves room for the others.
+  const byProject = groupBy([...participants.keys()].sort(), (app) => findConsumerOf(input.consumers ?? [], app));
+  const names = new Set([...known.keys(), ...interleave(byProject.values()), ...bystanders.keys(), ...ended.keys()]);
   const apps = [...names].slice(0, maxApps).map((name) => {
     const running = participants.get(name) ?? [];
     const app = known.get(name) ?? { ...newApp(name), ...summarizePast(ended.get(name) ?? [], running, input.now) };

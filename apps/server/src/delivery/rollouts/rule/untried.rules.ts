@@ -1,12 +1,14 @@
 // Names what a finished rollout has not shown to be safe. The API and webhooks both return these sentences.
 import { listNames } from '../../../common/problems/list-names';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import { findConsumerOf } from '../../instances/consumers.rules';
+import type { Consumer } from '../../instances/consumers.rules';
 import { minWorkCount } from './coverage.rules';
 import { nameOf } from './evidence.rules';
 import { goodbyeAdvice } from './losses.rules';
 import type { AppProgress, ExpectedSignal } from './progress.rules';
 
-export const untriedCodes = [
+const appCodes = [
   'lost',
   'unhealthy',
   'unread',
@@ -19,6 +21,8 @@ export const untriedCodes = [
   'failing-before',
   'no-baseline',
 ] as const;
+
+export const untriedCodes = [...appCodes, 'absent-consumers'] as const;
 
 export interface Untried {
   readonly code: (typeof untriedCodes)[number];
@@ -35,7 +39,10 @@ function listUnread({ app, isRead, size, picked, pendingHolders = [] }: AppProgr
   return size || (isRead === false && picked.length > 0) ? [app] : [];
 }
 
-const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: AppProgress) => readonly string[]]> = {
+const kinds: Record<
+  (typeof appCodes)[number],
+  readonly [label: string, namesIn: (app: AppProgress) => readonly string[]]
+> = {
   lost: [
     'Crashed or went silent with the change',
     ({ app, picked }) =>
@@ -69,8 +76,20 @@ const kinds: Record<Untried['code'], readonly [label: string, namesIn: (app: App
   'failing-before': ['Already failing before the change', (app) => (app.wasFailingBefore ? [app.app] : [])],
 };
 
-export const describeUntried = (apps: readonly AppProgress[]): readonly Untried[] =>
-  untriedCodes.flatMap((code) => {
+export const describeUntried = (
+  apps: readonly AppProgress[],
+  consumers: readonly Consumer[] = [],
+): readonly Untried[] => [...describeApps(apps), ...describeAbsentConsumers(apps, consumers)];
+
+function describeAbsentConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
+  const present = new Set(apps.map(({ app }) => findConsumerOf(consumers, app)));
+  const names = consumers.filter((consumer) => !present.has(consumer)).map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [{ code: 'absent-consumers', apps: [], message: `Not tried in these consumers: ${listNames(names)}.` }];
+}
+
+const describeApps = (apps: readonly AppProgress[]): readonly Untried[] =>
+  appCodes.flatMap((code) => {
     const [label, namesIn] = kinds[code];
     const affected = apps.filter((app) => namesIn(app).length > 0);
     if (affected.length === 0) return [];

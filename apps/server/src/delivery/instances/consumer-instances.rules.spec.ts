@@ -1,0 +1,36 @@
+import { toOwnerView, withheldFromOwner } from './consumer-instances.rules';
+import { locateApp, qualifyApp } from './consumers.rules';
+
+const checkout = { projectId: 'p1', name: 'checkout/production', keys: ['kafka'] };
+
+it("shows the owner the states of a consumer's instances, but neither their texts nor their other configs", () => {
+  const states = { app: 'web', instance: 'web-1', node: 'n', connectedSince: '', appliedIndex: 7, lost: false };
+  const restart = { app: 'web', pendingCount: 1, instanceCount: 1, instances: ['web-1'] };
+  const view = toOwnerView(checkout, {
+    items: [
+      {
+        ...states,
+        sdk: 'private',
+        apiKeyName: 'private',
+        problem: 'private',
+        failures: [{ key: 'private', kind: 'parse' }],
+        unreadKeys: ['kafka', 'private'],
+      },
+    ],
+    pendingRestarts: ['kafka', 'private'].map((key) => ({ ...restart, key })),
+    workingApps: ['web', 'private'],
+  });
+  const location = { projectId: 'p1', consumer: 'checkout/production' };
+  expect(view).toEqual({
+    items: [{ ...states, ...location, sdk: '', problem: withheldFromOwner, unreadKeys: ['kafka'] }],
+    pendingRestarts: [{ ...restart, ...location, key: 'kafka' }],
+    workingApps: ['checkout/production:web'],
+  });
+});
+
+it('finds the project of a qualified app, even if its own name looks qualified', () => {
+  const consumers = [checkout, { projectId: 'p2', name: 'checkout', keys: [] }];
+  const app = 'checkout/production:web';
+  expect(locateApp(consumers, qualifyApp('checkout', app))).toEqual({ app, projectId: 'p2', consumer: 'checkout' });
+  expect(locateApp(consumers, 'jobs:mail')).toEqual({ app: 'jobs:mail' });
+});

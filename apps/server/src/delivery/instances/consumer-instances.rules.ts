@@ -1,0 +1,44 @@
+// Decides what the owner of a shared config sees of a consumer's instances: names, states and counts, but neither free
+// text nor the consumer's own configs.
+import { qualifyApp } from './consumers.rules';
+import type { Consumer } from './consumers.rules';
+import type { InstanceDto, InstancesDto } from './instances.dto';
+
+/** Replaces every reason that a consumer's instance gives. */
+export const withheldFromOwner = "See the instance's log. A consumer's reason is not shown here.";
+
+export type ConsumerInstances = Required<Pick<InstancesDto, 'items' | 'pendingRestarts' | 'workingApps'>>;
+
+/** Takes the consumer's list of the instances that watch its copies. */
+export function toOwnerView(consumer: Consumer, list: ConsumerInstances): ConsumerInstances {
+  const { projectId, name, keys } = consumer;
+  const apps = new Set(list.items.map(({ app }) => app));
+  return {
+    items: list.items.map((item) => toOwnerItem(consumer, item)),
+    pendingRestarts: list.pendingRestarts
+      .filter(({ key }) => keys.includes(key))
+      .map((restart) => ({ ...restart, projectId, consumer: name })),
+    workingApps: list.workingApps.filter((app) => apps.has(app)).map((app) => qualifyApp(name, app)),
+  };
+}
+
+function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): InstanceDto {
+  const { app, instance, node, connectedSince, appliedIndex, lost, refused, problem } = item;
+  const failures = item.failures?.filter(({ key }) => keys.includes(key)) ?? [];
+  const unreadKeys = item.unreadKeys?.filter((key) => keys.includes(key)) ?? [];
+  return {
+    projectId,
+    consumer: name,
+    app,
+    instance,
+    sdk: '',
+    node,
+    connectedSince,
+    appliedIndex,
+    lost,
+    ...(refused && { refused }),
+    ...(problem !== undefined && { problem: withheldFromOwner }),
+    ...(failures.length > 0 && { failures }),
+    ...(unreadKeys.length > 0 && { unreadKeys }),
+  };
+}

@@ -1,0 +1,76 @@
+import { keysOf } from '../../../content/write-gate/rollout.rules';
+import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
+import type { StateView } from '../../../storage/consensus/state/state';
+import { qualifyApp } from '../../instances/consumers.rules';
+import type { Consumer } from '../../instances/consumers.rules';
+import { recoveryRolesOf } from '../evidence/recovery-window.rules';
+import { consumersOf, hasAllLinks } from '../rule/consumers.rules';
+import { rolesOf, selectionOf } from '../rule/cuts.rules';
+import type { RoleLookup } from '../rule/cuts.rules';
+import type { InstanceName } from '../rule/evidence.rules';
+import { progressOf } from '../rule/progress.rules';
+import type { Progress } from '../rule/progress.rules';
+
+/** A rollout as it applies to the streams of one project: its own project, or a consumer. */
+export interface RolloutPart extends Pick<ParsedRollout, 'progress' | 'selection'> {
+  readonly rollout: RolloutEntity;
+  /** Undefined in the rollout's own project. */
+  readonly consumerName: string | undefined;
+  readonly keys: readonly string[];
+  /** Takes the names that the project's instances give themselves. */
+  readonly roleOf: RoleLookup;
+}
+
+interface ParsedRollout {
+  readonly progress: Progress;
+  /** Changes whenever a role may have. */
+  readonly selection: string;
+  readonly roleOf: RoleLookup;
+  readonly consumers: ReadonlyMap<string, Consumer>;
+}
+
+/** Rows are immutable. Without this cache, each step of a rollout would be parsed again for each of its consumers. */
+const parsedRollouts = new WeakMap<RolloutEntity, ParsedRollout>();
+
+function parse(rollout: RolloutEntity): ParsedRollout {
+  const cached = parsedRollouts.get(rollout);
+  if (cached) return cached;
+  const progress = progressOf(rollout);
+  const parsed = {
+    progress,
+    selection: selectionOf(progress),
+    roleOf: rollout.state === 'halted' ? recoveryRolesOf(progress) : rolesOf(progress),
+    consumers: new Map(consumersOf(rollout).map((consumer) => [consumer.projectId, consumer])),
+  };
+  parsedRollouts.set(rollout, parsed);
+  return parsed;
+}
+
+export const qualifyName = <Name extends InstanceName>(consumerName: string | undefined, name: Name): Name =>
+  consumerName === undefined ? name : { ...name, app: qualifyApp(consumerName, name.app) };
+
+/** Returns undefined unless the project takes part. A consumer stops doing so as soon as it loses a link. */
+export function findPart(state: StateView, rollout: RolloutEntity, projectId: string): RolloutPart | undefined {
+  const { progress, selection, roleOf, consumers } = parse(rollout);
+  if (projectId === rollout.projectId)
+    return { rollout, progress, selection, consumerName: undefined, keys: keysOf(rollout), roleOf };
+  const consumer = consumers.get(projectId);
+  if (!consumer || !hasAllLinks(state, rollout.projectId, consumer)) return undefined;
+  const { name: consumerName, keys } = consumer;
+  return {
+    rollout,
+    progress,
+    selection,
+    consumerName,
+    keys,
+    roleOf: (name) => roleOf(qualifyName(consumerName, name)),
+  };
+}
+
+/** Returns the project's part in its own rollouts and in those of the configs that it links, including halted ones. */
+export const listParts = (state: StateView, projectId: string): readonly RolloutPart[] =>
+  [projectId, ...secretSourcesOf(state, projectId)]
+    .flatMap((ownerId) => [...state.of(rollouts).list('byProject', [ownerId])])
+    .flatMap((rollout) => findPart(state, rollout, projectId) ?? []);
