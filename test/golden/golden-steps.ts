@@ -58,6 +58,7 @@ import {
   rolloutSteps,
 } from './golden-rollout-steps';
 import { sharedRequestSteps } from './golden-shared-request-steps';
+import { teamAndCopySteps } from './golden-team-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
@@ -431,4 +432,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...healthSteps,
   ...requiredWorkSteps,
   ...rotationWorkSteps,
+  ...teamAndCopySteps,
 ];

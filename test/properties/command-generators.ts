@@ -62,6 +62,7 @@ import { frequentRolloutGenerators, rolloutGenerators } from './rollout-generato
 import { rotationGenerators } from './rotation-generators';
 import { secretReferenceFields, secretGenerators } from './secret-generators';
 import { frequentTokenGenerators, tokenGenerators } from './token-generators';
+import { teamGenerators } from './team-generators';
 import { delegationGenerators } from './delegation-generators';
 import { frequentWebhookGenerators, webhookGenerators } from './webhook-generators';
 
@@ -354,6 +355,7 @@ export const generators: readonly ProposalGenerator[] = [
   ...tokenGenerators,
   ...delegationGenerators,
   ...accountGenerators,
+  ...teamGenerators,
   ...changeRequestGenerators,
   ...rolloutGenerators,
   ...retentionGenerators,

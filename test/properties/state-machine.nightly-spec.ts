@@ -26,6 +26,8 @@ const emptyContext = () => new GeneratorContext(new Pick(1), new StateMachine(cr
 /** The commands that create the state in which a rarely accepted command can succeed. */
 const prerequisites: Readonly<Record<string, readonly string[]>> = {
   'api-key.revoke@1': ['api-key.create@1'],
+  'team-role.revoke@1': ['team.create@1', 'team-role.set@1'],
+  'environment.create-like@1': ['environment.create@1'],
   'project.remove@1': ['project.create@1', 'project.delete@2', 'project.remove-part@1'],
   'secret.undo@1': ['secret.put@1', 'secret.put@2'],
   'secret.undo@2': ['secret.put@1', 'secret.put@2'],

@@ -43,6 +43,7 @@ import { safeguardsCommand } from './commands/rollouts/safeguards.command';
 import { schemaCommand } from './commands/schemas/schemas.command';
 import { secretCommand } from './commands/secrets/secrets.command';
 import { roleCommand } from './commands/users/roles.command';
+import { teamCommand } from './commands/users/teams.command';
 import { tokenCommand } from './commands/users/tokens.command';
 import { userCommand } from './commands/users/users.command';
 import { webhookCommand } from './commands/webhooks/webhooks.command';
@@ -91,6 +92,7 @@ const commandsByHeading: Readonly<Record<string, Readonly<Record<string, () => C
     erase: () => eraseCommand(),
     schema: () => schemaCommand(),
     user: () => userCommand(),
+    team: () => teamCommand(),
     role: () => roleCommand(),
     'api-key': () => apiKeyCommand(),
     token: () => tokenCommand(),

@@ -8,6 +8,7 @@ import { rolloutRows, rolloutRowsForApiTokens } from './rollout-rows';
 import { row } from './row';
 import * as may from './rules';
 import { schemaRows } from './schema-rows';
+import { teamRows } from './team-rows';
 import { webhookRows } from './webhook-rows';
 
 const password = 'a long password';
@@ -80,6 +81,9 @@ const projects: Readonly<Record<string, Row>> = {
   // An authorized caller gets a validation error, because a successful stream would never end.
   watchProject: row(may.members, () => ({ query: '?keys=,' }), 400),
   createProject: row(may.systemAdmin, () => ({ body: { name: unique('project') } })),
+  'createProject like another': row(may.systemAdminOfProject, ({ project }) => ({
+    body: { name: unique('project'), like: project.id },
+  })),
   getProject: row(may.members),
   getProjectPermissions: row(may.members),
   getDelegation: row(may.allowApiTokens(may.members)),
@@ -154,6 +158,9 @@ async function aConfigBehindBase(fixture: MatrixFixture): Promise<Call> {
 const environments: Readonly<Record<string, Row>> = {
   listEnvironments: row(may.projectAdmins),
   createEnvironment: row(may.projectAdmins, () => ({ body: { name: unique('environment') } })),
+  'createEnvironment like another': row(may.projectAdmins, async (fixture) => ({
+    body: { name: unique('environment'), like: (await theEnvironment(fixture)).projectId },
+  })),
   promote: row(may.editors, aConfigBehindBase),
   'promote as a dry run': row(may.members, async (fixture) => ({
     parameters: await theEnvironment(fixture),
@@ -369,6 +376,7 @@ export const rows: Readonly<Record<string, Row>> = {
   ...tokens,
   ...projects,
   ...ssoRows,
+  ...teamRows,
   ...webhookRows,
   ...changeRequestRows,
   ...rolloutRows,

@@ -12,6 +12,8 @@ export type Verdict =
   | 'hidden request'
   /** 404: the rollout is in a project that the caller cannot see. */
   | 'hidden rollout'
+  /** 404: the team has no role in a project that the caller can see. */
+  | 'hidden team'
   | 'unauthenticated'
   | 'token-expired';
 export type Rule = Readonly<Record<Actor, Verdict>>;
@@ -61,6 +63,7 @@ export const authorOfRequest = verdicts('allowed', 'forbidden', 'forbidden', 'fo
 export const listedApprovers = verdicts('forbidden', 'forbidden', 'allowed', 'forbidden', 'hidden request');
 export const membersOfRollout = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden rollout');
 export const editorsOfRollout = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden rollout');
+export const membersOfTeamProject = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden team');
 export const editors = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden');
 export const projectAdmins = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden');
 /** Like `systemAdminOfProject`, but for a deleted project, which is hidden from everyone else. */

@@ -52,6 +52,7 @@ export const accessProblems: readonly Case[] = [
   missing('a user without a role', 'role-not-found', (shop) =>
     shop.asAdmin('delete', shop.projectPath(`/roles/${shop.world.admin.userId}`)),
   ),
+  missing('an unknown team', 'team-not-found', (shop) => shop.asAdmin('get', `/v1/teams/${unknownId}`)),
   missing('an unknown schema', 'schema-not-found', (shop) => shop.asAdmin('get', `/v1/schemas/${unknownId}`)),
   missing('an unknown schema for a config', 'schema-not-found', (shop) =>
     shop.asAdmin('post', shop.projectPath('/configs'), { key: 'x', schemaId: unknownId, content: 1 }),

@@ -44,6 +44,11 @@ const duplicates: readonly Case[] = [
   conflict('a second role', 'role-exists', (shop) =>
     shop.asAdmin('post', shop.projectPath('/roles'), { email: shop.viewer.email, role: 'admin' }),
   ),
+  conflict('the deletion of a team that has a role', 'team-in-use', async (shop) => {
+    const { body: team } = await shop.asAdmin('post', '/v1/teams', { name: unique('team') }).expect(201);
+    await shop.asAdmin('post', shop.projectPath('/team-roles'), { teamId: team.id, role: 'viewer' }).expect(201);
+    return shop.asAdmin('delete', `/v1/teams/${team.id}`);
+  }),
   conflict('a reused login code', 'code-used', async (shop) => {
     const grant = { code: '0123456789abcde', machine: 'laptop' };
     await shop.asAdmin('post', '/v1/auth/grants', grant).expect(200);

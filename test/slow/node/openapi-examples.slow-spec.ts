@@ -13,7 +13,7 @@ import { ExampleScene } from '../../support/docs/example-scene';
 import { openApiDocument } from '../../support/http/openapi-document';
 import { checkEvent } from '../../support/http/openapi-responses';
 import { NodeProcess } from '../../support/node/node-process';
-import { aWorld } from '../../support/node/world';
+import { aWorld, unique } from '../../support/node/world';
 import type { World } from '../../support/node/world';
 
 const operations = operationsOf(JSON.parse(openApiDocument()) as OpenAPIObject);
@@ -47,6 +47,10 @@ const openStagedRequest: Step = () => scene.openRequest({ stages: longStages });
 const pendingRequest: readonly Step[] = ['setProtection', openRequest];
 const changeInEmergency: Step = () =>
   scene.run('updateConfig', { content: { host: 'db2.internal', port: 5432 }, emergency: 'The host is down.' });
+
+async function addTeam(): Promise<void> {
+  scene.values.TEAM_ID = (await scene.run('createTeam', { name: unique('team') })).id;
+}
 
 async function deleteConfig(): Promise<void> {
   await world.asAdmin('delete', `/v1/projects/${scene.project.id}/configs/database.primary`).expect(204);
@@ -102,6 +106,9 @@ const preparations: Readonly<Record<string, readonly Step[]>> = {
   grantRole: [addUser],
   changeRole: [addEditor],
   changeGroupRole: ['grantGroupRole', async () => (scene.query['group'] = 'shop-developers')],
+  grantTeamRole: [addTeam],
+  changeTeamRole: [addTeam, 'grantTeamRole', async () => (scene.query['teamId'] = String(scene.values.TEAM_ID))],
+  'createEnvironment: Like another environment': [() => scene.addEnvironment('production')],
   restoreProject: ['deleteProject'],
 
   restoreSchema: [deleteConfig, 'deleteSchema'],

@@ -76,6 +76,8 @@ function expectVerdict(response: Response, verdict: Verdict, success: number): v
       return void expectProblem(response, 404, 'request-not-found');
     case 'hidden rollout':
       return void expectProblem(response, 404, 'rollout-not-found');
+    case 'hidden team':
+      return void expectProblem(response, 404, 'team-not-found');
     case 'unauthenticated':
     case 'token-expired':
       return void expectProblem(response, 401, verdict);

@@ -43,8 +43,17 @@ function describeShortfalls(subject: string, approvers: Approvers | undefined): 
   });
 }
 
-/** Replaces `user:ID` with the email address, for users who have a role of their own in the project. */
-export async function nameApprovers(api: Api, { id }: Project, approvers: readonly string[]): Promise<string[]> {
+/** Replaces `team:ID` with `team:NAME`, and `user:ID` with the email address if the user has a role of their own. */
+export async function nameApprovers(
+  api: Api,
+  { id }: Project,
+  approvers: readonly string[],
+  teams: readonly ApiSchemas['NamedTeamDto'][] = [],
+): Promise<string[]> {
   const members = await api.list<ApiSchemas['RoleDto']>(`/v1/projects/${id}/roles`);
-  return approvers.map((approver) => members.find(({ userId }) => approver === `user:${userId}`)?.email ?? approver);
+  const names = new Map<string, string>([
+    ...members.map(({ userId, email }) => [`user:${userId}`, email] as const),
+    ...teams.map((team) => [`team:${team.id}`, `team:${team.name}`] as const),
+  ]);
+  return approvers.map((approver) => names.get(approver) ?? approver);
 }

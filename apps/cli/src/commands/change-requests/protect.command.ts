@@ -38,7 +38,7 @@ export const protectCommand = (): Command =>
   defineCommand('protect', 'Require approval for every change to a project', [
     'cg protect shop/production',
     'cg protect shop/production --approvals 2 --emergency admin',
-    'cg protect shop/production --secrets --approvers ada@example.com,group:sre',
+    'cg protect shop/production --secrets --approvers ada@example.com,team:sre',
     'cg protect shop --all-environments',
     'cg protect shop/production --lift',
   ])
@@ -56,7 +56,7 @@ export const protectCommand = (): Command =>
     .option('--no-secrets', 'Let every editor rotate secrets immediately')
     .option(
       '--approvers <list>',
-      'Let only these users and SSO groups approve: email addresses and group:NAME, separated by commas',
+      'Let only these users, teams and SSO groups approve: email addresses, team:NAME and group:NAME, separated by commas',
       parseApprovers,
     )
     .option('--no-approvers', 'Let everyone approve who has the role for the change')
@@ -148,7 +148,7 @@ async function describeProtection(
   api: Api,
   project: Project,
   projectLabel: string,
-  { approvals, undoHours, emergency, secrets, approvers }: Protection,
+  { approvals, undoHours, emergency, secrets, approvers, approverTeams }: Protection,
 ): Promise<string> {
   const required = formatCount(approvals, 'approval');
   const undo =
@@ -160,7 +160,7 @@ async function describeProtection(
   const subject = secrets ? `${projectLabel} and its secrets` : projectLabel;
   const sentences = [`Changes to ${subject} require ${required}.`, undo, emergencyRule];
   if (approvers) {
-    const names = await nameApprovers(api, project, approvers);
+    const names = await nameApprovers(api, project, approvers, approverTeams);
     sentences.push(`Approvers: ${names.join(', ')}.`);
   }
   return sentences.join(' ');

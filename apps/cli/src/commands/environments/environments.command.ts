@@ -1,11 +1,22 @@
+import { isProductionName } from '@config-guardian/values';
 import type { Command } from 'commander';
-import type { ApiSchemas } from '../../api/api-schemas';
+import type { Api } from '../../api/api';
 import type { Context } from '../shared/command';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import type { Project } from '../../api/find-project';
+import { findEnvironment } from '../../api/find-project';
+import type { CreatedProject } from '../projects/show-copy';
+import { showCopy } from '../projects/show-copy';
 import { showKey } from '../projects/show-key';
-import { formatProtected, listAllEnvironments, warnIfUnprotected } from '../shared/sibling-environments';
+import type { IfMissingOptions } from '../shared/if-missing';
+import { ifMissingOption, unlessExisting } from '../shared/if-missing';
+import {
+  formatProtected,
+  inPromotionOrder,
+  listAllEnvironments,
+  warnIfUnprotected,
+} from '../shared/sibling-environments';
 
 export const environmentsCommand = (): Command =>
   defineGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
@@ -25,26 +36,64 @@ const listCommand = (): Command =>
     }),
   );
 
+interface CreateOptions extends IfMissingOptions {
+  readonly like?: string;
+}
+
 const createCommand = (): Command =>
   defineCommand('create', 'Create an environment and print its API key, which is shown only once', [
     'cg env create staging -p shop',
+    'cg env create production-eu --like production -p shop',
   ])
     .argument('<name>', 'Environment name')
+    .option('--like <environment>', "Copy this environment's roles, protection and safeguards")
+    .addOption(ifMissingOption('environment'))
     .action(
-      withContext(async (context, environmentName: string) => {
+      withContext(async (context, environmentName: string, options: CreateOptions) => {
+        const { api, out } = context;
         const base = await findBaseProject(context);
-        const { id, name } = base;
-        const path = `/v1/projects/${id}/environments`;
-        const created = await context.api.change<ApiSchemas['CreatedProjectDto']>('POST', path, {
-          name: environmentName,
-        });
-        await showKey(context.out, created, { id: created.id, projectLabel: `${name}/${environmentName}` });
-        context.out.message(
-          `Created ${name}/${environmentName}. It is empty. To copy the configs of ${name} into it, run: cg promote ${quoteForShell(environmentName)}`,
-        );
+        const label = `${base.name}/${environmentName}`;
+        const source = options.like === undefined ? undefined : await findSibling(api, base, options.like);
+        const body = { name: environmentName, like: source?.id };
+        const creation = api.change<CreatedProject>('POST', `/v1/projects/${base.id}/environments`, body);
+        const created = await unlessExisting(creation, options);
+        if (!created) return reportExisting(context, base, environmentName);
+        const promoteHint = `It is empty. To copy the configs of ${base.name} into it, run: cg promote ${quoteForShell(environmentName)}`;
+        if (source) {
+          await showCopy(context, created, { label, sourceLabel: source.name });
+          out.message(promoteHint);
+        } else {
+          await showKey(out, created, { id: created.id, projectLabel: label });
+          out.message(`Created ${label}. ${promoteHint}`);
+        }
+        if (source?.isProtected) return;
         warnIfUnprotected(context, base, created);
+        if (isProductionName(environmentName)) await suggestLike(context, base, label);
       }),
     );
+
+/** Accepts `production` and `shop/production`. */
+function findSibling(api: Api, base: Project, name: string): Promise<Project> {
+  const prefix = `${base.name}/`;
+  return findEnvironment(api, base, name.startsWith(prefix) ? name.slice(prefix.length) : name);
+}
+
+async function reportExisting(context: Context, base: Project, name: string): Promise<void> {
+  const existing = (await listAllEnvironments(context, base)).find((environment) => environment.name === name.trim());
+  if (existing) context.out.object(existing, '');
+  context.out.message(`${base.name}/${name} already exists. Nothing was changed.`);
+}
+
+/** Points out a protected environment that the new, unprotected one could have been created like. */
+async function suggestLike(context: Context, base: Project, label: string): Promise<void> {
+  const environments = inPromotionOrder(await listAllEnvironments(context, base));
+  const model = environments.findLast(({ isProtected }) => isProtected);
+  if (model)
+    context.out.message(
+      `${label} counts as production, but lacks the protection of ${model.name}. To start with its protection and roles, ` +
+        `delete ${label} and create it again with --like ${quoteForShell(model.name)}.`,
+    );
+}
 
 /** Resolves the base project, even if the current project is one of its environments. */
 export async function findBaseProject({ api, currentProject }: Context): Promise<Project> {

@@ -16,7 +16,8 @@ import {
 } from '../../api/find-project';
 import type { RiskOptions } from '../shared/risky-changes';
 import { confirmRevocation } from './api-keys.command';
-import { requireProjectName, resolveNewName } from './project-names';
+import { createProjectCommand } from './create-project.command';
+import { resolveNewName } from './project-names';
 import { showKey } from './show-key';
 
 const deletedProjects = (api: Api): DeletedResourceType<Project & DeletedResource> => ({
@@ -28,7 +29,7 @@ const deletedProjects = (api: Api): DeletedResourceType<Project & DeletedResourc
 export const projectCommand = (): Command =>
   defineGroup('project', 'Manage projects and their default API keys', [
     listCommand(),
-    createCommand(),
+    createProjectCommand(),
     renameCommand(),
     newKeyCommand(),
     deleteCommand(),
@@ -63,24 +64,6 @@ function describeProtection(project: Project, projects: readonly Project[]): str
   if (names.length === 0) return formatProtected(project);
   return `${formatProtected(project)} (${isProtected ? 'not' : 'only'} ${names.sort().join(', ')})`;
 }
-
-const createCommand = (): Command =>
-  defineCommand('create', 'Create a project and print its API key, which is shown only once', [
-    'cg project create shop --description "Online shop"',
-  ])
-    .argument('<name>', 'Project name')
-    .option('--description <text>', 'Description of the project')
-    .action(
-      withContext(async ({ api, out }, name: string, { description }: { readonly description?: string }) => {
-        await requireProjectName(api, name);
-        const created = await api.change<ApiSchemas['CreatedProjectDto']>('POST', '/v1/projects', {
-          name,
-          description,
-        });
-        await showKey(out, created, { id: created.id, projectLabel: name });
-        out.message(`Created project ${name}. Services use the API key to read its configs.`);
-      }),
-    );
 
 const renameCommand = (): Command =>
   defineCommand('rename', 'Rename a project or environment', [

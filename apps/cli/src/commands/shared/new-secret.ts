@@ -1,12 +1,13 @@
 import { systemErrorReason } from '../../files/system-error';
 import type { Output } from './output';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
+import type { Lines } from '../../terminal/terminal-text';
 import { printMessage } from '../../terminal/terminal-text';
 
 /** A key, token or password that the server returns only once. */
 export interface NewSecret {
   /** Undefined if the first response was lost: the response to a retry omits the secret. */
-  readonly secret: string | undefined;
+  readonly secret: Lines | undefined;
   /** A description for messages, such as `the API key of shop`. */
   readonly name: string;
   /** How to recover if the secret is lost. */

@@ -45,9 +45,13 @@ export async function environmentsBelow(
 ): Promise<readonly Project[]> {
   if (project.parentId === null)
     return (await listAllEnvironments(context, project)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  if (allEnvironments)
-    abortCommand('failed', `--all-environments needs a base project, but ${project.name} is an environment.`);
+  if (allEnvironments) requireBaseProject(project);
   return [];
+}
+
+export function requireBaseProject({ name, parentId }: Project): void {
+  if (parentId !== null)
+    abortCommand('failed', `--all-environments needs a base project, but ${name} is an environment.`);
 }
 
 /** Changes as many of the environments as possible, then fails if any was rejected. */

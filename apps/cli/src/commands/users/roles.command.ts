@@ -9,6 +9,8 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
+import { teamNameOf } from './find-team';
+import { giveTeamRole, giveTeamRoleEverywhere, listTeamRoles, takeTeamRole } from './team-roles';
 
 export const roleNames = ['viewer', 'editor', 'admin'] as const;
 
@@ -20,27 +22,41 @@ export const roleCommand = (): Command =>
 const rolesPath = ({ id }: Project): string => `/v1/projects/${id}/roles`;
 
 const listCommand = (): Command =>
-  defineCommand('list', "List a project's members and their roles", ['cg role list -p shop']).action(
-    withContext(async ({ api, out, currentProject }) => {
-      const project = await currentProject();
-      const items = await api.list<Role>(rolesPath(project));
-      if (items.length === 0) out.message(`${project.name} has no members. Only system administrators can access it.`);
-      out.list(items, { EMAIL: ({ email }) => email, ROLE: ({ role }) => role });
-    }),
-  );
+  defineCommand('list', "List a project's members and their roles", ['cg role list -p shop', 'cg role list --teams'])
+    .option('--teams', 'List the roles of teams instead of users')
+    .action(
+      withContext(async ({ api, out, currentProject }, { teams }: { readonly teams?: true }) => {
+        const project = await currentProject();
+        const teamRoles = await listTeamRoles(api, project);
+        if (teams) {
+          if (teamRoles.length === 0) out.message(`No team has a role in ${project.name}.`);
+          return out.list(teamRoles, { TEAM: ({ teamName }) => teamName, ROLE: ({ role }) => role });
+        }
+        const items = await api.list<Role>(rolesPath(project));
+        if (items.length === 0 && teamRoles.length === 0)
+          out.message(`${project.name} has no members. Only system administrators can access it.`);
+        out.list(items, { EMAIL: ({ email }) => email, ROLE: ({ role }) => role });
+        if (teamRoles.length > 0)
+          out.message(`Teams: ${teamRoles.map(({ teamName, role }) => `${teamName} (${role})`).join(', ')}.`);
+      }),
+    );
 
 const giveCommand = (): Command =>
-  defineCommand('give', 'Grant a user a role in a project, or change their role', [
+  defineCommand('give', 'Grant a user or team a role in a project, or change their role', [
     'cg role give ada@example.com editor -p shop',
     'cg role give ada@example.com viewer -p shop/production',
     'cg role give ada@example.com viewer -p shop --all-environments',
+    'cg role give team:payments editor -p shop --all-environments',
   ])
-    .argument('<email>', "User's email address")
+    .argument('<member>', "User's email address, or team:NAME")
     .addArgument(new Argument('<role>', 'Role to grant').choices(roleNames))
     .addOption(allEnvironmentsOption("Grant the same role in each of the project's environments"))
     .action(
       withContext(
         async (context: Context, email: string, role: string, options: { readonly allEnvironments?: true }) => {
+          const teamName = teamNameOf(email);
+          if (teamName !== undefined)
+            return (options.allEnvironments ? giveTeamRoleEverywhere : giveTeamRole)(context, teamName, role);
           const { api, out } = context;
           const project = await context.currentProject();
           const current = await findRole(api, project, email);
@@ -52,10 +68,9 @@ const giveCommand = (): Command =>
               ? await api.change<Role>('PATCH', `${rolesPath(target)}/${previous.userId}`, { role })
               : await api.change<Role>('POST', rolesPath(target), { email, role });
             out.message(`${email} is now ${role} of ${label}${previous ? ` (was ${previous.role})` : ''}.`);
-            if (previous?.higher && roleNames.indexOf(previous.higher.role) > roleNames.indexOf(granted.role))
-              out.message(
-                `${email} is still ${previous.higher.role} of ${label} through the group ${previous.higher.group}.`,
-              );
+            const higher = previous && higherRoleOf(previous);
+            if (higher && roleNames.indexOf(higher.role) > roleNames.indexOf(granted.role))
+              out.message(`${email} is still ${higher.role} of ${label} through ${higher.source}.`);
             return granted;
           };
           out.object(await grant(project, project.name, current), '');
@@ -77,6 +92,15 @@ const giveCommand = (): Command =>
       ),
     );
 
+/** Returns the higher role that a member has through a team or an SSO group, if any. */
+function higherRoleOf({
+  higher,
+  higherTeam,
+}: Role): { readonly role: Role['role']; readonly source: string } | undefined {
+  if (higherTeam) return { role: higherTeam.role, source: `the team ${higherTeam.teamName}` };
+  return higher && { role: higher.role, source: `the group ${higher.group}` };
+}
+
 /** Describes the user's role in an environment, unless it is `role`. */
 async function describeOtherRole(
   api: Api,
@@ -86,7 +110,7 @@ async function describeOtherRole(
   try {
     const current = await fetchRole(api, environment, email);
     if (!current) return `${email} was not added to ${label}.`;
-    const effectiveRole = current.higher?.role ?? current.role;
+    const effectiveRole = higherRoleOf(current)?.role ?? current.role;
     return effectiveRole === role ? undefined : `${email} is still ${effectiveRole} of ${label}.`;
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
@@ -95,10 +119,16 @@ async function describeOtherRole(
 }
 
 const takeCommand = (): Command =>
-  defineCommand('take', 'Remove a user from a project', ['cg role take ada@example.com -p shop'])
-    .argument('<email>', "User's email address")
+  defineCommand('take', 'Remove a user or team from a project', [
+    'cg role take ada@example.com -p shop',
+    'cg role take team:payments -p shop',
+  ])
+    .argument('<member>', "User's email address, or team:NAME")
     .action(
-      withContext(async ({ api, out, currentProject }, email: string) => {
+      withContext(async (context: Context, email: string) => {
+        const teamName = teamNameOf(email);
+        if (teamName !== undefined) return takeTeamRole(context, teamName);
+        const { api, out, currentProject } = context;
         const project = await currentProject();
         const current = await findRole(api, project, email);
         if (!current)
@@ -107,6 +137,7 @@ const takeCommand = (): Command =>
             `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`,
           );
         const environmentRoles = await listEnvironmentRoles(api, project, email);
+        const teamRoles = await listTeamRoles(api, project);
         await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
         const roles = environmentRoles.flatMap(({ name, role }) =>
           role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },
@@ -126,6 +157,10 @@ const takeCommand = (): Command =>
               : '') +
             ` To undo this, run: ${undoCommands}`,
         );
+        if (teamRoles.length > 0)
+          out.message(
+            `${email} keeps any role that they have through these teams: ${teamRoles.map((row) => row.teamName).join(', ')}.`,
+          );
       }),
     );
 

@@ -7,6 +7,8 @@ import type { ChangeRequest } from '../change-requests/change-request';
 import { shortId } from '../change-requests/change-request';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
+import type { IfMissingOptions } from '../shared/if-missing';
+import { ifMissingOption, unlessExisting } from '../shared/if-missing';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
@@ -15,7 +17,7 @@ import { confirmDeletion } from '../deletions/deletion-preview';
 import type { User } from './find-user';
 import { findUser } from './find-user';
 
-interface Options {
+interface Options extends IfMissingOptions {
   readonly name?: string;
   readonly admin?: true;
   readonly passwordStdin?: true;
@@ -60,11 +62,14 @@ const createCommand = (): Command =>
     .option('--name <name>', 'Display name')
     .option('--admin', 'Make the user a system administrator, with full access')
     .option('--password-stdin', 'Read the password from standard input instead of prompting')
+    .addOption(ifMissingOption('user'))
     .action(
-      withContext(async ({ api, out }, email: string, { name, admin, passwordStdin }: Options) => {
+      withContext(async ({ api, out }, email: string, { name, admin, passwordStdin, ifMissing }: Options) => {
         const password = await readNewPassword(passwordStdin);
-        const created = await api.change<User>('POST', '/v1/users', { email, password, name, isAdmin: admin });
-        out.object(created, '');
+        const creation = api.change<User>('POST', '/v1/users', { email, password, name, isAdmin: admin });
+        const created = await unlessExisting(creation, { ifMissing });
+        out.object(created ?? (await findUser(api, email)), '');
+        if (!created) return out.message(`${email} already exists. Nothing was changed, including the password.`);
         out.message(
           `Created ${email}${admin ? ' as a system administrator.' : `. To grant them access to a project, run: cg role give ${quoteForShell(email)} viewer`}`,
         );

@@ -108,7 +108,7 @@ describe('a migration after the first release', () => {
       'ALTER TABLE configs ADD team text; CREATE INDEX ON configs (team); CREATE UNIQUE INDEX ON configs (key, team)',
       [],
     ],
-    ['CREATE TABLE teams (id text PRIMARY KEY, size integer NOT NULL CHECK (size > 0))', []],
+    ['CREATE TABLE labels (id text PRIMARY KEY, size integer NOT NULL CHECK (size > 0))', []],
     ['ALTER TABLE configs ADD team text NOT NULL', ['constrains older builds with the column configs.team']],
     ["ALTER TABLE configs ADD team text DEFAULT ''", ['constrains older builds with the column configs.team']],
     ['ALTER TABLE configs DROP content', ['changes the column configs.content']],

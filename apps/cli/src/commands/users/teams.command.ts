@@ -1,0 +1,123 @@
+import type { Command } from 'commander';
+import type { Api } from '../../api/api';
+import type { ApiSchemas } from '../../api/api-schemas';
+import { abortCommand } from '../../terminal/command-error';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
+import { defineCommand, defineGroup, withContext } from '../shared/command';
+import type { Context } from '../shared/command';
+import type { IfMissingOptions } from '../shared/if-missing';
+import { ifMissingOption, unlessExisting } from '../shared/if-missing';
+import type { Team } from './find-team';
+import { findTeam } from './find-team';
+import type { User } from './find-user';
+import { findUser } from './find-user';
+
+type TeamDetail = ApiSchemas['TeamDetailDto'];
+
+export const teamCommand = (): Command =>
+  defineGroup('team', 'Manage teams, which can have roles and be approvers', [
+    listCommand(),
+    createCommand(),
+    addCommand(),
+    removeCommand(),
+    deleteCommand(),
+  ]);
+
+const teamPath = ({ id }: Team): string => `/v1/teams/${id}`;
+
+const listCommand = (): Command =>
+  defineCommand('list', "List your teams, or one team's members and roles", ['cg team list', 'cg team list payments'])
+    .argument('[team]', 'Team name')
+    .addHelpText('after', '\nSystem administrators see all teams.')
+    .action(
+      withContext(async (context, name: string | undefined) => {
+        if (name !== undefined) return showTeam(context, name);
+        const teams = await context.api.list<Team>('/v1/teams', { sort: 'name' });
+        if (teams.length === 0) context.out.message('There are no teams that you can see.');
+        context.out.list(teams, { NAME: (team) => team.name, MEMBERS: ({ memberCount }) => memberCount });
+      }),
+    );
+
+async function showTeam({ api, out }: Context, name: string): Promise<void> {
+  const team = await api.get<TeamDetail>(teamPath(await findTeam(api, name)));
+  const roles = team.roles.map(
+    ({ projectName, parentName, role }) => `${role} of ${parentName ? `${parentName}/` : ''}${projectName}`,
+  );
+  const section = (heading: string, items: readonly string[]): readonly string[] =>
+    items.length === 0 ? [`${heading}: none`] : [`${heading}:`, ...items.map((item) => `  ${item}`)];
+  const emails = team.members.map(({ email }) => email);
+  out.object(team, [...section('Members', emails), ...section('Roles', roles)]);
+}
+
+const createCommand = (): Command =>
+  defineCommand('create', 'Create a team', ['cg team create payments', 'cg team create payments --if-missing'])
+    .argument('<name>', 'Team name')
+    .addOption(ifMissingOption('team'))
+    .action(
+      withContext(async ({ api, out }, name: string, options: IfMissingOptions) => {
+        const created = await unlessExisting(api.change<Team>('POST', '/v1/teams', { name }), options);
+        out.object(created ?? (await findTeam(api, name)), '');
+        out.message(
+          created
+            ? `Created team ${name}. To add members, run: cg team add ${quoteForShell(name)} EMAIL`
+            : `Team ${name} already exists. Nothing was changed.`,
+        );
+      }),
+    );
+
+/** Finds all users before anything changes, so that a mistyped address leaves the team as it was. */
+async function findUsers(api: Api, emails: readonly string[]): Promise<readonly User[]> {
+  const users: User[] = [];
+  for (const email of emails) users.push(await findUser(api, email));
+  return users;
+}
+
+const addCommand = (): Command =>
+  defineCommand('add', 'Add users to a team, unless they are members already', [
+    'cg team add payments ada@example.com linus@example.com',
+  ])
+    .argument('<team>', 'Team name')
+    .argument('<emails...>', "Users' email addresses")
+    .action(
+      withContext(async ({ api, out }, name: string, emails: readonly string[]) => {
+        const team = await findTeam(api, name);
+        for (const { id, email } of await findUsers(api, emails)) {
+          await api.change('PUT', `${teamPath(team)}/members/${id}`);
+          out.message(`${email} is in team ${team.name}.`);
+        }
+      }),
+    );
+
+const removeCommand = (): Command =>
+  defineCommand('remove', 'Remove users from a team', ['cg team remove payments ada@example.com'])
+    .argument('<team>', 'Team name')
+    .argument('<emails...>', "Users' email addresses")
+    .addHelpText('after', '\nTheir approvals lapse where they could approve only through the team.')
+    .action(
+      withContext(async ({ api, out }, name: string, emails: readonly string[]) => {
+        const team = await findTeam(api, name);
+        const users = await findUsers(api, emails);
+        const { members } = await api.get<TeamDetail>(teamPath(team));
+        await warnAboutBlockedRequests({ api, out }, undefined, async () => {
+          for (const { id, email } of users) {
+            await api.change('DELETE', `${teamPath(team)}/members/${id}`);
+            const wasMember = members.some(({ userId }) => userId === id);
+            out.message(`${email} ${wasMember ? 'is no longer' : 'was not'} in team ${team.name}.`);
+          }
+        });
+      }),
+    );
+
+const deleteCommand = (): Command =>
+  defineCommand('delete', 'Delete a team that has no role and is no approver', ['cg team delete payments --yes'])
+    .argument('<team>', 'Team name')
+    .option('--yes', 'Confirm the deletion')
+    .action(
+      withContext(async ({ api, out }, name: string, { yes }: { readonly yes?: true }) => {
+        const team = await findTeam(api, name);
+        if (!yes) abortCommand('failed', `Team ${team.name} cannot be restored after this. To confirm, add --yes.`);
+        await api.change('DELETE', teamPath(team));
+        out.message(`Deleted team ${team.name}.`);
+      }),
+    );

@@ -1,0 +1,65 @@
+import { CommandLine, like } from '../../support/cli/command-line';
+import type { Session, World } from '../../support/node/world';
+import { unique } from '../../support/node/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+
+let world: World;
+let shell: CommandLine;
+
+beforeAll(async () => {
+  world = await sharedWorld();
+  shell = CommandLine.in(world);
+});
+afterAll(() => shell.remove());
+
+const cgAs = ({ accessToken }: Session, ...args: readonly string[]) =>
+  shell.with({ CG_TOKEN: accessToken }, '', ...args);
+
+it('sets up teams and a template twice, and lets a developer start a protected service from it', async () => {
+  const [template, service, developers, sre] = [unique('template'), unique('service'), unique('dev'), unique('sre')];
+  const [developer, reviewer] = [await world.aUser(), await world.aUser()];
+  const setup = [
+    ['team', 'create', developers, '--if-missing'],
+    ['team', 'create', sre, '--if-missing'],
+    ['team', 'add', developers, developer.email],
+    ['team', 'add', sre, reviewer.email],
+    ['project', 'create', template, '--if-missing'],
+    ['env', 'create', 'production', '-p', template, '--if-missing'],
+    ['role', 'give', `team:${sre}`, 'admin', '-p', template, '--all-environments'],
+    ['role', 'give', `team:${developers}`, 'admin', '-p', template],
+    ['role', 'give', `team:${developers}`, 'editor', '-p', `${template}/production`],
+  ];
+  for (const args of [...setup, ...setup]) expect([args, await shell.cg(...args)]).toMatchObject([args, { code: 0 }]);
+  expect(await shell.cg('team', 'create', sre)).toMatchObject({ code: 2, err: like(/Another team has this name/) });
+  const protection = await shell.cg('protect', `${template}/production`, '--approvers', `team:${sre}`);
+  expect(protection.out).toContain(`Approvers: team:${sre}.`);
+
+  const create = ['project', 'create', service, '--like', template];
+  expect(await cgAs(developer, ...create)).toMatchObject({ code: 2, err: like(/adminsCopyProject/) });
+  const [{ id: templateId }] = (await world.asAdmin('get', `/v1/projects?q=${template}`)).body.items;
+  await world.asAdmin('put', `/v1/projects/${templateId}/delegation`).send({ adminsCopyProject: true }).expect(200);
+  expect(await cgAs(developer, ...create)).toEqual({
+    code: 0,
+    out: like(new RegExp(`^${service}  cfg_.{43}\\n$`)),
+    err:
+      `Created ${service} like ${template}.\nEnvironments: production (protected).\n` +
+      `You get no API key for ${service}/production. An admin there creates one with cg project new-key.\n`,
+  });
+  expect(await cgAs(developer, ...create, '--if-missing')).toMatchObject({ code: 0, out: '' });
+  const stranger = ['project', 'create', (await world.aProject()).name, '--like', template, '--if-missing'];
+  expect(await cgAs(developer, ...stranger)).toMatchObject({ code: 2, err: like(/in which you have no role/) });
+
+  const unprotected = await cgAs(developer, 'env', 'create', 'prod-us', '-p', service);
+  expect(unprotected).toMatchObject({ code: 0, err: like(/--like production\.\n$/) });
+  const europe = await cgAs(reviewer, 'env', 'create', 'prod-eu', '--like', 'production', '-p', service);
+  expect(europe).toMatchObject({ code: 0, out: like(/^cfg_.{43}\n$/) });
+  expect((await cgAs(developer, 'env', 'list', '-p', service)).out).toMatch(/^prod-eu +editor +\S+ +yes$/m);
+  expect((await cgAs(developer, 'team', 'list', sre)).out).toContain(`admin of ${service}/prod-eu\n`);
+  expect((await shell.cg('audit', 'list', '-p', service)).out).toContain(`create project ${service} like ${template}`);
+
+  expect(await shell.cg('team', 'delete', developers, '--yes')).toMatchObject({ code: 2, err: like(/has a role in/) });
+  expect(await shell.cg('role', 'take', `team:${developers}`, '-p', template)).toMatchObject({ code: 0 });
+  expect((await shell.cg('role', 'list', '--teams', '-p', `${template}/production`)).out).not.toContain(developers);
+  expect(await shell.cg('team', 'remove', developers, developer.email)).toMatchObject({ code: 0 });
+  expect(await cgAs(developer, 'project', 'list')).toMatchObject({ code: 0, out: '' });
+});
