@@ -1,0 +1,123 @@
+package invalid.configguardian;
+
+import invalid.configguardian.internal.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Reports the applied index, the failures and the pending restarts, and finally says goodbye. */
+final class AppliedReporter {
+  private static final String PATH = "/v1/watch/applied";
+  private static final long MAX_DELAY_MS = 1000;
+  private static final long TIMEOUT_MS = 5000;
+  private static final long RETRY_DELAY_MS = 10_000;
+
+  /** A service that reads on every request needs a moment to read a new value. */
+  private static final long MIN_PENDING_MS = 3000;
+
+  private static final long BASELINE_INTERVAL_MS = 300_000;
+  private static final long BASELINE_WARM_UP_MS = 30_000;
+  private static final long BASELINE_LENGTH_MS = 600_000;
+  private static final long GOODBYE_TIMEOUT_MS = 1500;
+  private static final int MAX_GOODBYE_NODES = 3;
+
+  private record LastReport(List<String> unreadKeys, long atMs) {}
+
+  private final Session session;
+  private final CoalescedTask task;
+  private volatile LastReport lastReport = new LastReport(List.of(), 0);
+
+  /** This is false for older nodes, which reject the field. */
+  private volatile boolean acceptsFailures;
+
+  AppliedReporter(Session session) {
+    this.session = session;
+    task = new CoalescedTask(session.background, session.clock, RETRY_DELAY_MS, this::send);
+  }
+
+  /** Delays the report randomly, so that a project's clients do not all report together. */
+  void request() {
+    task.requestAfter(session.clock.jitterMs(0, MAX_DELAY_MS));
+  }
+
+  void onStreamOpened() {
+    acceptsFailures = false;
+  }
+
+  /** Repeats the failures and the unread keys, because only the node with the stream keeps them. */
+  void onFirstHealthEvent() {
+    acceptsFailures = true;
+    if (!session.store.applied.describeFailures().isEmpty() || !lastReport.unreadKeys().isEmpty()) {
+      request();
+    }
+  }
+
+  void checkUnreadKeys() {
+    List<String> keys = unreadKeys();
+    LastReport last = lastReport;
+    boolean isBaselineOld =
+        !keys.isEmpty() && session.clock.nowMs() - last.atMs() >= BASELINE_INTERVAL_MS;
+    if (isBaselineOld || !keys.equals(last.unreadKeys())) {
+      request();
+    }
+  }
+
+  Map<String, Object> describe() {
+    Map<String, Object> report = session.identity.newReport();
+    report.put("index", session.store.applied.index());
+    if (acceptsFailures) {
+      Session.putUnlessEmpty(report, "failures", session.store.applied.describeFailures());
+    }
+    List<String> keys = unreadKeys();
+    lastReport = new LastReport(keys, session.clock.nowMs());
+    if (!keys.isEmpty()) {
+      report.put("unreadKeys", keys);
+      report.put("uptimeMs", session.uptimeMs());
+      report.put("baseline", baseline());
+    }
+    return report;
+  }
+
+  void sayGoodbye(Map<String, Object> report) {
+    report.put("leaving", true);
+    Nodes nodes = session.nodes;
+    List<String> urls =
+        nodes.startingAt(nodes.current()).stream().limit(MAX_GOODBYE_NODES).toList();
+    List<String> failures = new ArrayList<>();
+    for (String node : urls) {
+      try {
+        nodes.post(node, PATH, report, GOODBYE_TIMEOUT_MS / urls.size());
+        return;
+      } catch (NodeException e) {
+        failures.add(e.getMessage());
+      }
+    }
+    session.log.warn(
+        "No node accepted the goodbye, so this instance will be listed as lost. "
+            + String.join(" ", failures));
+  }
+
+  private boolean send() {
+    try {
+      session.nodes.post(session.nodes.current(), PATH, describe(), TIMEOUT_MS);
+      return true;
+    } catch (NodeException e) {
+      // Older nodes do not have this route.
+      return e.isFromNode() && e.status == 404;
+    }
+  }
+
+  private List<String> unreadKeys() {
+    return session.unreadKeys(session.store.usages.usedKeys(), MIN_PENDING_MS);
+  }
+
+  /**
+   * Returns the work with the old values, with which the nodes compare the work after a restart.
+   */
+  private Json baseline() {
+    Sample now = session.history.now();
+    long fromMs =
+        Math.max(session.startedAtMs + BASELINE_WARM_UP_MS, now.atMs() - BASELINE_LENGTH_MS);
+    return session.history.count(fromMs, now);
+  }
+}

@@ -1,0 +1,230 @@
+package invalid.configguardian;
+
+import invalid.configguardian.Integration.Handler;
+import invalid.configguardian.Integration.Rejection;
+import invalid.configguardian.Integration.Snapshot;
+import invalid.configguardian.Integration.Use;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Passes changes to a framework's handler, and holds back those that it rejects. It runs on the
+ * listener thread.
+ */
+final class Attachment {
+  /** The result of a call of the handler that has failed. */
+  private record Refusal(Applied.Failure kind, String reason, Set<String> keysAtFault) {}
+
+  /** A published change that was rejected. Its configs keep their last good texts together. */
+  private record HeldBack(Set<String> keys, Refusal refusal) {}
+
+  private final Handler handler;
+  private final Store store;
+  private final Log log;
+  private final List<HeldBack> heldBack = new ArrayList<>();
+
+  /** The last published text of each config that was not held back. */
+  private final Map<String, String> lastGood;
+
+  private Values values;
+
+  /** The texts of {@code values}, whether the handler has accepted them or not. */
+  private Map<String, String> offered;
+
+  /** The texts that the handler has accepted last. */
+  private Map<String, String> running;
+
+  /** A handler that has crashed may have applied a part of a change. */
+  private boolean hasCrashed;
+
+  Attachment(Handler handler, Snapshot started, Values values, Store store, Log log) {
+    this.handler = handler;
+    this.store = store;
+    this.log = log;
+    this.values = values;
+    running = started.texts();
+    offered = running;
+    lastGood = new HashMap<>(running);
+    // A halt must not return to a candidate that the service has started with.
+    values
+        .candidates()
+        .keySet()
+        .forEach(key -> putOrRemove(lastGood, key, values.publishedText(key)));
+  }
+
+  void update(Values next) {
+    if (store.dispatcher.isStopped()) {
+      return;
+    }
+    values = next.withoutEndedTrials();
+    Map<String, String> texts = values.texts();
+    Set<String> changedKeys = differingKeys(offered, texts);
+    offered = texts;
+    if (!changedKeys.isEmpty()) {
+      applyChange(changedKeys);
+    }
+    recordGoodTexts();
+    store.applied.setHandlerFailures(findFailures());
+    readUses();
+  }
+
+  void readUses() {
+    if (store.dispatcher.isStopped()) {
+      return;
+    }
+    Map<String, Use> uses = new HashMap<>();
+    try {
+      uses.putAll(handler.uses());
+    } catch (RuntimeException e) {
+      log.warnOnce(
+          "uses", "Cannot tell which configs are in use. The handler threw " + Log.describe(e));
+      return;
+    }
+    // Nodes reject a whole report that has an invalid key.
+    uses.keySet().removeIf(key -> !Settings.KEY.matcher(key).matches());
+    store.usages.setFrameworkUses(uses);
+    for (String key : values.candidates().keySet()) {
+      if (isRunning(key, offered) && (uses.get(key) == Use.LIVE || uses.get(key) == Use.STARTUP)) {
+        values.trial(key).markUsed();
+      }
+    }
+  }
+
+  private void applyChange(Set<String> changedKeys) {
+    Optional<Refusal> refusal = tryTexts(offered, changedKeys);
+    List<HeldBack> unrelated =
+        heldBack.stream()
+            .filter(change -> Collections.disjoint(change.keys(), changedKeys))
+            .toList();
+    if (refusal.isPresent() && !unrelated.isEmpty()) {
+      refusal = tryTexts(withLastGood(unrelated), changedKeys);
+    }
+    if (refusal.isEmpty()) {
+      return;
+    }
+    Set<String> publishedKeys = new TreeSet<>(changedKeys);
+    publishedKeys.removeAll(values.candidates().keySet());
+    if (publishedKeys.size() < changedKeys.size()) {
+      rejectCandidates(changedKeys, refusal.get());
+    } else {
+      holdBack(publishedKeys, refusal.get());
+    }
+  }
+
+  /** Published changes that came with the candidates are tried again with the withdrawal. */
+  private void rejectCandidates(Set<String> changedKeys, Refusal refusal) {
+    Map<String, String> judged = new HashMap<>(offered);
+    for (String key : changedKeys) {
+      Trial trial = values.trial(key);
+      if (trial == null) {
+        putOrRemove(judged, key, running.get(key));
+      } else {
+        trial.reject(key + ": " + refusal.reason());
+      }
+    }
+    offered = judged;
+    store.refresh();
+  }
+
+  private void holdBack(Set<String> changedKeys, Refusal refusal) {
+    Set<String> keys = new TreeSet<>(changedKeys);
+    for (HeldBack earlier : List.copyOf(heldBack)) {
+      if (!Collections.disjoint(earlier.keys(), changedKeys)) {
+        keys.addAll(earlier.keys());
+        heldBack.remove(earlier);
+      }
+    }
+    heldBack.add(new HeldBack(keys, refusal));
+    log.warn("Keeping the last good values of " + keys + ". " + refusal.reason());
+    // The handler may still run a candidate that was withdrawn.
+    if (hasCrashed || !changedKeys.stream().allMatch(key -> isRunning(key, lastGood))) {
+      tryTexts(withLastGood(heldBack), changedKeys)
+          .ifPresent(
+              last ->
+                  log.warn(
+                      "Cannot return to the last good values. Restart the service. "
+                          + last.reason()));
+    }
+  }
+
+  private Optional<Refusal> tryTexts(Map<String, String> texts, Set<String> changedKeys) {
+    if (texts.equals(running) && !hasCrashed) {
+      return Optional.empty();
+    }
+    Values tried = values;
+    try {
+      store.dispatcher.callWithTimeout(
+          () -> handler.apply(new Snapshot(new TreeMap<>(texts))),
+          problem -> changedKeys.forEach(key -> store.dispatcher.blame(key, tried, problem)));
+      running = texts;
+      hasCrashed = false;
+      return Optional.empty();
+    } catch (Rejection rejection) {
+      return Optional.of(
+          new Refusal(Applied.Failure.PARSE, rejection.getMessage(), rejection.keysAtFault()));
+    } catch (Throwable failure) {
+      hasCrashed = true;
+      String reason = "The handler threw " + Log.describe(failure);
+      return Optional.of(new Refusal(Applied.Failure.LISTENER, reason, Set.of()));
+    }
+  }
+
+  private Map<String, String> withLastGood(List<HeldBack> changes) {
+    Map<String, String> texts = new HashMap<>(offered);
+    changes.stream()
+        .flatMap(change -> change.keys().stream())
+        .filter(key -> values.trial(key) == null)
+        .forEach(key -> putOrRemove(texts, key, lastGood.get(key)));
+    return texts;
+  }
+
+  private void recordGoodTexts() {
+    Map<String, String> published = values.publishedTexts();
+    heldBack.removeIf(change -> change.keys().stream().allMatch(key -> isRunning(key, published)));
+    for (String key : differingKeys(lastGood, published)) {
+      if (isRunning(key, published)
+          && heldBack.stream().noneMatch(change -> change.keys().contains(key))) {
+        putOrRemove(lastGood, key, published.get(key));
+      }
+    }
+  }
+
+  /**
+   * Names the configs at fault, or else the whole change. A candidate that works hides a failure.
+   */
+  private Map<String, Applied.Failure> findFailures() {
+    Map<String, Applied.Failure> failures = new HashMap<>();
+    for (HeldBack change : heldBack) {
+      List<String> unapplied =
+          change.keys().stream().filter(key -> !isRunning(key, offered)).toList();
+      List<String> atFault =
+          unapplied.stream().filter(change.refusal().keysAtFault()::contains).toList();
+      (atFault.isEmpty() ? unapplied : atFault)
+          .forEach(key -> failures.put(key, change.refusal().kind()));
+    }
+    return failures;
+  }
+
+  private boolean isRunning(String key, Map<String, String> texts) {
+    return Objects.equals(running.get(key), texts.get(key));
+  }
+
+  private static Set<String> differingKeys(Map<String, String> first, Map<String, String> second) {
+    Set<String> keys = new TreeSet<>(first.keySet());
+    keys.addAll(second.keySet());
+    keys.removeIf(key -> Objects.equals(first.get(key), second.get(key)));
+    return keys;
+  }
+
+  private static void putOrRemove(Map<String, String> texts, String key, String text) {
+    texts.compute(key, (unused, previous) -> text);
+  }
+}

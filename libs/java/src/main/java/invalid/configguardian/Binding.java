@@ -1,0 +1,178 @@
+package invalid.configguardian;
+
+import invalid.configguardian.GuardianException.Code;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A config with a parser. Its mutable fields belong to the store's update lock. */
+final class Binding<T> implements Live<T> {
+  /** The result of parsing a text. It has either a value or a failure. */
+  record Parsed<T>(String text, T value, Throwable failure) {
+    String describeFailure() {
+      return text == null
+          ? "It was deleted, and has no default."
+          : "The parser threw " + Log.describe(failure);
+    }
+  }
+
+  /** A call of one listener with the values of one change. */
+  interface Call {
+    void run() throws Exception;
+  }
+
+  /**
+   * What one update has done to one binding.
+   *
+   * @param isValid is false if the published value is invalid or deleted, so the last good one is
+   *     used
+   */
+  record Change(String key, boolean isValid, List<Call> calls) {}
+
+  final String key;
+
+  private final Parser<T> parser;
+  private final Store store;
+  private final int slot;
+  private final Usages.Usage usage;
+  private final List<Registration> registrations = new CopyOnWriteArrayList<>();
+
+  private Parsed<T> published = missing();
+  private Parsed<T> candidate = missing();
+
+  /** The last valid published value, to which a halt returns. */
+  private Optional<Parsed<T>> lastGood = Optional.empty();
+
+  private Parsed<T> current = missing();
+
+  Binding(String key, Parser<T> parser, Store store, int slot) {
+    this.key = key;
+    this.parser = parser;
+    this.store = store;
+    this.slot = slot;
+    this.usage = store.usages.of(key);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // Only this binding fills its slot.
+  public T get() {
+    Reading reading = store.state().readings[slot];
+    usage.noteRead(reading);
+    return (T) reading.value();
+  }
+
+  @Override
+  public Subscription onChange(Listener<? super T> listener) {
+    Registration registration = new Registration(Objects.requireNonNull(listener));
+    store.update(
+        () -> {
+          registrations.add(registration);
+          usage.listenerCount.incrementAndGet();
+        });
+    return registration;
+  }
+
+  /** Parses a candidate before the store decides whether to hold it. */
+  Parsed<T> tryCandidate(String text) {
+    candidate = parse(text);
+    return candidate;
+  }
+
+  /** Selects the first value. */
+  void start(Values values) {
+    refresh(values);
+    if (current.value() != null) {
+      return;
+    }
+    if (published.text() == null) {
+      throw values.missing(key);
+    }
+    throw new GuardianException(
+        Code.INVALID_VALUE,
+        "The config " + key + " is invalid. " + published.describeFailure(),
+        published.failure());
+  }
+
+  /** Selects the current value, and returns the change if the config has changed. */
+  Optional<Change> update(Values earlier, Values values, Log log) {
+    Parsed<T> before = current;
+    refresh(values);
+    Trial trial = values.trial(key);
+    if (trial != null && !registrations.isEmpty()) {
+      trial.markUsed();
+    }
+    if (!values.hasChangedSince(earlier, key)) {
+      return Optional.empty();
+    }
+    boolean isValid = trial != null || published.value() != null;
+    if (!isValid) {
+      log.warn("Keeping the last good value of " + key + ". " + published.describeFailure());
+    }
+    // The last good value is new to the listeners only if it replaces a candidate.
+    boolean hasNewValue = isValid || !before.text().equals(current.text());
+    List<Call> calls = hasNewValue ? callsFor(before.value(), current.value()) : List.of();
+    return Optional.of(new Change(key, isValid, calls));
+  }
+
+  Reading toReading(Values values, long generation) {
+    return new Reading(current.value(), values.text(key), values.trial(key), generation);
+  }
+
+  private void refresh(Values values) {
+    published = parse(values.publishedText(key));
+    if (published.value() != null) {
+      lastGood = Optional.of(published);
+    }
+    current = values.trial(key) != null ? candidate : lastGood.orElse(current);
+  }
+
+  /** Parses each text only once, even as it turns from a candidate into the published value. */
+  private Parsed<T> parse(String text) {
+    if (text == null) {
+      return missing();
+    } else if (text.equals(published.text())) {
+      return published;
+    } else if (text.equals(candidate.text())) {
+      return candidate;
+    }
+    try {
+      return new Parsed<>(
+          text, Objects.requireNonNull(parser.parse(text), "The parser returned null."), null);
+    } catch (Throwable failure) {
+      // An Error, such as a failed assertion, must not end the thread that updates all configs.
+      return new Parsed<>(text, null, failure);
+    }
+  }
+
+  private static <T> Parsed<T> missing() {
+    return new Parsed<>(null, null, null);
+  }
+
+  private List<Call> callsFor(T before, T after) {
+    return registrations.stream()
+        .<Call>map(registration -> () -> registration.call(before, after))
+        .toList();
+  }
+
+  private final class Registration implements Subscription {
+    private final Listener<? super T> listener;
+
+    Registration(Listener<? super T> listener) {
+      this.listener = listener;
+    }
+
+    void call(T before, T after) throws Exception {
+      if (registrations.contains(this)) {
+        listener.changed(before, after);
+      }
+    }
+
+    @Override
+    public void cancel() {
+      if (registrations.remove(this)) {
+        usage.listenerCount.decrementAndGet();
+      }
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package invalid.configguardian;
+
+import invalid.configguardian.GuardianException.Code;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Starts and ends a client's work with the nodes. */
+final class Connection {
+  /** The time for which {@link #open} still waits for the stream once it has the values. */
+  private static final long MAX_EXTRA_WAIT_MS = 2000;
+
+  /** Reads within this time belong to the startup of the process. */
+  private static final long STARTUP_MS = 60_000;
+
+  private static final long METER_INTERVAL_MS = 200;
+  private static final long LAST_COUNTS_TIMEOUT_MS = 500;
+  private static final long REJECTION_TIMEOUT_MS = 3000;
+  private static final long REJECTION_RETRY_DELAY_MS = 1000;
+
+  private final Session session;
+  private final Store store;
+  private final Clock clock;
+  private final Background background;
+  private final Reporters reporters;
+  private final Optional<CacheFile> cache;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile Clock.Timer startupTimer = Clock.Timer.NONE;
+
+  Connection(Settings settings, Store store, Meter meter, Clock clock, Log log) {
+    this.store = store;
+    this.clock = clock;
+    session = new Session(settings, store, meter, clock, log);
+    background = session.background;
+    reporters = new Reporters(session);
+    cache = settings.cacheFile.map(path -> new CacheFile(path, session));
+  }
+
+  void open() {
+    boolean isOpen = false;
+    try {
+      loadAndStart();
+      isOpen = true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new GuardianException(
+          Code.NO_VALUES, "The thread was interrupted while it waited for a node.", e);
+    } finally {
+      if (!isOpen) {
+        stop();
+      }
+    }
+  }
+
+  private void loadAndStart() throws InterruptedException {
+    long deadlineMs = session.startedAtMs + session.settings.waitMs;
+    DefaultsCheck defaultsCheck = new DefaultsCheck(session);
+    defaultsCheck.checkListed();
+    cache.ifPresent(CacheFile::load);
+    boolean isConfirmed = new FirstRead(session, deadlineMs).run();
+    session.settings.overrides.check(store.values(), session.log);
+    // There is no shutdown hook, so a short program would otherwise never write its cache.
+    cache.ifPresent(CacheFile::saveIfChanged);
+    if (!isConfirmed) {
+      // A listener may end the process, and the next start would then replay the same change.
+      cache.ifPresent(file -> store.dispatcher.beforeListeners(file::saveIfChanged));
+    }
+
+    startTimers();
+    store.applied.onChange(reporters.applied()::request);
+    Watcher watcher = new Watcher(session, reporters, defaultsCheck);
+    if (!isConfirmed) {
+      background.execute(watcher::run);
+      return;
+    }
+    // A service that reads only at startup must get the candidates and the warnings too.
+    long waitMs = Math.min(MAX_EXTRA_WAIT_MS, deadlineMs - clock.nowMs());
+    CompletableFuture<Void> ready = defaultsCheck.checkPermitted();
+    if (session.settings.takesRollouts) {
+      ready = CompletableFuture.allOf(ready, watcher.candidatesKnown);
+    }
+    background.execute(watcher::run);
+    clock.await(ready, waitMs);
+  }
+
+  private void startTimers() {
+    session.history.start();
+    background.every(METER_INTERVAL_MS, () -> session.history.tick(clock.nowMs()));
+    background.every(
+        1000,
+        () -> {
+          store.dispatcher.pollUses();
+          reporters.applied().checkUnreadKeys();
+          reporters.rollouts().tick();
+          cache.ifPresent(CacheFile::tick);
+        });
+    // The startup begins now, because the service cannot read while the client waits for a node.
+    startupTimer = clock.schedule(STARTUP_MS, store.usages::endStartup);
+  }
+
+  void close() {
+    end(/* saysGoodbye= */ true);
+  }
+
+  void abort() {
+    end(/* saysGoodbye= */ false);
+  }
+
+  private void end(boolean saysGoodbye) {
+    if (isClosed.getAndSet(true)) {
+      // A shutdown hook must not let the JVM exit while another thread is saying goodbye.
+      closed.join();
+      return;
+    }
+    // A thread is often interrupted at shutdown, which must not turn the shutdown into a crash.
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      store.stopListeners();
+      // The stream is still open, because the instance counts as lost from its end to the goodbye.
+      sendLastReports();
+      boolean owesRejection =
+          reporters.rollouts().offered().stream().anyMatch(TrialReporter::owesRejection);
+      // Dropping the candidates would change the list of pending configs.
+      Map<String, Object> goodbye = reporters.applied().describe();
+      background.stop();
+      // Without a goodbye, the loss of this instance halts the rollout instead of the rejection.
+      if (saysGoodbye && !owesRejection) {
+        reporters.applied().sayGoodbye(goodbye);
+      }
+      cache.ifPresent(CacheFile::save);
+    } catch (InterruptedException e) {
+      wasInterrupted = true;
+    } finally {
+      stop();
+      closed.complete(null);
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void sendLastReports() throws InterruptedException {
+    long startedAtMs = clock.nowMs();
+    List<CompletableFuture<Void>> counts = new ArrayList<>();
+    List<CompletableFuture<Void>> rejections = new ArrayList<>();
+    counts.add(background.submit(reporters.window()::send));
+    for (TrialReporter reporter : reporters.rollouts().offered()) {
+      if (reporter.reportsRegularly()) {
+        counts.add(background.submit(reporter::send));
+      } else {
+        rejections.add(background.submit(() -> deliverRejection(reporter)));
+      }
+    }
+    awaitAll(counts, startedAtMs + LAST_COUNTS_TIMEOUT_MS);
+    awaitAll(rejections, startedAtMs + REJECTION_TIMEOUT_MS);
+  }
+
+  private void deliverRejection(TrialReporter reporter) throws InterruptedException {
+    while (reporter.owesRejection() && !reporter.send()) {
+      clock.sleep(REJECTION_RETRY_DELAY_MS);
+    }
+  }
+
+  private void awaitAll(List<CompletableFuture<Void>> futures, long deadlineMs)
+      throws InterruptedException {
+    clock.await(
+        CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new)),
+        deadlineMs - clock.nowMs());
+  }
+
+  private void stop() {
+    background.stop();
+    startupTimer.cancel();
+    reporters.window().leave();
+    reporters.rollouts().offered().forEach(TrialReporter::pause);
+    store.close();
+    session.transport.release();
+  }
+}

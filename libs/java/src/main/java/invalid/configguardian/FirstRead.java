@@ -1,0 +1,143 @@
+package invalid.configguardian;
+
+import invalid.configguardian.GuardianException.Code;
+import invalid.configguardian.Status.Source;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tries the nodes in turn until one returns all values, and starts from the best that there are.
+ */
+final class FirstRead {
+  private final Session session;
+  private final Nodes nodes;
+  private final Clock clock;
+  private final long deadlineMs;
+  private final Map<String, String> errorByNode = new LinkedHashMap<>();
+
+  private Optional<Listing> confirmed = Optional.empty();
+
+  /** The newest state of any single node. */
+  private Optional<Listing> local = Optional.empty();
+
+  private Optional<Listing> partial = Optional.empty();
+  private Optional<NodeException> forbidden = Optional.empty();
+
+  FirstRead(Session session, long deadlineMs) {
+    this.session = session;
+    this.nodes = session.nodes;
+    this.clock = session.clock;
+    this.deadlineMs = deadlineMs;
+  }
+
+  /** Returns whether a quorum has confirmed the values. */
+  boolean run() throws InterruptedException {
+    Backoff backoff = new Backoff(clock);
+    while (remainingMs() > 0) {
+      int rejections = tryEachNode();
+      if (confirmed.isPresent() || local.isPresent()) {
+        break;
+      }
+      if (rejections > 0 && session.credentials.reload()) {
+        continue;
+      }
+      if (rejections == nodes.count()) {
+        break;
+      }
+      clock.sleep(Math.min(backoff.nextDelayMs(), remainingMs()));
+    }
+    applyBest();
+    return confirmed.isPresent();
+  }
+
+  /** Returns how many nodes reject the API key. One rejection may come from another cluster. */
+  private int tryEachNode() {
+    forbidden = Optional.empty();
+    int rejections = 0;
+    for (int remainingNodes = nodes.count();
+        remainingNodes > 0 && remainingMs() > 0;
+        remainingNodes--) {
+      String node = nodes.current();
+      // An unresponsive node must leave enough time for the other nodes, and for a local read.
+      Exchange.Limits limits =
+          new Exchange.Limits(remainingMs() / (2L * remainingNodes), deadlineMs);
+      try {
+        confirmed = Optional.of(nodes.read(node, Nodes.ReadMode.CONFIRMED, limits));
+        break;
+      } catch (NodeException e) {
+        // The last attempts have little time, and their timeouts must not hide a better
+        // explanation.
+        if (e.status != 0 || !errorByNode.containsKey(node)) {
+          errorByNode.put(node, e.getMessage());
+        }
+        if (e.isConfigForbidden()) {
+          forbidden = Optional.of(e);
+          return nodes.count();
+        } else if (e.isKeyUnknown()) {
+          rejections++;
+        } else {
+          tryWeakerRead(node, e, limits);
+        }
+      }
+      nodes.advance();
+    }
+    return rejections;
+  }
+
+  private void tryWeakerRead(String node, NodeException failure, Exchange.Limits limits) {
+    try {
+      if (failure.isUndecryptable() && !session.settings.keys.isEmpty()) {
+        partial = Optional.of(nodes.read(node, Nodes.ReadMode.PARTIAL, limits));
+        return;
+      }
+      Listing listing = nodes.read(node, Nodes.ReadMode.LOCAL, limits);
+      if (local.isEmpty() || listing.index() >= local.get().index()) {
+        local = Optional.of(listing);
+      }
+    } catch (NodeException e) {
+      // The failure of the first read is the one to report.
+    }
+  }
+
+  private void applyBest() {
+    Store store = session.store;
+    Published cached = store.published();
+    if (confirmed.isPresent()) {
+      store.replace(confirmed.get(), Source.LIVE);
+    } else if (forbidden.isPresent()) {
+      // Unlike an outage, this never ends by itself.
+      throw GuardianException.invalidOption(forbidden.get().getMessage());
+    } else if (local.isPresent() && local.get().index() >= cached.index()) {
+      store.replace(local.get(), Source.LIVE);
+    } else if (cached.source() == Source.CACHE) {
+      session.log.warn("Started with cached values, which may be stale. " + describeErrors());
+    } else if (partial.isPresent()) {
+      store.replacePartially(partial.get(), describeErrors());
+    } else if (session.settings.isOptional || hasAllDefaults()) {
+      session.log.warn("Started with the defaults. " + describeErrors());
+    } else {
+      throw new GuardianException(
+          Code.NO_VALUES,
+          "Cannot load the configs from a node or a cache file, and not all have defaults. "
+              + describeErrors());
+    }
+  }
+
+  private boolean hasAllDefaults() {
+    Set<String> defaultKeys = session.settings.defaults.keySet();
+    return !defaultKeys.isEmpty() && defaultKeys.containsAll(session.settings.keys);
+  }
+
+  private String describeErrors() {
+    if (errorByNode.isEmpty()) {
+      return "No node responded within " + session.settings.waitMs + " ms.";
+    }
+    return String.join(" ", errorByNode.values());
+  }
+
+  private long remainingMs() {
+    return deadlineMs - clock.nowMs();
+  }
+}

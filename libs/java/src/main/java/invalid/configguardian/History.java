@@ -1,0 +1,76 @@
+package invalid.configguardian;
+
+import invalid.configguardian.internal.Json;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * The last ten minutes of a meter's totals, because a change is compared with the time before it.
+ */
+final class History {
+  private static final long SAMPLE_INTERVAL_MS = 1000;
+  private static final int MAX_SAMPLES = 601;
+
+  private final Meter meter;
+  private final Deque<Sample> samples = new ArrayDeque<>();
+
+  History(Meter meter) {
+    this.meter = meter;
+  }
+
+  synchronized void start() {
+    meter.start();
+    samples.add(meter.sample());
+  }
+
+  synchronized void tick(long nowMs) {
+    meter.countTime();
+    if (nowMs - samples.getLast().atMs() < SAMPLE_INTERVAL_MS) {
+      return;
+    }
+    meter.countUnansweredRequests();
+    samples.add(meter.sample());
+    if (samples.size() > MAX_SAMPLES) {
+      samples.removeFirst();
+    }
+  }
+
+  Sample now() {
+    return meter.sample();
+  }
+
+  /** Returns the last sample at or before a time, or else the oldest one. */
+  synchronized Sample at(long timeMs) {
+    return samples.stream()
+        .filter(sample -> sample.atMs() <= timeMs)
+        .reduce(samples.getFirst(), (earlier, later) -> later);
+  }
+
+  /** Returns the work from a time up to a sample. */
+  Json count(long fromMs, Sample last) {
+    return last.since(firstBetween(fromMs, last).orElse(last));
+  }
+
+  /**
+   * Returns a function that counts the work since a sample or since the end of the warm-up,
+   * whichever is later. The function keeps its first sample, so it outlasts the history.
+   */
+  Supplier<Json> countFrom(Sample split, long warmAtMs) {
+    AtomicReference<Optional<Sample>> first =
+        new AtomicReference<>(Optional.of(split).filter(sample -> sample.atMs() >= warmAtMs));
+    return () -> {
+      Sample last = now();
+      return last.since(
+          first.updateAndGet(known -> known.or(() -> firstBetween(warmAtMs, last))).orElse(last));
+    };
+  }
+
+  private synchronized Optional<Sample> firstBetween(long fromMs, Sample last) {
+    return samples.stream()
+        .filter(sample -> sample.atMs() >= fromMs && sample.atMs() < last.atMs())
+        .findFirst();
+  }
+}

@@ -1,0 +1,109 @@
+package invalid.configguardian;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Lets a framework, such as the Spring Boot starter, bind all configs itself. The framework starts
+ * the service from a {@link #snapshot}, and then {@linkplain #attach attaches} a handler for
+ * changes.
+ */
+public final class Integration {
+  private final Store store;
+
+  Integration(Store store) {
+    this.store = store;
+  }
+
+  /** Returns the current configs, with candidates and overrides. This does not count as a read. */
+  public Snapshot snapshot() {
+    return new Snapshot(store.values().texts());
+  }
+
+  /**
+   * Sends all changes to a handler, including any since {@code running} was taken.
+   *
+   * @param running the configs that the service has started with
+   * @throws IllegalStateException if a handler is already attached
+   */
+  public void attach(Snapshot running, Handler handler) {
+    store.attach(Objects.requireNonNull(running), Objects.requireNonNull(handler));
+  }
+
+  /**
+   * All configs at one point in time.
+   *
+   * @param texts the JSON text of each config, by key
+   */
+  public record Snapshot(SortedMap<String, String> texts) {
+    /** Copies the texts. */
+    public Snapshot {
+      texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
+    }
+
+    /** Omits the texts, which may contain secrets. */
+    @Override
+    public String toString() {
+      return "Snapshot" + texts.keySet();
+    }
+  }
+
+  /** Applies changes. Its methods run one at a time, on the thread of the client's listeners. */
+  public interface Handler {
+    /**
+     * Applies all of a published change, a candidate or a withdrawal, or none of it.
+     *
+     * <p>A rejected candidate halts its rollout. A rejected published change is reported, and does
+     * not block other configs: if the handler rejects their next change too, it gets that change
+     * again with the last good texts of the rejected configs. Any other exception, or 30 seconds
+     * without a result, also counts as a failure.
+     */
+    void apply(Snapshot next) throws Rejection;
+
+    /**
+     * Returns how the service uses each config that it binds or has looked for. This is called
+     * after each change and every second, so it must be quick.
+     */
+    Map<String, Use> uses();
+  }
+
+  /** How a service uses the text of a config that its handler has accepted last. */
+  public enum Use {
+    /** The service has not yet read anything that the config's last change touched. */
+    UNREAD,
+    /** The text is in effect, and a change may take effect without a restart. */
+    LIVE,
+    /** The text is in effect, but any change needs a restart. */
+    STARTUP,
+    /** A part of the text takes effect only after a restart. */
+    PENDING
+  }
+
+  /** A handler refuses a change, and has applied none of it. */
+  public static final class Rejection extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final TreeSet<String> keysAtFault;
+
+    /**
+     * Creates a rejection.
+     *
+     * @param reason is logged and reported, so it must not quote a value
+     * @param keysAtFault the invalid configs. If it is empty, all changed configs are reported
+     */
+    public Rejection(String reason, Set<String> keysAtFault) {
+      super(Objects.requireNonNull(reason));
+      this.keysAtFault = new TreeSet<>(keysAtFault);
+    }
+
+    /** Returns the keys of the invalid configs. */
+    public Set<String> keysAtFault() {
+      return Collections.unmodifiableSet(keysAtFault);
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package invalid.configguardian;
+
+import invalid.configguardian.internal.Json;
+import invalid.configguardian.internal.JsonParser;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** Turns a stream's candidates into offers, and drops them when no node confirms them. */
+final class Rollouts {
+  /** After this time without a current stream, the instance could have missed a halt. */
+  static final long MAX_UNCONFIRMED_MS = 60_000;
+
+  private static final int MAX_ENDED_TRIALS = 100;
+
+  /** The counts from before a candidate, and the last time at which that candidate was offered. */
+  private record HeldCandidate(Json before, long lastOfferedAtMs) {}
+
+  private final Session session;
+  private volatile List<TrialReporter> offered = List.of();
+  private final AtomicLong confirmedAtMs = new AtomicLong();
+
+  /** A node that lags behind may offer one of these again. Only the watcher uses this list. */
+  private final Deque<TrialReporter> ended = new ArrayDeque<>();
+
+  private Optional<HeldCandidate> lastHeld = Optional.empty();
+
+  Rollouts(Session session) {
+    this.session = session;
+  }
+
+  List<TrialReporter> offered() {
+    return offered;
+  }
+
+  void handleEvent(String data) {
+    Json event = JsonParser.parseMessage(data);
+    List<Rollout> picked =
+        event.get("rollouts").asList().stream()
+            .map(json -> Rollout.parse(json, session.identity))
+            .filter(Rollout::isPicked)
+            .toList();
+    long index = event.get("index").asLong();
+    confirm(session.clock.nowMs());
+    replaceOffers(index, picked);
+  }
+
+  void withdrawAll() {
+    replaceOffers(0, List.of());
+  }
+
+  /** Postpones the return to the published values. */
+  void confirm(long timeMs) {
+    confirmedAtMs.accumulateAndGet(timeMs, Math::max);
+  }
+
+  /** This runs every second. */
+  void tick() {
+    boolean isUnconfirmed = session.clock.nowMs() - confirmedAtMs.get() >= MAX_UNCONFIRMED_MS;
+    for (TrialReporter reporter : offered) {
+      if (isUnconfirmed && reporter.offer().isHeld()) {
+        reporter.trial.drop("No node has confirmed them for 60 s.");
+        session.background.execute(session.store::refresh);
+      }
+      reporter.reportIfNeeded();
+    }
+  }
+
+  private void replaceOffers(long index, List<Rollout> rollouts) {
+    List<TrialReporter> previous = offered;
+    if (previous.isEmpty() && rollouts.isEmpty()) {
+      return;
+    }
+    previous.forEach(this::rememberIfHeld);
+    List<TrialReporter> next =
+        rollouts.stream().map(rollout -> findReporter(rollout, previous)).toList();
+    offered = next;
+    session.store.offer(index, next.stream().map(TrialReporter::offer).toList());
+    next.forEach(TrialReporter::resume);
+    previous.stream().filter(reporter -> !next.contains(reporter)).forEach(this::retire);
+  }
+
+  private void rememberIfHeld(TrialReporter reporter) {
+    if (reporter.offer().isUnpublished(session.store.values())) {
+      lastHeld =
+          reporter.counters.map(
+              counters -> new HeldCandidate(counters.before(), session.clock.nowMs()));
+    }
+  }
+
+  private TrialReporter findReporter(Rollout rollout, List<TrialReporter> previous) {
+    TrialReporter reporter =
+        Stream.concat(previous.stream(), ended.stream())
+            .filter(
+                known ->
+                    known.trial.rolloutId.equals(rollout.id())
+                        && known.trial.attempt == rollout.attempt())
+            .findFirst()
+            .orElseGet(
+                () ->
+                    new TrialReporter(
+                        session, rollout, rollout.periods().map(this::startCounting)));
+    reporter.update(rollout);
+    return reporter;
+  }
+
+  private TrialReporter.Counters startCounting(Rollout.Periods periods) {
+    History history = session.history;
+    Sample now = history.now();
+    long warmAtMs = session.startedAtMs + periods.warmUpMs();
+    long fromMs = Math.max(warmAtMs, now.atMs() - periods.beforeMs());
+    // Failures under an earlier candidate must not look normal, so the counts from before it are
+    // reused.
+    Json before =
+        lastHeld
+            .filter(held -> held.lastOfferedAtMs() > fromMs)
+            .map(HeldCandidate::before)
+            .orElseGet(() -> history.count(fromMs, now));
+    return new TrialReporter.Counters(before, history.countFrom(now, warmAtMs));
+  }
+
+  private void retire(TrialReporter reporter) {
+    reporter.pause();
+    if (reporter.trial.hasEnded() && !ended.contains(reporter)) {
+      ended.add(reporter);
+    }
+    if (ended.size() > MAX_ENDED_TRIALS) {
+      ended.removeFirst();
+    }
+  }
+}

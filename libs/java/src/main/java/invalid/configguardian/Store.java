@@ -1,0 +1,286 @@
+package invalid.configguardian;
+
+import invalid.configguardian.GuardianException.Code;
+import invalid.configguardian.Integration.Handler;
+import invalid.configguardian.Integration.Snapshot;
+import invalid.configguardian.Status.Source;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
+
+/** Holds the values in memory. Updates take a lock, and reads never do. */
+final class Store {
+  private static final long MAX_LOCK_WAIT_MS = 500;
+
+  /**
+   * Everything that a reader can see. It is immutable, so the configs of a changeset switch
+   * together.
+   */
+  static final class State {
+    final Values values;
+    final long generation;
+
+    /** One for each binding. */
+    final Reading[] readings;
+
+    State(Values values, long generation, List<Binding<?>> bindings) {
+      this.values = values;
+      this.generation = generation;
+      this.readings =
+          bindings.stream()
+              .map(binding -> binding.toReading(values, generation))
+              .toArray(Reading[]::new);
+    }
+  }
+
+  final Usages usages = new Usages();
+  final Applied applied = new Applied();
+  final Dispatcher dispatcher;
+
+  private final Map<String, Config> defaults = new HashMap<>();
+  private final Overrides overrides;
+  private final Clock clock;
+  private final Log log;
+  private volatile State state;
+  private volatile boolean isClosed;
+
+  private final ReentrantLock updateLock = new ReentrantLock();
+  private final List<Binding<?>> bindings = new ArrayList<>();
+  private Published nextPublished = Published.NONE;
+  private List<Offer> offers = List.of();
+
+  Store(Map<String, String> defaultTexts, Overrides overrides, Clock clock, Log log) {
+    this.overrides = overrides;
+    this.clock = clock;
+    this.log = log;
+    defaultTexts.forEach((key, text) -> defaults.put(key, toConfig(new Item(key, 0, text))));
+    state = new State(new Values(Published.NONE, defaults, Map.of()), 0, List.of());
+    dispatcher = new Dispatcher(this, clock, log);
+  }
+
+  State state() {
+    return state;
+  }
+
+  Values values() {
+    return state.values;
+  }
+
+  Published published() {
+    return state.values.published();
+  }
+
+  Status status() {
+    Published published = published();
+    Optional<Duration> age =
+        published.source() == Source.DEFAULTS
+            ? Optional.empty()
+            : Optional.of(Duration.ofMillis(clock.nowMs() - published.currentAtMs()));
+    return new Status(published.source(), published.index(), age, published.unavailable());
+  }
+
+  String read(String key) {
+    State current = state;
+    String text = current.values.text(key);
+    usages.noteRead(key, new Reading(null, text, current.values.trial(key), current.generation));
+    if (text == null) {
+      throw current.values.missing(key);
+    }
+    return text;
+  }
+
+  <T> Live<T> bind(String key, Parser<T> parser) {
+    lock();
+    try {
+      Binding<T> binding = new Binding<>(key, parser, this, bindings.size());
+      rejectInvalidCandidates(binding);
+      commit();
+      start(binding);
+      bindings.add(binding);
+      state = new State(state.values, state.generation + 1, bindings);
+      return binding;
+    } finally {
+      updateLock.unlock();
+    }
+  }
+
+  private void start(Binding<?> binding) {
+    try {
+      binding.start(state.values);
+    } catch (GuardianException e) {
+      if (e.code() == Code.INVALID_VALUE) {
+        dispatcher.reportInvalidValue(binding.key);
+      }
+      throw e;
+    }
+  }
+
+  void attach(Snapshot running, Handler handler) {
+    update(() -> dispatcher.attach(new Attachment(handler, running, state.values, this, log)));
+  }
+
+  void replace(Listing listing, Source source) {
+    Map<String, Config> configs = withItems(Map.of(), listing.items());
+    update(() -> nextPublished = nextPublished.replacedBy(listing, configs, source));
+  }
+
+  /** Keeps the other configs up to date while no node can decrypt some. */
+  void replacePartially(Listing listing, String reason) {
+    if (!listing.unavailable().isEmpty()
+        && !listing.unavailable().equals(published().unavailable())) {
+      log.warn(
+          "The configs "
+              + listing.unavailable()
+              + " are not updated until SECRETS_KEYS is corrected. "
+              + reason);
+    }
+    replace(listing, Source.LIVE);
+  }
+
+  /** Applies one log entry, unless the values already include it. */
+  void applyChanges(long index, List<Item> items) {
+    updatePublished(
+        published ->
+            index <= published.index()
+                ? published
+                : published.changedTo(withItems(published.configs(), items), index));
+  }
+
+  void updatePublished(UnaryOperator<Published> change) {
+    update(() -> nextPublished = change.apply(nextPublished));
+  }
+
+  /** Replaces all offers. */
+  void offer(long index, List<Offer> newOffers) {
+    update(
+        () -> {
+          offers = newOffers;
+          nextPublished = nextPublished.advancedTo(index);
+        });
+  }
+
+  /** Withdraws the candidates of trials that have ended. */
+  void refresh() {
+    update(() -> {});
+  }
+
+  /** Waits until the listeners have handled all changes. */
+  void awaitListeners() {
+    dispatcher.awaitIdle();
+  }
+
+  /** Waits briefly for an update that is under way, so that a last report includes it. */
+  void stopListeners() {
+    unlessStuck(() -> {});
+    dispatcher.stop();
+  }
+
+  /** Returns to the published values, because a closed client cannot learn of a halt. */
+  void close() {
+    dispatcher.stop();
+    isClosed = true;
+    unlessStuck(this::commit);
+  }
+
+  /** A parser that hangs holds the lock, and must not block the shutdown too. */
+  private void unlessStuck(Runnable action) {
+    try {
+      if (!updateLock.isHeldByCurrentThread()
+          && updateLock.tryLock(MAX_LOCK_WAIT_MS, TimeUnit.MILLISECONDS)) {
+        try {
+          action.run();
+        } finally {
+          updateLock.unlock();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Runs an edit under the lock, and derives the next state. */
+  void update(Runnable edit) {
+    lock();
+    try {
+      edit.run();
+      commit();
+    } finally {
+      updateLock.unlock();
+    }
+  }
+
+  private void lock() {
+    if (updateLock.isHeldByCurrentThread()) {
+      throw new IllegalStateException("A parser must not bind configs or add listeners.");
+    }
+    updateLock.lock();
+  }
+
+  private void commit() {
+    bindings.forEach(this::rejectInvalidCandidates);
+    Values earlier = state.values;
+    Values values = new Values(nextPublished, defaults, heldCandidates());
+    for (Offer offer : offers) {
+      // The service has nothing new to read.
+      if (offer.isHeld() && !offer.isUnpublished(values)) {
+        offer.trial().markUsed();
+      }
+    }
+    List<Binding.Change> changes = new ArrayList<>();
+    for (Binding<?> binding : bindings) {
+      binding.update(earlier, values, log).ifPresent(changes::add);
+    }
+    state = new State(values, state.generation + 1, bindings);
+    dispatcher.dispatch(earlier, values, changes);
+  }
+
+  /**
+   * One invalid candidate ends its trial, so the service sees none of that rollout's candidates.
+   */
+  private void rejectInvalidCandidates(Binding<?> binding) {
+    for (Offer offer : offers) {
+      String text = offer.candidates().get(binding.key);
+      if (text != null && offer.isHeld()) {
+        Binding.Parsed<?> parsed = binding.tryCandidate(text);
+        if (parsed.failure() != null) {
+          offer.trial().reject(binding.key + ": " + parsed.describeFailure());
+        }
+      }
+    }
+  }
+
+  private Map<String, Values.Candidate> heldCandidates() {
+    Map<String, Values.Candidate> candidates = new HashMap<>();
+    for (Offer offer : offers) {
+      if (offer.isHeld() && !isClosed) {
+        offer
+            .candidates()
+            .forEach((key, text) -> candidates.put(key, new Values.Candidate(offer.trial(), text)));
+      }
+    }
+    return candidates;
+  }
+
+  private Map<String, Config> withItems(Map<String, Config> configs, List<Item> items) {
+    Map<String, Config> changed = new HashMap<>(configs);
+    for (Item item : items) {
+      if (item.content() == null) {
+        changed.remove(item.key());
+      } else {
+        changed.put(item.key(), toConfig(item));
+      }
+    }
+    return changed;
+  }
+
+  private Config toConfig(Item item) {
+    return new Config(
+        item.version(), item.content(), overrides.apply(item.key(), item.content(), log));
+  }
+}

@@ -1,0 +1,111 @@
+package invalid.configguardian;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Sends HTTP requests through a node's proxy, with the current TLS files. */
+final class Transport {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** The settings of an HTTP client. {@code tls} is empty for plain HTTP. */
+  private record Route(Optional<Tls> tls, Optional<InetSocketAddress> proxy) {}
+
+  /**
+   * An HTTP client of Java 17 cannot be closed, and keeps its threads until it is collected. All
+   * connections of the process share their clients, so that reopening one adds no thread.
+   */
+  private static final Map<Route, WeakReference<HttpClient>> SHARED_CLIENTS = new HashMap<>();
+
+  private final Tls.PemFiles pemFiles;
+  private final Clock clock;
+  private final Map<String, Optional<URI>> proxyByNode = new HashMap<>();
+
+  /** These references keep the shared clients from being collected between requests. */
+  private final Map<String, HttpClient> clientByNode = new ConcurrentHashMap<>();
+
+  Transport(List<String> nodes, Tls.PemFiles pemFiles, Proxies proxies, Clock clock) {
+    this.pemFiles = pemFiles;
+    this.clock = clock;
+    for (String node : nodes) {
+      proxyByNode.put(node, proxies.find(URI.create(node)));
+      try {
+        clientByNode.put(node, findClient(node));
+      } catch (IOException e) {
+        throw GuardianException.invalidOption(e.getMessage() + ".");
+      }
+    }
+  }
+
+  /** Returns once the response headers have arrived. */
+  Exchange send(String node, HttpRequest.Builder request, Exchange.Limits limits)
+      throws IOException {
+    proxyByNode
+        .get(node)
+        .map(URI::getUserInfo)
+        .map(credentials -> Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)))
+        .ifPresent(encoded -> request.header("Proxy-Authorization", "Basic " + encoded));
+    HttpClient client = findClient(node);
+    clientByNode.put(node, client);
+    return Exchange.start(client, request.build(), limits, clock);
+  }
+
+  /** Lets the JVM end the threads and idle connections that no other client uses. */
+  void release() {
+    clientByNode.clear();
+  }
+
+  private HttpClient findClient(String node) throws IOException {
+    Optional<InetSocketAddress> proxy =
+        proxyByNode
+            .get(node)
+            .map(url -> InetSocketAddress.createUnresolved(url.getHost(), Proxies.portOf(url)));
+    try {
+      Optional<Tls> tls =
+          node.startsWith("https:") ? Optional.of(pemFiles.read()) : Optional.empty();
+      return sharedClient(new Route(tls, proxy));
+    } catch (GeneralSecurityException | IOException e) {
+      String problem = e instanceof IOException ? e.toString() : e.getMessage();
+      throw new IOException("Cannot load the TLS files: " + problem, e);
+    }
+  }
+
+  private static synchronized HttpClient sharedClient(Route route)
+      throws GeneralSecurityException, IOException {
+    SHARED_CLIENTS.values().removeIf(reference -> reference.refersTo(null));
+    WeakReference<HttpClient> shared = SHARED_CLIENTS.get(route);
+    HttpClient client = shared == null ? null : shared.get();
+    if (client == null) {
+      client = createClient(route);
+      SHARED_CLIENTS.put(route, new WeakReference<>(client));
+    }
+    return client;
+  }
+
+  /** The client follows no redirect, which would hand the API key to another host. */
+  private static HttpClient createClient(Route route) throws GeneralSecurityException, IOException {
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .sslContext(
+                route.tls().isPresent() ? route.tls().get().toContext() : Tls.unusedContext());
+    route.proxy().map(ProxySelector::of).ifPresent(builder::proxy);
+    return builder.build();
+  }
+}

@@ -1,0 +1,97 @@
+package invalid.configguardian;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** This instance's part in one attempt of a rollout. */
+final class Trial {
+  private static final int MAX_REASON_LENGTH = 500;
+
+  /** The phases, whose lowercase names are the statuses of the protocol. */
+  enum Phase {
+    STARTING,
+    HEALTHY,
+    REJECTED,
+    DROPPED;
+
+    boolean isFinal() {
+      return this == REJECTED || this == DROPPED;
+    }
+
+    String status() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** A phase and the time at which it began. Only a final phase has a reason. */
+  record Progress(Phase phase, long sinceMs, Optional<String> reason) {}
+
+  final String rolloutId;
+  final long attempt;
+
+  private final Runnable onProgress;
+  private final Log log;
+  private final AtomicReference<Progress> progress =
+      new AtomicReference<>(new Progress(Phase.STARTING, 0, Optional.empty()));
+  private volatile boolean isUsed;
+
+  Trial(String rolloutId, long attempt, Runnable onProgress, Log log) {
+    this.rolloutId = rolloutId;
+    this.attempt = attempt;
+    this.onProgress = onProgress;
+    this.log = log;
+  }
+
+  Progress progress() {
+    return progress.get();
+  }
+
+  boolean hasEnded() {
+    return progress().phase().isFinal();
+  }
+
+  boolean isUsed() {
+    return isUsed;
+  }
+
+  /** Readers call this, so it only sets a flag. The reporter checks the flag every second. */
+  void markUsed() {
+    isUsed = true;
+  }
+
+  void markHealthy(long nowMs) {
+    Progress current = progress();
+    if (current.phase() == Phase.STARTING
+        && progress.compareAndSet(current, new Progress(Phase.HEALTHY, nowMs, Optional.empty()))) {
+      onProgress.run();
+    }
+  }
+
+  /** The store must be refreshed afterwards, so that it returns to the published values. */
+  void reject(String reason) {
+    end(Phase.REJECTED, reason);
+  }
+
+  /** The store must be refreshed afterwards, so that it returns to the published values. */
+  void drop(String reason) {
+    end(Phase.DROPPED, reason);
+  }
+
+  private void end(Phase phase, String reason) {
+    String reported = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
+    // Nodes accept only well-formed text without NUL, and the cut may have split a character.
+    reported = new String(reported.getBytes(UTF_8), UTF_8).replace('\0', '?');
+    Progress ended = new Progress(phase, 0, Optional.of(reported));
+    Progress previous =
+        progress.getAndUpdate(current -> current.phase().isFinal() ? current : ended);
+    if (!previous.phase().isFinal()) {
+      log.warn(
+          "Using the published values, because the candidates of rollout %s were %s. %s"
+              .formatted(rolloutId, phase.status(), reason));
+      onProgress.run();
+    }
+  }
+}

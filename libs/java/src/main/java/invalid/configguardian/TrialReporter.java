@@ -1,0 +1,144 @@
+package invalid.configguardian;
+
+import invalid.configguardian.internal.Json;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Sends the health reports of one trial, for as long as its rollout is offered. */
+final class TrialReporter {
+  private static final long RETRY_DELAY_MS = 1000;
+
+  /** The work before the offer, and a function that counts the work since. */
+  record Counters(Json before, Supplier<Json> since) {}
+
+  final Trial trial;
+  final Optional<Counters> counters;
+
+  private final Session session;
+  private final CoalescedTask task;
+  private volatile Rollout rollout;
+
+  private boolean isOffered;
+  private boolean isDue;
+  private Optional<Clock.Timer> timer = Optional.empty();
+
+  /** The last report that a node has accepted. */
+  private Map<String, Object> delivered = Map.of();
+
+  TrialReporter(Session session, Rollout rollout, Optional<Counters> counters) {
+    this.session = session;
+    this.rollout = rollout;
+    this.counters = counters;
+    trial = new Trial(rollout.id(), rollout.attempt(), this::reportIfNeeded, session.log);
+    task =
+        new CoalescedTask(
+            session.background, session.clock, RETRY_DELAY_MS, () -> !claimReport() || send());
+  }
+
+  void update(Rollout latest) {
+    rollout = latest;
+  }
+
+  Offer offer() {
+    return new Offer(trial, rollout.candidates());
+  }
+
+  synchronized void resume() {
+    isOffered = true;
+    if (timer.isEmpty()) {
+      scheduleNextReport();
+    }
+    reportIfNeeded();
+  }
+
+  synchronized void pause() {
+    isOffered = false;
+    timer.ifPresent(Clock.Timer::cancel);
+    timer = Optional.empty();
+  }
+
+  void reportIfNeeded() {
+    if (needsReport()) {
+      task.request();
+    }
+  }
+
+  boolean reportsRegularly() {
+    return rollout.reportMs() > 0 && !trial.hasEnded();
+  }
+
+  synchronized boolean owesRejection() {
+    return trial.progress().phase() == Trial.Phase.REJECTED && !isDelivered(Trial.Phase.REJECTED);
+  }
+
+  /** Returns whether a node has accepted the report. */
+  boolean send() {
+    Optional<Map<String, Object>> accepted =
+        session.nodes.postToAny("/v1/watch/health", this::describe);
+    synchronized (this) {
+      if (accepted.isEmpty()) {
+        isDue = true;
+      } else if (!isDelivered(Trial.Phase.REJECTED) && !isDelivered(Trial.Phase.DROPPED)) {
+        delivered = accepted.get();
+      }
+    }
+    return accepted.isPresent();
+  }
+
+  private synchronized void scheduleNextReport() {
+    timer = Optional.empty();
+    if (isOffered && reportsRegularly() && !session.background.isStopped()) {
+      timer = Optional.of(session.clock.schedule(rollout.reportMs(), this::markDue));
+    }
+  }
+
+  private synchronized void markDue() {
+    isDue = true;
+    scheduleNextReport();
+    reportIfNeeded();
+  }
+
+  private synchronized boolean claimReport() {
+    boolean isNeeded = needsReport();
+    isDue = false;
+    return isNeeded;
+  }
+
+  private synchronized boolean needsReport() {
+    Trial.Phase phase = trial.progress().phase();
+    if (!isOffered || (rollout.reportMs() == 0 && phase != Trial.Phase.REJECTED)) {
+      return false;
+    }
+    if (!isDelivered(phase)) {
+      return true;
+    }
+    return !phase.isFinal() && (isDue || !Objects.equals(delivered.get("used"), trial.isUsed()));
+  }
+
+  private boolean isDelivered(Trial.Phase phase) {
+    return phase.status().equals(delivered.get("status"));
+  }
+
+  private Map<String, Object> describe() {
+    Trial.Progress progress = trial.progress();
+    Map<String, Object> report = session.identity.newReport();
+    report.put("rollout", trial.rolloutId);
+    report.put("attempt", trial.attempt);
+    report.put("status", progress.phase().status());
+    progress.reason().ifPresent(reason -> report.put("reason", reason));
+    report.put("used", trial.isUsed());
+    boolean isHealthy = progress.phase() == Trial.Phase.HEALTHY;
+    report.put("healthyMs", isHealthy ? session.clock.nowMs() - progress.sinceMs() : 0);
+    report.put("uptimeMs", session.uptimeMs());
+    Set<String> keys =
+        rollout.isHalted() ? session.store.usages.usedKeys() : rollout.candidates().keySet();
+    Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
+    counters.ifPresent(
+        work ->
+            report.put("counters", Map.of("before", work.before(), "since", work.since().get())));
+    return report;
+  }
+}

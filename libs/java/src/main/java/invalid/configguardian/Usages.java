@@ -1,0 +1,155 @@
+package invalid.configguardian;
+
+import invalid.configguardian.Integration.Use;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/** Records how the process uses its configs, and finds those that wait for a restart. */
+final class Usages {
+  /** This bounds the memory of a service that looks up keys from its input. */
+  private static final int MAX_MISSING_KEYS = 1000;
+
+  private static final int MAX_REPORTED_KEY_BYTES = 8192;
+  private static final Reading NEVER_READ = new Reading(null, null, null, -1);
+
+  /** A config was found to be pending at a time, after the read of a generation. */
+  private record Pending(long sinceMs, long readGeneration) {}
+
+  private final Map<String, Usage> byKey = new ConcurrentHashMap<>();
+  private final AtomicInteger missingKeyCount = new AtomicInteger();
+  private final Map<String, Pending> pendingByKey = new HashMap<>();
+  private volatile Map<String, Use> frameworkUses = Map.of();
+  private volatile boolean isStartupOver;
+
+  /** The reads and listeners of one config. */
+  final class Usage {
+    final AtomicInteger listenerCount = new AtomicInteger();
+    private final AtomicReference<Reading> lastRead = new AtomicReference<>(NEVER_READ);
+    private volatile boolean wasReadAfterStartup;
+
+    /** This is on the path of every read. It writes only when there is something new to record. */
+    void noteRead(Reading reading) {
+      if (!wasReadAfterStartup && isStartupOver) {
+        wasReadAfterStartup = true;
+      }
+      // A thread that was overtaken must not hide the read of a newer state.
+      Reading last = lastRead.get();
+      while (last.generation() < reading.generation()) {
+        if (lastRead.compareAndSet(last, reading) && reading.trial() != null) {
+          reading.trial().markUsed();
+        }
+        last = lastRead.get();
+      }
+    }
+
+    private boolean isLive() {
+      return wasReadAfterStartup || listenerCount.get() > 0;
+    }
+
+    private boolean isReadOnlyAtStartup() {
+      return !isLive() && lastRead.get().generation() != NEVER_READ.generation();
+    }
+  }
+
+  Usage of(String key) {
+    return byKey.computeIfAbsent(key, unused -> new Usage());
+  }
+
+  void noteRead(String key, Reading reading) {
+    if (reading.text() != null || byKey.containsKey(key) || admitMissingKey(key)) {
+      of(key).noteRead(reading);
+    }
+  }
+
+  private boolean admitMissingKey(String key) {
+    return Settings.KEY.matcher(key).matches()
+        && missingKeyCount.get() < MAX_MISSING_KEYS
+        && missingKeyCount.incrementAndGet() <= MAX_MISSING_KEYS;
+  }
+
+  void endStartup() {
+    isStartupOver = true;
+  }
+
+  void setFrameworkUses(Map<String, Use> uses) {
+    frameworkUses = uses;
+  }
+
+  /** Returns the configs that the process has read or bound. Only those can be suspects. */
+  Set<String> usedKeys() {
+    Set<String> keys = new HashSet<>(byKey.keySet());
+    keys.addAll(frameworkUses.keySet());
+    return keys;
+  }
+
+  /** Returns those of the keys that are startup configs, once the startup is over. */
+  List<String> startupKeys(Collection<String> keys) {
+    return isStartupOver ? limit(keys.stream().filter(this::isStartupConfig)) : List.of();
+  }
+
+  private boolean isStartupConfig(String key) {
+    Usage usage = byKey.get(key);
+    Use use = frameworkUses.get(key);
+    if (use == Use.STARTUP || use == Use.PENDING) {
+      return usage == null || !usage.isLive();
+    }
+    return use != Use.LIVE && usage != null && usage.isReadOnlyAtStartup();
+  }
+
+  /**
+   * Returns those of the keys that have been pending since a check at least {@code minAgeMs} ago.
+   */
+  synchronized List<String> pendingKeys(
+      Collection<String> keys, Store.State state, long nowMs, long minAgeMs) {
+    List<String> pendingKeys = new ArrayList<>();
+    for (String key : keys) {
+      Optional<Pending> pending = check(key, state, nowMs);
+      pendingByKey.compute(key, (unused, previous) -> pending.orElse(null));
+      if (pending.isPresent() && Math.max(0, nowMs - pending.get().sinceMs()) >= minAgeMs) {
+        pendingKeys.add(key);
+      }
+    }
+    return limit(pendingKeys.stream());
+  }
+
+  private Optional<Pending> check(String key, Store.State state, long nowMs) {
+    Usage usage = byKey.get(key);
+    Reading lastRead = usage == null ? NEVER_READ : usage.lastRead.get();
+    boolean isReadOutdated =
+        usage != null
+            && usage.isReadOnlyAtStartup()
+            && lastRead.generation() <= state.generation
+            && !Objects.equals(lastRead.text(), state.values.text(key));
+    if (!isReadOutdated && frameworkUses.get(key) != Use.PENDING) {
+      return Optional.empty();
+    }
+    Pending known = pendingByKey.get(key);
+    boolean isStillPending = known != null && known.readGeneration() == lastRead.generation();
+    return Optional.of(isStillPending ? known : new Pending(nowMs, lastRead.generation()));
+  }
+
+  /** Sorts the keys, and keeps as many as the nodes accept. */
+  private static List<String> limit(Stream<String> keys) {
+    List<String> accepted = new ArrayList<>();
+    int size = 0;
+    for (String key : keys.sorted().limit(Settings.MAX_KEYS).toList()) {
+      size += key.length();
+      if (size > MAX_REPORTED_KEY_BYTES) {
+        break;
+      }
+      accepted.add(key);
+    }
+    return accepted;
+  }
+}

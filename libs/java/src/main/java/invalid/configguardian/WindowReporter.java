@@ -1,0 +1,165 @@
+package invalid.configguardian;
+
+import invalid.configguardian.internal.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Reports the counters in a window: the time after a published change in which nodes watch an app.
+ */
+final class WindowReporter {
+  /** The content of a health event. */
+  private record WindowOffer(
+      long id,
+      long ageMs,
+      long changeIndex,
+      long changeAgeMs,
+      List<String> keys,
+      long reportMs,
+      Rollout.Periods periods,
+      long recentMs) {
+    static WindowOffer parse(Json json) {
+      return new WindowOffer(
+          json.get("id").asLong(),
+          json.get("ageMs").asLong(),
+          json.get("change").get("index").asLong(),
+          json.get("change").get("ageMs").asLong(),
+          json.get("keys").asStrings(),
+          Math.max(1, json.get("reportMs").asLong()),
+          Rollout.Periods.parse(json.get("counters")),
+          json.get("counters").get("recentMs").asLong());
+    }
+  }
+
+  private record Window(WindowOffer offer, Json before, Json recent, Supplier<Json> since) {}
+
+  private final Session session;
+  private final CoalescedTask task;
+
+  /** It stays after the instance has left, because it may get a place in the same window again. */
+  private Optional<Window> window = Optional.empty();
+
+  /** This is present while the instance has a place in the window. */
+  private Optional<Clock.Timer> timer = Optional.empty();
+
+  private long confirmedAtMs;
+
+  WindowReporter(Session session) {
+    this.session = session;
+    BooleanSupplier sendOnce =
+        () -> {
+          send();
+          // The next report includes the counts of a lost one, so it needs no retry.
+          return true;
+        };
+    task = new CoalescedTask(session.background, session.clock, 1000, sendOnce);
+  }
+
+  void handleEvent(String data) {
+    Json event = Json.parse(data);
+    session.acceptsUnreadKeys = event.get("acceptsUnreadKeys").isTrue();
+    if (event.get("window").isNull()) {
+      leave();
+    } else {
+      join(WindowOffer.parse(event.get("window")));
+    }
+  }
+
+  synchronized void confirm(long timeMs) {
+    confirmedAtMs = Math.max(confirmedAtMs, timeMs);
+  }
+
+  synchronized void leave() {
+    timer.ifPresent(Clock.Timer::cancel);
+    timer = Optional.empty();
+  }
+
+  void send() {
+    currentWindow()
+        .ifPresent(
+            current -> session.nodes.postToAny("/v1/watch/counters", () -> describe(current)));
+  }
+
+  private synchronized Optional<Window> currentWindow() {
+    boolean isConfirmed = session.clock.nowMs() - confirmedAtMs < Rollouts.MAX_UNCONFIRMED_MS;
+    return timer.isPresent() && isConfirmed ? window : Optional.empty();
+  }
+
+  private synchronized void join(WindowOffer offer) {
+    long nowMs = session.clock.nowMs();
+    Optional<Window> known = window.filter(current -> current.offer().id() == offer.id());
+    if (known.isEmpty()) {
+      leave();
+    }
+    window =
+        Optional.of(
+            known
+                .map(current -> update(current, offer, nowMs))
+                .orElseGet(() -> open(offer, nowMs)));
+    confirm(nowMs);
+    if (timer.isEmpty()) {
+      reportAndSchedule();
+    }
+  }
+
+  private Window open(WindowOffer offer, long nowMs) {
+    History history = session.history;
+    Sample split = history.at(nowMs - offer.ageMs());
+    long warmAtMs = session.startedAtMs + offer.periods().warmUpMs();
+    Json before =
+        history.count(Math.max(warmAtMs, split.atMs() - offer.periods().beforeMs()), split);
+    return new Window(offer, before, countRecent(offer, nowMs), history.countFrom(split, warmAtMs));
+  }
+
+  private Window update(Window current, WindowOffer offer, long nowMs) {
+    boolean hasNewChange = offer.changeIndex() != current.offer().changeIndex();
+    Json recent = hasNewChange ? countRecent(offer, nowMs) : current.recent();
+    return new Window(offer, current.before(), recent, current.since());
+  }
+
+  private Json countRecent(WindowOffer offer, long nowMs) {
+    Sample last = session.history.at(nowMs - offer.changeAgeMs());
+    return session.history.count(last.atMs() - offer.recentMs(), last);
+  }
+
+  private synchronized void onTimer() {
+    if (timer.isPresent() && !session.background.isStopped()) {
+      // This timer may have fired just as a new window replaced it, whose timer must not run too.
+      timer.get().cancel();
+      reportAndSchedule();
+    }
+  }
+
+  private void reportAndSchedule() {
+    timer =
+        Optional.of(session.clock.schedule(window.orElseThrow().offer().reportMs(), this::onTimer));
+    task.request();
+  }
+
+  private Map<String, Object> describe(Window current) {
+    List<String> keys = current.offer().keys();
+    Usages usages = session.store.usages;
+    Map<String, Object> report = session.identity.newReport();
+    report.put("window", current.offer().id());
+    report.put("change", current.offer().changeIndex());
+    report.put("uptimeMs", session.uptimeMs());
+    report.put("used", keys.stream().filter(usages.usedKeys()::contains).toList());
+    if (session.acceptsUnreadKeys) {
+      Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
+      Session.putUnlessEmpty(report, "startupKeys", usages.startupKeys(keys));
+    }
+    report.put(
+        "counters",
+        Map.of(
+            "before",
+            current.before(),
+            "recent",
+            current.recent(),
+            "since",
+            current.since().get()));
+    return report;
+  }
+}
