@@ -1,6 +1,10 @@
 import { chmodSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { JsonText, jsonText } from '@config-guardian/values';
+import {
+  maxCopiedBytesPerEntry,
+  maxCopiesPerEntry,
+} from '../../apps/server/src/content/configs/copies/copy-limits.rules';
 import { RawClient } from '../support/limits/raw-client';
 import { BenchCluster } from './bench-cluster';
 import { createBenchDirectory } from './bench-directory';
@@ -126,6 +130,28 @@ const rotations =
     return async () => `${(await Promise.all(times(concurrency, rotate))).length} rotations`;
   };
 
+/** Updates a config that is linked in many projects, and rotates its secret. Together, its copies fill one log entry. */
+const sharedWrites =
+  (consumers: number): Case =>
+  async (project) => {
+    const { client, projectId } = project;
+    const path = `/v1/projects/${projectId}`;
+    const textBytes = Math.floor(maxCopiedBytesPerEntry / consumers) - 100;
+    const contentOf = (letter: string): object => ({ password: { $secret: 's' }, text: letter.repeat(textBytes) });
+    await client.ok('PUT', `${path}/secrets/s`, { value: 'value' });
+    await createConfigs(project, 1, contentOf('a'));
+    for (let n = 0; n < consumers; n++) {
+      const { id } = await client.ok('POST', '/v1/projects', { name: `consumer-${n}-of-${consumers}` });
+      await client.ok('PUT', `${path}/shares/c0/${id}`);
+      await client.ok('PUT', `/v1/projects/${id}/links/c0`, { sourceProjectId: projectId });
+    }
+    return async () => {
+      await client.ok('PUT', `${path}/configs/c0`, { content: contentOf('b'), expectedVersion: 1 });
+      await client.ok('PUT', `${path}/secrets/s`, { value: 'another value' });
+      return '1 ordinary, 1 rotation';
+    };
+  };
+
 const cases: Readonly<Record<string, Case>> = {
   '10 addresses, as a baseline': addresses(10),
   '4,000 addresses': addresses(4_000),
@@ -151,6 +177,8 @@ const cases: Readonly<Record<string, Case>> = {
   ),
   'a secret in 1,000 configs of 16 kB': rotations(1_000, 16_000, 2),
   'a secret in 16 configs of 1 MB': rotations(16, 1_000_000, 2),
+  '200 copies of 84 kB': sharedWrites(maxCopiesPerEntry),
+  '16 copies of 1 MB': sharedWrites(16),
   'undo of 3 times 64,000 addresses': undoBelowTemporaryChanges(3, 64_000),
 };
 

@@ -64,6 +64,7 @@ import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
 import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
+import { shareSteps } from './golden-share-steps';
 
 const user = (userId: string, email = `${userId}@example.com`, isAdmin = false) => ({
   userId,
@@ -433,4 +434,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...requiredWorkSteps,
   ...rotationWorkSteps,
   ...teamAndCopySteps,
+  ...shareSteps,
 ];

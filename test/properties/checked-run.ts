@@ -40,7 +40,7 @@ export async function playCheckedRun(
   const node = new ProposingNode(undefined, (changes) => rows.findUnstorable(changes));
   const checker = new ProtectionChecker();
   let burstCount = 0;
-  if (list.length % 2 === 0) await setUpProtectedProject(node);
+  if (list.length % 2 === 0) await setUpProtectedProject(node, { hasConsumer: list.length % 4 === 0 });
   await new RandomRun(node, tally, choices).play(list, () => {
     // Each check scans the whole history, so long runs only check every tenth burst.
     if (++burstCount % 10 === 0 || burstCount < 10 || burstCount === list.length)

@@ -61,6 +61,7 @@ import { retentionGenerators } from './retention-generators';
 import { frequentRolloutGenerators, rolloutGenerators } from './rollout-generators';
 import { rotationGenerators } from './rotation-generators';
 import { secretReferenceFields, secretGenerators } from './secret-generators';
+import { frequentShareGenerators, shareGenerators, sharesConfigs } from './share-generators';
 import { frequentTokenGenerators, tokenGenerators } from './token-generators';
 import { teamGenerators } from './team-generators';
 import { delegationGenerators } from './delegation-generators';
@@ -138,6 +139,12 @@ const deletion = (context: GeneratorContext) => ({
   ifMatch: context.ifMatch('projects'),
 });
 
+/** A cluster that has shares no longer proposes the older versions of the command, which do not check for links. */
+function deletionWithoutShares(context: GeneratorContext): ReturnType<typeof deletion> {
+  const payload = deletion(context);
+  return sharesConfigs(context.state, payload.projectId) ? { ...payload, projectId: 'nothing' } : payload;
+}
+
 const projectRestores: readonly ProposalGenerator[] = [
   generatorFor(restoreProjectV2, (context) => ({ projectId: context.deletedId('projects') })),
   generatorFor(restoreProject, (context) => ({
@@ -166,8 +173,8 @@ const projects: readonly ProposalGenerator[] = [
     description: context.orNull(() => text(context.pick, 'words')),
     ...apiKeyFields(context),
   })),
-  generatorFor(hardDeleteProject, deletion),
-  generatorFor(deleteProject, deletion),
+  generatorFor(hardDeleteProject, deletionWithoutShares),
+  generatorFor(deleteProject, deletionWithoutShares),
   generatorFor(deleteProjectV3, deletion),
   ...projectRestores,
   generatorFor(regenerateApiKey, (context) => ({
@@ -361,6 +368,7 @@ export const generators: readonly ProposalGenerator[] = [
   ...retentionGenerators,
   ...secretGenerators,
   ...rotationGenerators,
+  ...shareGenerators,
   ...clusterGenerators,
   ...removalGenerators,
   ...changesets,
@@ -378,6 +386,7 @@ export const weightedGenerators: readonly ProposalGenerator[] = [
   ...frequentWebhookGenerators,
   ...frequentTokenGenerators,
   ...frequentAccountGenerators,
+  ...Array.from({ length: 3 }, () => frequentShareGenerators).flat(),
   ...secretGenerators,
   ...Array.from({ length: 4 }, () => frequentChangeRequestGenerators).flat(),
   ...Array.from({ length: 3 }, () => frequentRolloutGenerators).flat(),

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
 import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
 import { sampleUnlessNightly } from '../support/runner/cases';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
@@ -152,6 +153,20 @@ describe('the invariants', () => {
       'a pending value of a closed change request',
       'pending values exist',
       ({ machine }) => void machine.state.table('change_requests').remove('pending'),
+    ],
+    [
+      'a copy that missed a change of its source',
+      'a copy equals',
+      ({ machine }) => {
+        const source = machine.state.of(configs).get('shares-owner', 'kafka');
+        machine.state.table(configs.name).set({ ...source!, content: '"newer"' });
+      },
+    ],
+    [
+      'a consumer that needs more approvals than its source',
+      'a source needs',
+      ({ machine }) =>
+        void machine.state.table('protections').set({ projectId: 'shares-billing', approvals: 2, modIndex: 1 }),
     ],
   ];
 

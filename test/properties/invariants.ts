@@ -12,6 +12,7 @@ import { schemas } from '../../apps/server/src/content/schemas/schemas.table';
 import { users } from '../../apps/server/src/access/users/users.table';
 import { environments, projects } from '../../apps/server/src/access/projects/projects.table';
 import { rolloutInvariants } from './rollout-invariants';
+import { shareInvariants } from './share-invariants';
 
 /** A state machine and the result of every entry applied to it. */
 export interface MachineHistory {
@@ -178,7 +179,7 @@ function storedOutcomeOf(changes: AppliedEntry['changes']): Outcome | undefined 
   return outcomeRow && (JSON.parse(outcomeRow.outcome) as Outcome);
 }
 
-/** Every item that is not a no-op has its revision in the same entry, and the entry has no other revisions. */
+/** Every item that is not a no-op has its revision in the same entry, and the entry's other revisions are copies. */
 function checkAtomicChangesets({ applied }: MachineHistory): string[] {
   return applied.flatMap(({ index, changes }) => {
     const rowsOf = <Row>(name: string): readonly Row[] =>
@@ -188,7 +189,8 @@ function checkAtomicChangesets({ applied }: MachineHistory): string[] {
       json(rows.map((row) => `${configName(row)} ${row.version}`).sort());
     const all = rowsOf<ChangesetItemEntity>('changeset_items');
     const changing = all.filter(({ version, previousVersion }) => version !== previousVersion);
-    const [items, revisions] = [formatVersions(changing), formatVersions(rowsOf('config_revisions'))];
+    const ownRevisions = rowsOf<ConfigRevisionEntity>('config_revisions').filter((row) => !row.sourceProjectId);
+    const [items, revisions] = [formatVersions(changing), formatVersions(ownRevisions)];
     // Only an expiry may be empty, if it has nothing to restore.
     const isExpiry = rowsOf<{ type: string }>('request_events').some(
       ({ type }) => type === 'ended' || type === 'failed',
@@ -291,6 +293,7 @@ export const invariants: Readonly<Record<string, (history: MachineHistory) => re
   'each command has one outcome and one audit record, and changes no rows if rejected': checkExactlyOnce,
   'a changeset is atomic': checkAtomicChangesets,
   ...rolloutInvariants,
+  ...shareInvariants,
   'the running hash is the hash of the rows': checkStateHash,
   'every row names the entry that last changed it': checkModIndexes,
 };

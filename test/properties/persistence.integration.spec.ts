@@ -16,7 +16,7 @@ import { historyOf } from './invariants';
 import { Pick } from './pick';
 import { bursts, emptyTally, RandomRun } from './random-run';
 import { redactedRow } from '../support/changes/redactions';
-import type { ContentRemovalEntity } from '../../apps/server/src/changes/retention/retention.entity';
+import type { ContentRemovalEntity, CopyErasureEntity } from '../../apps/server/src/changes/retention/retention.entity';
 
 const numRuns = cases(3);
 const registry = createRegistry();
@@ -73,7 +73,13 @@ function historyRows(node: ProposingNode): Readonly<Record<string, readonly stri
   const tables = registry.tables.filter(({ kind }) => kind === 'history').map(({ name }) => name);
   const oldest = node.machine.position.index - windowLength;
   const isKept = (table: string, row: { readonly index: number }) => table !== 'command_outcomes' || row.index > oldest;
-  const removals = historyOf<ContentRemovalEntity>(node, 'content_removals');
+  const copyRemovals = historyOf<CopyErasureEntity>(node, 'copy_erasures').map((erasure): ContentRemovalEntity => ({
+    ...erasure,
+    reason: 'erased',
+    itemIndexes: '[]',
+    environmentIds: '[]',
+  }));
+  const removals = [...historyOf<ContentRemovalEntity>(node, 'content_removals'), ...copyRemovals];
   const deletedComments = new Set(
     historyOf<{ commentIndex: number }>(node, 'comment_removals').map(({ commentIndex }) => commentIndex),
   );

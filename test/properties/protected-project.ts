@@ -10,14 +10,16 @@ import { createSchema } from '../../apps/server/src/content/schemas/commands/cre
 import { createFirstAdmin } from '../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import type { ProposingNode } from '../support/storage/proposing-node';
+import { linkConfig } from '../../apps/server/src/content/shares/commands/link-config.command';
+import { shareConfig } from '../../apps/server/src/content/shares/commands/share-config.command';
 
 const userIds = ['ann', 'ben', 'cat', 'dan'] as const;
 
 /**
  * Sets up a state that random commands rarely reach: a cluster version that supports change requests, and a protected
- * project whose members can approve.
+ * project whose members can approve. With `hasConsumer`, another protected project links one of its configs.
  */
-export async function setUpProtectedProject(node: ProposingNode): Promise<void> {
+export async function setUpProtectedProject(node: ProposingNode, { hasConsumer = false } = {}): Promise<void> {
   let count = 0;
   async function run<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
@@ -49,4 +51,11 @@ export async function setUpProtectedProject(node: ProposingNode): Promise<void> 
   for (const name of ['a', 'a.b', 'B'])
     await run(createConfig, { projectId: 'guarded', key: name, ...validatedFields });
   await run(setProtection, { projectId: 'guarded', approvals: 1, undoHours: 24, emergency: 'admin' });
+  if (!hasConsumer) return;
+  const consumer = { projectId: 'consumer', name: 'consumer', description: null };
+  await run(createProject, { ...consumer, apiKeyHash: 'key of consumer', apiKeyHint: 'hint' });
+  await run(shareConfig, { projectId: 'guarded', key: 'B', consumerId: 'consumer' });
+  const comparison = { isSameValue: false, checkedIndex: 0 };
+  await run(linkConfig, { projectId: 'consumer', key: 'B', sourceProjectId: 'guarded', ...comparison });
+  await run(setProtection, { projectId: 'consumer', approvals: 1, undoHours: 24, emergency: 'editor' });
 }

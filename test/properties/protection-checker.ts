@@ -59,6 +59,7 @@ const recordsEmergency = (changes: readonly RowChange[]): boolean =>
     ({ table, after }) =>
       table.name === 'change_requests' && typeof (after as Row | undefined)?.['emergency'] === 'string',
   );
+const isCopyChange = ({ before, after }: RowChange): boolean => 'sourceProjectId' in (after ?? before ?? {});
 const contentOf = ({ title, note, items = [] }: Command['payload']): string =>
   json([
     title,
@@ -105,7 +106,9 @@ export class ProtectionChecker {
     const isRotation = ({ before, after }: RowChange): boolean =>
       ['secret.put', 'secret.undo'].includes(command.type) &&
       valueOf(before as Row | undefined) === valueOf(after as Row | undefined);
-    const configs = changes.filter((change) => change.table.name === 'configs' && !isRotation(change));
+    const written = changes.filter((change) => change.table.name === 'configs' && !isRotation(change));
+    const configs = written.filter((change) => !isCopyChange(change));
+    for (const change of written.filter(isCopyChange)) this.#checkCopy(index, command, change, changes);
     const isProtected = ({ before, after }: RowChange): boolean =>
       this.#find('protections', (after ?? before) as Row) !== undefined;
     const protectedChanges = configs.filter(isProtected);
@@ -128,6 +131,33 @@ export class ProtectionChecker {
       if (after) rows.set(key, after as Row);
       else rows.delete(key);
     }
+  }
+
+  #checkCopy(index: number, command: Command, change: RowChange, changes: readonly RowChange[]): void {
+    const isProtected = this.#find('protections', (change.after ?? change.before) as Row) !== undefined;
+    const fault = isProtected ? this.#findCopyFault(command, change, changes) : undefined;
+    if (fault) this.faults.push(`${index}: ${command.type} changed the copy ${change.key}: ${fault}`);
+    this.#remember(command, change, 'copied');
+  }
+
+  /** A protected project's copy is linked by two people, follows a protected source, and is deleted in an emergency. */
+  #findCopyFault(command: Command, change: RowChange, changes: readonly RowChange[]): string | undefined {
+    const copy = change.after as Row | undefined;
+    if (!copy) {
+      const reason = this.#checkEmergency(command, [change], changes);
+      return reason === 'urgent' ? undefined : reason;
+    }
+    const source = { projectId: copy['sourceProjectId'] };
+    const approvalsOf = (row: Row): number => Number(this.#find('protections', row)?.['approvals'] ?? 0);
+    if (approvalsOf(source) < approvalsOf(copy)) return 'its source needs fewer approvals';
+    const sourceKey = joinKey(source.projectId, copy['key']);
+    if (command.type === 'link.create') {
+      const share = this.#rows.get('config_shares')?.get(joinKey(sourceKey, copy['projectId']));
+      return share && share['createdBy'] !== command.actor ? undefined : 'one person linked it';
+    }
+    // The change of the source is checked like that of any other protected config.
+    const sourceChange = changes.find(({ table, key }) => table.name === 'configs' && key === sourceKey);
+    return valueOf(sourceChange?.after as Row | undefined) === valueOf(copy) ? undefined : 'its source did not change';
   }
 
   /** Classifies a changeset that is authorized as a whole. Any result other than a `Reason` describes a violation. */

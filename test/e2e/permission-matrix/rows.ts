@@ -8,6 +8,7 @@ import { rolloutRows, rolloutRowsForApiTokens } from './rollout-rows';
 import { row } from './row';
 import * as may from './rules';
 import { schemaRows } from './schema-rows';
+import { shareRows } from './share-rows';
 import { teamRows } from './team-rows';
 import { webhookRows } from './webhook-rows';
 
@@ -380,6 +381,7 @@ export const rows: Readonly<Record<string, Row>> = {
   ...webhookRows,
   ...changeRequestRows,
   ...rolloutRows,
+  ...shareRows,
   ...retention,
   ...cluster,
   ...others,

@@ -90,6 +90,14 @@ const blockedByState: readonly Case[] = [
       if (response.status !== 201) return response;
     }
   }),
+  conflict('protecting a project that links an unprotected config', 'source-less-protected', async (shop) => {
+    const { id } = await shop.world.aProject();
+    await shop.asAdmin('put', shop.projectPath(`/shares/${shop.key}/${id}`)).expect(200);
+    await shop.asAdmin('put', `/v1/projects/${id}/links/${shop.key}`, { sourceProjectId: shop.project.id }).expect(200);
+    const response = await shop.asAdmin('put', `/v1/projects/${id}/protection`, { approvals: 1 });
+    await shop.asAdmin('delete', shop.projectPath(`/shares/${shop.key}/${id}?confirm=true`)).expect(204);
+    return response;
+  }),
   conflict('deleting a schema in use', 'schema-in-use', (shop) =>
     shop.asAdmin('delete', `/v1/schemas/${shop.schema.id}`),
   ),

@@ -17,7 +17,7 @@ import { longStages, Rollouts } from '../../support/delivery/rollouts';
 import { downloadBackup, tablesContaining } from '../../support/storage/stored-values';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
 import { aWorld, unique } from '../../support/node/world';
-import type { TestSchema, World } from '../../support/node/world';
+import type { TestProject, TestSchema, World } from '../../support/node/world';
 
 const engines = {
   raft: {},
@@ -453,6 +453,41 @@ describe.each(sample)('retention with CONSENSUS=%s', (engine) => {
       const rollback = restored.as(admin, 'post', `${menu.path}/rollback`);
       expectProblem(await rollback.send({ targetVersion: 1, expectedVersion: 3 }), 410, 'version-gone');
       expect((await restored.as(admin, 'get', '/v1/audit/verify')).body).toMatchObject({ valid: true });
+    } finally {
+      await restored.close();
+    }
+  });
+
+  it('erases a shared version in current and former consumers, and restores their links from a backup', async () => {
+    const leaked = unique('leaked-in-copies');
+    const [current, former] = [await world.aProject(), await world.aProject()];
+    const key = menu.path.split('/').at(-1);
+    for (const { id } of [current, former]) {
+      await world.asAdmin('put', `${projectPath()}/shares/${key}/${id}`).expect(200);
+      const link = world.asAdmin('put', `/v1/projects/${id}/links/${key}`);
+      await link.send({ sourceProjectId: menu.project.id }).expect(200);
+    }
+    await write({ password: leaked });
+    await world.asAdmin('delete', `/v1/projects/${former.id}/links/${key}?confirm=true`).expect(204);
+    await write({ n: 3 });
+    expect((await erase([2]).expect(200)).body.remainingCopies).toEqual([]);
+    const { file, text } = await downloadBackup(world.url, `Bearer ${world.admin.accessToken}`);
+    expect(text).toContain(current.id);
+    expect(text).not.toContain(leaked);
+
+    const restored = await aWorld(engines[engine]);
+    try {
+      await restored.asAdmin('post', '/v1/cluster/restore').type('application/gzip').send(file).expect(200);
+      const admin = await restored.logIn(world.admin.email, world.admin.password);
+      await restored
+        .as(admin, 'put', menu.path)
+        .send({ content: { n: 4 }, expectedVersion: 3 })
+        .expect(200);
+      const revisionsIn = async ({ id }: TestProject) =>
+        (await restored.as(admin, 'get', `/v1/projects/${id}/configs/${key}/revisions`).expect(200)).body.items;
+      const firstTwo = [{ contentRemoved: 'erased', source: { version: 2 } }, { content: { n: 1 } }];
+      expect(await revisionsIn(current)).toMatchObject([{ content: { n: 4 } }, { content: { n: 3 } }, ...firstTwo]);
+      expect(await revisionsIn(former)).toMatchObject([{ operation: 'delete' }, ...firstTwo]);
     } finally {
       await restored.close();
     }

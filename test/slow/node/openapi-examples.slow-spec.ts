@@ -65,6 +65,14 @@ async function addEnvironments(): Promise<void> {
   scene.path['projectId'] = productionId;
 }
 
+async function shareFromAnotherProject(): Promise<void> {
+  const owner = await world.aProject();
+  const { key } = await world.aConfig(owner, await world.aSchema());
+  await world.asAdmin('put', `/v1/projects/${owner.id}/shares/${key}/${scene.project.id}`).expect(200);
+  scene.path['key'] = key;
+  scene.values.OWNER_ID = owner.id;
+}
+
 async function startSecondNode(): Promise<void> {
   const raftAddress = `127.0.0.1:${await freePort()}`;
   secondNode = await NodeProcess.onTestServer(secondDataDir, {
@@ -122,6 +130,7 @@ const preparations: Readonly<Record<string, readonly Step[]>> = {
     () => scene.run('updateConfig', { content: { host: { $secret: 'db-password' }, port: 5432 } }),
   ],
   undoSecret: ['putSecret', () => scene.run('putSecret', { value: 'another', keepPrevious: true })],
+  linkConfig: [shareFromAnotherProject],
 
   'createChangeset: Roll back': ['updateConfig'],
   'createChangeset: Undo, with the items from its preview': [

@@ -1,6 +1,5 @@
 import type { ChangesetItemEntity } from '../../../apps/server/src/changes/changesets/tables/changeset-item.entity';
-import { changesetItems } from '../../../apps/server/src/changes/changesets/tables/changesets.table';
-import { configs } from '../../../apps/server/src/content/configs/tables/configs.table';
+import { configs, removedVersions } from '../../../apps/server/src/content/configs/tables/configs.table';
 import { deletions } from '../../../apps/server/src/storage/consensus/deletions/deletions.table';
 import type { Envelope } from '../../../apps/server/src/storage/consensus/envelope';
 import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
@@ -17,10 +16,6 @@ type Result = Readonly<Record<string, unknown>>;
 type ExpectedEvents = readonly string[] | ((result: Result, applied: AppliedEntry) => readonly string[]);
 
 const projectOf = (item: object | undefined): string => (item as ChangesetItemEntity).projectId;
-const createdVersion = (item: object | undefined): boolean => {
-  const { version, previousVersion } = item as ChangesetItemEntity;
-  return version !== previousVersion;
-};
 const repeatEvent = (count: unknown, type: string): string[] => Array.from({ length: Number(count) }, () => type);
 /** The number of roles that a command removed, in a project and its environments. */
 const revokedRoles = ({ changes }: AppliedEntry): number =>
@@ -31,6 +26,21 @@ const affectedProjects = ({ changes }: AppliedEntry): number =>
     .length;
 const createdProjects = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, before }) => table.name === projects.name && !before).length;
+const configChanges = ({ changes }: AppliedEntry): AppliedEntry['changes'] =>
+  changes.filter(({ table }) => table.name === configs.name);
+/** One event for each copy that a command wrote. */
+const copyEvents = (applied: AppliedEntry): string[] =>
+  configChanges(applied)
+    .filter(({ before, after }) => 'sourceProjectId' in (after ?? before ?? {}))
+    .map(({ before, after }) => (!before ? 'config.created' : after ? 'config.updated' : 'config.deleted'));
+/** One event per project, however many of its configs and copies changed. */
+const bundledEvents = (applied: AppliedEntry): string[] => {
+  const projectIds = new Set(configChanges(applied).map(({ before, after }) => projectOf(after ?? before)));
+  return repeatEvent(projectIds.size, 'configs.changed');
+};
+/** Each project that has an erased version, its own or a copy, has a row in this table. */
+const erasedProjects = ({ changes }: AppliedEntry): number =>
+  changes.filter(({ table }) => table.name === removedVersions.name).length;
 const createdUsers = ({ changes }: AppliedEntry): number =>
   changes.filter(({ table, before, after }) => table.name === users.name && !before && after).length;
 const endedSessions = ({ changes }: AppliedEntry): number =>
@@ -72,6 +82,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'safeguards.set',
   'retention.set',
   'retention.prune',
+  'share.create',
   'secret.delete',
   'secret.reseal',
   'secret.purge-kept',
@@ -144,30 +155,18 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'schema.restore': ['schema.restored'],
   'schema.hold': ['schema.held'],
   'config.create': ['config.created'],
-  'config.update': ['config.updated'],
-  'config.rollback': ['config.rolled-back'],
+  'config.update': (_result, applied) => [...copyEvents(applied), 'config.updated'],
+  'config.rollback': (_result, applied) => [...copyEvents(applied), 'config.rolled-back'],
   'config.delete': ['config.deleted'],
   'comment.delete': ['comment.deleted'],
-  'config.erase': ['config.versions-erased'],
+  'config.erase': (_result, applied) => repeatEvent(erasedProjects(applied), 'config.versions-erased'),
   // The configs that reference the secret change together.
-  'secret.put': (_result, { changes }) => [
-    'secret.put',
-    ...(changes.some(({ table }) => table.name === configs.name) ? ['configs.changed'] : []),
-  ],
-  'secret.undo': (_result, { changes }) => [
-    'secret.put',
-    ...(changes.some(({ table }) => table.name === configs.name) ? ['configs.changed'] : []),
-  ],
-  // One event per project, however many of its configs changed.
-  'changeset.apply': (_result, { changes }) =>
-    Array.from(
-      new Set(
-        changes.flatMap(({ table, after }) =>
-          table.name === changesetItems.name && createdVersion(after) ? [projectOf(after)] : [],
-        ),
-      ),
-      () => 'configs.changed',
-    ),
+  'secret.put': (_result, applied) => ['secret.put', ...bundledEvents(applied)],
+  'secret.undo': (_result, applied) => ['secret.put', ...bundledEvents(applied)],
+  'changeset.apply': (_result, applied) => bundledEvents(applied),
+  'share.delete': (_result, applied) => copyEvents(applied),
+  'link.create': (_result, applied) => copyEvents(applied),
+  'link.delete': ['config.deleted'],
   // These emit only `rollout.changed`.
   'rollout.start': [],
   'rollout.control': [],

@@ -120,6 +120,24 @@ describeUnless(withoutRedis, "a node's Redis mirror", () => {
     return body.index !== null && body.behindMs === 0;
   };
 
+  it('mirrors the copy of a shared config, except while its project is deleted', async () => {
+    const { key } = await world.aConfig(project, schema);
+    const { id } = await world.aProject();
+    await world.asAdmin('put', `/v1/projects/${project.id}/shares/${key}/${id}`).expect(200);
+    await world.asAdmin('put', `/v1/projects/${id}/links/${key}`).send({ sourceProjectId: project.id }).expect(200);
+    await change(key, 1, 2);
+    await eventually(async () => (await mirrored(key, id))['content'] === '{"port":2}');
+
+    await world.asAdmin('delete', `/v1/projects/${id}`).expect(204);
+    await eventually(async () => (await mirrored(key, id))['content'] === undefined && (await isInSync()));
+    await change(key, 2, 3);
+    await eventually(async () => (await mirrored(key))['version'] === '3' && (await isInSync()));
+    expect(await mirrored(key, id)).toEqual({});
+
+    await world.asAdmin('post', `/v1/projects/${id}/restore`).send({}).expect(200);
+    await eventually(async () => (await mirrored(key, id))['content'] === '{"port":3}');
+  });
+
   it('stores each value exactly as written', async () => {
     const { key, canonical } = await world.aConfigWithEveryNotation(project);
     await eventually(async () => (await mirrored(key))['version'] === '1');

@@ -26,6 +26,7 @@ import type { ComparedSide, SideContents } from './compared-sides';
 import { ComparedSides } from './compared-sides';
 import type { ComparedConfigDto, CompareQuery } from './comparison.dto';
 import { fieldJobs } from './differing-fields';
+import { secretsProjectOf } from '../../content/secret-values/secret.rules';
 
 type ComparedConfig = Omit<ComparedConfigDto, 'changes' | 'fields'> & {
   readonly changes: JsonText;
@@ -76,7 +77,8 @@ export class ComparisonService {
     context: RequestContext,
   ): AsyncGenerator<SearchResult<ComparedConfig>, void> {
     const slicer = new TimeSlicer();
-    const changedSecretsIn = await this.#findChangedSecrets(left, right, context);
+    // A copy references the secrets of its owner.
+    const changedSecretsByProject = new Map<string, ChangedSecretsLookup>();
     const { limit, key, differing = false, markRemoved = false, fields: listsFields = false } = query;
     let { after } = query;
     for (let batchSize = limit + 1; ; batchSize = Math.min(2 * batchSize, maxKeysPerBatch)) {
@@ -91,6 +93,10 @@ export class ComparisonService {
         const leftContents = await this.sides.contentsOf(left, leftEntries, markRemoved);
         const rightContents = await this.sides.contentsOf(right, rightEntries, markRemoved);
         for (const pair of batch) {
+          const ownerId = secretsProjectOf(pair.right ?? right);
+          const changedSecretsIn =
+            changedSecretsByProject.get(ownerId) ?? (await this.#findChangedSecrets(ownerId, left, right, context));
+          changedSecretsByProject.set(ownerId, changedSecretsIn);
           const item = await this.#compare(
             pair,
             { side: left, contents: leftContents },
@@ -111,13 +117,14 @@ export class ComparisonService {
 
   /** Each project has its own secrets, so only two points in time of one project are comparable. */
   async #findChangedSecrets(
+    projectId: string,
     left: ComparedSide,
     right: ComparedSide,
     { deadline }: RequestContext,
   ): Promise<ChangedSecretsLookup> {
     if (left.projectId !== right.projectId) return noChangedSecrets;
     const indexes = [left, right].map(({ pointInTime }) => pointInTime?.index ?? Infinity);
-    const range = { projectId: left.projectId, after: Math.min(...indexes), upTo: Math.max(...indexes) };
+    const range = { projectId, after: Math.min(...indexes), upTo: Math.max(...indexes) };
     return findChangedSecrets(this.consensus, this.log, range, deadline);
   }
 

@@ -7,7 +7,7 @@ import { Public } from '../../../storage/consensus/access.decorators';
 import { IsStringUpTo } from '../../../common/http/validation/bounds';
 import { SsoSignInService } from './sso-sign-in.service';
 
-class LinkDto {
+class LinkAccountDto {
   @IsStringUpTo(128)
   readonly password: string;
 }
@@ -36,7 +36,11 @@ export class SsoSignInController {
   @Post('link')
   @HttpCode(200)
   @NoStore()
-  link(@Body() { password }: LinkDto, @Req() request: ContextRequest, @Res({ passthrough: true }) response: Response) {
+  link(
+    @Body() { password }: LinkAccountDto,
+    @Req() request: ContextRequest,
+    @Res({ passthrough: true }) response: Response,
+  ) {
     return this.signIn.link(password, request, response);
   }
 }

@@ -1,0 +1,140 @@
+import type { Test } from 'supertest';
+import { eventually } from '../../support/common/eventually';
+import { EventStream } from '../../support/delivery/event-stream';
+import { Rollouts } from '../../support/delivery/rollouts';
+import { expectProblem } from '../../support/http/problem';
+import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
+import { sharedWorld } from '../../support/runner/shared-node';
+
+let world: World;
+let schema: TestSchema;
+let platform: TestProject;
+let shop: TestProject;
+/** Each of them is an admin of only one of the two projects. */
+let platformAdmin: Session;
+let shopAdmin: Session;
+
+const content = { brokers: 'kafka-1', password: { $secret: 'token' } };
+const pathOf = ({ id }: TestProject, path: string): string => `/v1/projects/${id}/${path}`;
+const inPlatform = (method: 'get' | 'put' | 'post' | 'delete', path: string): Test =>
+  world.as(platformAdmin, method, pathOf(platform, path));
+const inShop = (method: 'get' | 'put' | 'post' | 'delete', path: string): Test =>
+  world.as(shopAdmin, method, pathOf(shop, path));
+const read = (path: string): Test => world.http('get', path).set('X-API-Key', shop.apiKey);
+const share = (key: string): Test => inPlatform('put', `shares/${key}/${shop.id}`);
+const link = (key: string): Test => inShop('put', `links/${key}`).send({ sourceProjectId: platform.id });
+const itemsOf = async (request: Test) => (await request.expect(200)).body.items;
+
+beforeAll(async () => {
+  world = await sharedWorld();
+  schema = await world.aSchema({});
+  [platform, shop] = [await world.aProject(), await world.aProject()];
+  [platformAdmin, shopAdmin] = [await world.aMember(platform, 'admin'), await world.aMember(shop, 'admin')];
+  await inPlatform('put', 'secrets/token').send({ value: 'shared' }).expect(200);
+  await inShop('put', 'secrets/token').send({ value: 'own' }).expect(200);
+});
+
+it("serves a linked config with the owner's secret under the consumer's API key, until it is unshared", async () => {
+  await world.aConfig(platform, schema, 'kafka', content);
+  expectProblem(await link('kafka'), 404, 'share-not-found');
+  const consumer = { projectId: shop.id, projectName: shop.name, environment: null };
+  const source = { projectId: platform.id, projectName: platform.name, environment: null, version: 1 };
+  expect((await share('kafka').expect(200)).body).toMatchObject({ key: 'kafka', consumer, isLinked: false });
+  expect(await itemsOf(inShop('get', 'links'))).toMatchObject([{ key: 'kafka', source, isLinked: false }]);
+  await link('kafka').expect(200);
+  expect(await itemsOf(inPlatform('get', 'shares?key=kafka'))).toMatchObject([{ consumer, isLinked: true }]);
+  const { body: copy } = await inShop('get', 'configs/kafka').expect(200);
+  expect(copy).toMatchObject({ content, source });
+  await eventually('the clock has advanced', () => Date.now() > Date.parse(copy.updatedAt));
+  expect(await itemsOf(inShop('get', 'secrets'))).toMatchObject([{ name: 'token', usedBy: [], namedBy: [] }]);
+
+  const first = await read('/v1/read/kafka').expect(200);
+  expect(first.text).toContain('"password":"shared"');
+  const stream = await EventStream.open(`${world.url}/v1/watch`, { headers: { 'X-API-Key': shop.apiKey } });
+  const waitFor = (text: string) => stream.until(text, () => JSON.stringify(stream.events).includes(text));
+  try {
+    await inPlatform('put', 'secrets/token').send({ value: 'rotated' }).expect(200);
+    await waitFor('"password":"rotated"');
+    const second = await read('/v1/read/kafka').set('If-None-Match', String(first.headers['etag'])).expect(200);
+    expect(second.text).toContain('"password":"rotated"');
+    const spring = world.http('get', '/spring/kafka/default').auth('shop', shop.apiKey);
+    expect((await spring.expect(200)).text).toContain('"password":"rotated"');
+    const comparison = world.as(shopAdmin, 'get', `/v1/compare?left=${shop.id}@${copy.updatedAt}&right=${shop.id}`);
+    expect(await itemsOf(comparison)).toMatchObject([{ key: 'kafka', changedSecrets: ['token'] }]);
+
+    await inPlatform('delete', `shares/kafka/${shop.id}?confirm=true`).expect(204);
+    await waitFor('"deleted"');
+  } finally {
+    stream.close();
+  }
+  expectProblem(await read('/v1/read/kafka'), 404, 'config-not-found');
+  const summaries = (await itemsOf(world.as(shopAdmin, 'get', `/v1/audit?projectId=${shop.id}&limit=4`))).map(
+    ({ summary }: { summary: string }) => summary,
+  );
+  expect(summaries).toEqual([
+    `stop sharing config kafka with ${shop.name}`,
+    'put secret token',
+    `link config kafka from ${platform.name}`,
+    `share config kafka with ${shop.name}`,
+  ]);
+  const linkRecords = world.as(platformAdmin, 'get', `/v1/audit?projectId=${platform.id}&command=link`);
+  expect(await itemsOf(linkRecords)).toMatchObject([{ outcome: 'applied', actorId: shopAdmin.userId }]);
+});
+
+it("shows the source's change in the consumer's history, where only its author can undo it", async () => {
+  await world.aConfig(platform, schema, 'pool', { size: 1 });
+  await share('pool').expect(200);
+  await link('pool').expect(200);
+  const { body: linked } = await inShop('get', 'configs/pool').expect(200);
+  await eventually('the clock has advanced', () => Date.now() > Date.parse(linked.updatedAt));
+  const update = { content: { size: 2 }, expectedVersion: 1, note: 'More load.' };
+  const { body: changed } = await inPlatform('put', 'configs/pool').send(update).expect(200);
+  expect((await itemsOf(inShop('get', 'configs/pool/revisions?changes=true')))[0]).toMatchObject({
+    changes: [{ pointer: '/size', before: 1, after: 2 }],
+    createdByName: platformAdmin.email,
+    note: 'More load.',
+    source: { projectId: platform.id, version: 2 },
+  });
+  expect((await inShop('get', `configs/pool?at=${linked.updatedAt}`)).body.source).toMatchObject({ version: 1 });
+
+  const undoPath = `/v1/activity/${changed.modIndex}/undo`;
+  expectProblem(await world.as(shopAdmin, 'post', undoPath), 409, 'config-linked');
+  expectProblem(await inShop('put', 'configs/pool').send({ content, expectedVersion: 2 }), 409, 'config-linked');
+  const rollback = inShop('post', 'configs/pool/rollback').send({ targetVersion: 1, expectedVersion: 2 });
+  expectProblem(await rollback, 409, 'config-linked');
+  const { body: proposal } = await world.as(platformAdmin, 'post', undoPath).expect(200);
+  const undo = { title: 'Undo', items: proposal.items, reverts: changed.modIndex };
+  await world.as(platformAdmin, 'post', '/v1/changesets').send(undo).expect(201);
+  expect((await inShop('get', 'configs/pool')).body).toMatchObject({ content: { size: 1 }, version: 3 });
+});
+
+it('links an existing config once both resolve to the same bytes', async () => {
+  await inPlatform('put', 'secrets/dsn').send({ value: 'one' }).expect(200);
+  await inShop('put', 'secrets/old-dsn').send({ value: 'another' }).expect(200);
+  await world.aConfig(platform, schema, 'sentry', { $secret: 'dsn' });
+  await world.aConfig(shop, schema, 'sentry', { $secret: 'old-dsn' });
+  await share('sentry').expect(200);
+  expectProblem(await link('sentry'), 409, 'link-conflict');
+  await inShop('put', 'secrets/old-dsn').send({ value: 'one' }).expect(200);
+  await link('sentry').expect(200);
+  await inShop('delete', 'secrets/old-dsn').expect(204);
+  expect((await read('/v1/read/sentry').expect(200)).text).toContain('"one"');
+});
+
+it('deletes a copy that is in use only after a confirmation', async () => {
+  await world.aConfig(platform, schema, 'limits');
+  await share('limits').expect(200);
+  await link('limits').expect(200);
+  const rollouts = new Rollouts(world, shop);
+  try {
+    await rollouts.connect({ instance: 'shop-1', keys: 'limits' });
+    expect((await inShop('delete', 'links/limits?dryRun=true').expect(200)).body).toMatchObject({ instances: 1 });
+    expectProblem(await inShop('delete', 'links/limits'), 409, 'config-in-use');
+    expectProblem(await inPlatform('delete', `shares/limits/${shop.id}`), 409, 'config-in-use');
+    expectProblem(await inPlatform('delete', 'configs/limits?dryRun=true'), 409, 'config-linked');
+    await inShop('delete', 'links/limits?confirm=true').expect(204);
+  } finally {
+    await rollouts.close();
+  }
+  expect(await itemsOf(inShop('get', 'links?key=limits'))).toMatchObject([{ isLinked: false }]);
+});
