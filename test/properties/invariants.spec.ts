@@ -152,7 +152,10 @@ describe('the invariants', () => {
     [
       'a pending value of a closed change request',
       'pending values exist',
-      ({ machine }) => void machine.state.table('change_requests').remove('pending'),
+      ({ machine }) =>
+        void machine.state
+          .table('pending_secrets')
+          .set({ requestId: 'closed', projectId: 'vault', name: 'db', sealed: '-', modIndex: 1 }),
     ],
     [
       'a copy that missed a change of its source',
