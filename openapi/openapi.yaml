@@ -10678,7 +10678,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `secret-replaced`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `secret-replaced`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
@@ -15999,6 +15999,29 @@ components:
         - key
         - reason
         - message
+    LinkedConfigDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: The project that has the copy.
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        source:
+          $ref: "#/components/schemas/ConfigSourceDto"
+        message:
+          type: string
+          example: "Skipped kafka: checkout/production links it from platform/production, and only changes there reach it."
+          description: The explanation to show.
+      required:
+        - projectId
+        - key
+        - source
+        - message
     RequestWithChangesDto:
       type: object
       properties:
@@ -16238,6 +16261,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/UnmergedTextDto"
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: Likely mistakes in a change request that is pending or was just submitted, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -17272,6 +17300,11 @@ components:
           type: boolean
           example: false
           description: True if the source has no configs from the base project.
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -19411,6 +19444,11 @@ components:
           type: array
           items:
             type: string
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -19466,6 +19504,10 @@ components:
           example: 12000
           description: The number of overrides, if the list would exceed MAX_RESPONSE_BYTES. In that case `ownValues` is `[""]`, the whole content.
           format: int64
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - version
         - schema
@@ -19721,6 +19763,11 @@ components:
           nullable: true
           example: null
           description: If `hasMore` is true, send this as `cursor` to get the next changes.
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: The `returningMatches` as warnings, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -19818,6 +19865,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ValueMarkDto"
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - version
         - schemaName
@@ -20822,6 +20873,11 @@ components:
           type: array
           items:
             type: string
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
       required:
         - items
         - preview

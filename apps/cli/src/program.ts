@@ -42,6 +42,8 @@ import { rolloutCommand } from './commands/rollouts/rollouts.command';
 import { safeguardsCommand } from './commands/rollouts/safeguards.command';
 import { schemaCommand } from './commands/schemas/schemas.command';
 import { secretCommand } from './commands/secrets/secrets.command';
+import { linkCommand } from './commands/shares/links.command';
+import { shareCommand } from './commands/shares/shares.command';
 import { roleCommand } from './commands/users/roles.command';
 import { teamCommand } from './commands/users/teams.command';
 import { tokenCommand } from './commands/users/tokens.command';
@@ -85,6 +87,7 @@ const commandsByHeading: Readonly<Record<string, Readonly<Record<string, () => C
   'GitOps:': { pull: () => pullCommand(), diff: () => diffCommand(), apply: () => applyCommand() },
   'Migration:': { import: () => importCommand() },
   'Environments:': { env: () => environmentsCommand(), promote: () => promoteCommand() },
+  'Shared configs:': { share: () => shareCommand(), link: () => linkCommand() },
   'Administration:': {
     project: () => projectCommand(),
     protect: () => protectCommand(),

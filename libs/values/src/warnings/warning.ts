@@ -15,6 +15,7 @@ export const warningLevels = {
   'undo-incomplete': 'risk',
   'promotion-incomplete': 'risk',
   'promotion-outdated': 'risk',
+  'import-incomplete': 'risk',
   'replaced-text-returns': 'risk',
   'not-checked': 'risk',
   'expiry-ended': 'hint',

@@ -6,6 +6,7 @@ import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../ch
 import { shortId } from '../change-requests/change-request';
 import { formatTime } from '../../terminal/time-arguments';
 import { defineCommand, withContext } from '../shared/command';
+import { type LinkedConfig, ownerOf, requireNoneSkipped } from '../shared/linked-configs';
 import { formatShortValue } from '../shared/output';
 import { confirmRisks } from '../shared/risky-changes';
 import { hangingIndent } from '../../terminal/terminal-text';
@@ -53,7 +54,9 @@ export const replaceCommand = (): Command =>
         const pages = await fetchPages(context.api, { find, replace, projectIds, whole: options.whole });
         const proposal = mergePages(pages);
         const exception = replace.includes(find) ? `, except as part of ${formatShortValue(replace)}` : '';
-        const emptyMessage = `No value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}${exception}.`;
+        const { following, skipped } = splitCopies(proposal);
+        context.out.message([...describeCopies(following, 'follows'), ...describeCopies(skipped, 'keeps')]);
+        const emptyMessage = `No ${skipped.length > 0 ? 'other ' : ''}value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}${exception}.`;
         const returning = (proposal.returningMatches ?? []).map((match) => describeReturningMatch(match, find));
         // A direct replacement needs --yes, which confirms this risk.
         if (opensChangeRequest(options)) await confirmRisks(returning, options);
@@ -74,6 +77,7 @@ export const replaceCommand = (): Command =>
         } finally {
           if (!opensChangeRequest(options)) context.out.message(returning);
         }
+        if (options.yes || opensChangeRequest(options)) requireNoneSkipped(skipped);
       }),
     );
 
@@ -89,13 +93,38 @@ async function fetchPages(api: Api, body: object): Promise<readonly Page[]> {
   return pages;
 }
 
-const mergePages = (pages: readonly Page[]): Page => ({
-  items: pages.flatMap(({ items }) => items),
-  preview: pages.flatMap(({ preview }) => preview),
-  hasMore: pages.at(-1)?.hasMore ?? false,
-  partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
-  returningMatches: pages[0]?.returningMatches,
-});
+function mergePages(pages: readonly Page[]): Page {
+  const linkedConfigs = pages.flatMap((page) => page.linkedConfigs ?? []);
+  return {
+    items: pages.flatMap(({ items }) => items),
+    preview: pages.flatMap(({ preview }) => preview),
+    hasMore: pages.at(-1)?.hasMore ?? false,
+    partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
+    returningMatches: pages[0]?.returningMatches,
+    ...(linkedConfigs.length > 0 && { linkedConfigs }),
+  };
+}
+
+/** The server omits all copies. Those whose source is replaced get the new text from there. */
+function splitCopies({ items, linkedConfigs = [] }: Page): Record<'following' | 'skipped', readonly LinkedConfig[]> {
+  const replaced = new Set(items.map(({ projectId, key }) => `${projectId} ${key}`));
+  const isFollowing = ({ key, source }: LinkedConfig): boolean => replaced.has(`${source.projectId} ${key}`);
+  return { following: linkedConfigs.filter(isFollowing), skipped: linkedConfigs.filter((copy) => !isFollowing(copy)) };
+}
+
+/** Returns one line for each source, which may have hundreds of copies. */
+function describeCopies(copies: readonly LinkedConfig[], outcome: 'follows' | 'keeps'): readonly string[] {
+  const counts = new Map<string, number>();
+  for (const { key, source } of copies) {
+    const name = `${key} in ${ownerOf(source)}`;
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
+  return Array.from(counts, ([name, count]) =>
+    outcome === 'follows'
+      ? `The change of ${name} also reaches the projects that link it, including ${count} of yours.`
+      : `Skipped ${formatCount(count, 'link')} to ${name}. Replace the text there.`,
+  );
+}
 
 const maxListedMatches = 10;
 

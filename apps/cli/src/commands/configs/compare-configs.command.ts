@@ -5,6 +5,7 @@ import { defineCommand, asOfOption, withContext } from '../shared/command';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { qualifiedName, findProjectOrEnvironment } from '../../api/find-project';
+import { ownerOf } from '../shared/linked-configs';
 import { describeMissingChanges } from '../shared/removed-content';
 import { describeChanges, describeSchemas } from '../shared/describe-changes';
 
@@ -66,5 +67,7 @@ function describeConfig({
   const schemas = describeSchemas({ previousSchema: left?.schema ?? null, schema: right?.schema ?? null });
   const secrets = changedSecrets.map((name) => `the secret ${name} has a new value`);
   const values = contentRemoved ? [describeMissingChanges(contentRemoved)] : describeChanges(changes, { isPlainData });
-  return hangingIndent([`${mark} ${key}`, ...schemas, ...values, ...secrets], 4);
+  const owners = [...new Set([left, right].flatMap((side) => (side?.source ? ownerOf(side.source) : [])))];
+  const label = owners.length > 0 ? `  (linked to ${owners.join(' and ')})` : '';
+  return hangingIndent([`${mark} ${key}${label}`, ...schemas, ...values, ...secrets], 4);
 }

@@ -5,6 +5,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import { parseConfigPath, requireValueAt } from '../../api/config-path';
+import { describeLink } from '../shared/linked-configs';
 import type { StoredConfig } from '../shared/stored-config';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
 
@@ -35,12 +36,15 @@ export const getCommand = (): Command =>
         const configPath = parseConfigPath(target);
         const project = await currentProject();
         const path = configUrlPath(project, configPath.key);
-        const { content } = await (version !== undefined
+        const config = await (version !== undefined
           ? api.get<ApiSchemas['RevisionDto']>(`${path}/revisions/${version}`)
           : asOf === undefined
             ? requireConfig(api, project, configPath.key)
             : api.get<StoredConfig>(path, { at: asOf }));
-        const value = requireValueAt(content, configPath);
+        const value = requireValueAt(config.content, configPath);
+        // Scripts often read standard error together with the value.
+        if ('source' in config && config.source && process.stderr.isTTY === true)
+          out.message(describeLink(config.key, config.source));
         if (text)
           out.exact(
             textOf(value) ?? abortCommand('failed', `${target} is not text. To print it as JSON, omit --text.`),

@@ -3,6 +3,7 @@ import { Option } from 'commander';
 import type { Context } from '../shared/command';
 import { defineCommand, asOfOption, withContext } from '../shared/command';
 import type { Project } from '../../api/find-project';
+import { ownerOf } from '../shared/linked-configs';
 import { loadUserNames } from '../shared/user-names';
 import type { ConfigItem } from '../shared/stored-config';
 
@@ -39,6 +40,9 @@ export const listCommand = (): Command =>
           VERSION: ({ version }) => version,
           CHANGED: ({ updatedAt }) => updatedAt,
           BY: await loadUserNames(api, items, (item) => [item.updatedBy, item.updatedByName]),
+          ...(items.some(({ source }) => source) && {
+            OWNER: ({ source }: ConfigItem) => (source ? ownerOf(source) : null),
+          }),
         });
       }),
     );

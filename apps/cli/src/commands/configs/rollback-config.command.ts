@@ -18,6 +18,7 @@ import type { ChangesetItem } from '../change-requests/open-request';
 import { defineCommand, asOfOption, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
+import { type LinkedConfig, requireNoneSkipped } from '../shared/linked-configs';
 import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { removalLabels } from '../shared/removed-content';
@@ -155,6 +156,7 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
   const keys = key === undefined ? undefined : [requireKey(key)];
   const changedSecrets = new Set<string>();
   const skippedKeys = new Set<string>();
+  const copies = new Map<string, LinkedConfig>();
   const propose = async (after?: Proposal['items'][number]): Promise<Proposal> => {
     const path = `/v1/projects/${id}/restorations`;
     const body = { at, keys, after: after?.key, skipRemoved: options.skipRemoved };
@@ -164,6 +166,10 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
       if (!skippedKeys.has(skipped))
         context.out.message(`Skipping ${skipped}: its content from that time was pruned or erased.`);
       skippedKeys.add(skipped);
+    }
+    for (const copy of batch.linkedConfigs ?? []) {
+      if (!copies.has(copy.key)) context.out.message(copy.message);
+      copies.set(copy.key, copy);
     }
     return batch;
   };
@@ -176,9 +182,9 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
     await offerToHalt(context, rollouts, options.haltRollouts);
     proposal = await propose();
   } else if (options.haltRollouts && rollouts.length > 0) context.out.message('Nothing is halted without --yes.');
-  const title = `${skippedKeys.size > 0 ? 'Partly roll' : 'Roll'} back ${key ?? name} to ${at}`;
+  const title = `${skippedKeys.size + copies.size > 0 ? 'Partly roll' : 'Roll'} back ${key ?? name} to ${at}`;
   const emptyMessage =
-    changedSecrets.size + skippedKeys.size > 0
+    changedSecrets.size + skippedKeys.size + copies.size > 0
       ? 'There is nothing to roll back.'
       : `${key ?? name} has not changed since then.`;
   await applyProposal(context, options, {
@@ -197,6 +203,7 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
   // An emergency rollback halts the rollouts of its configs, so list them again.
   if (isConfirmed && !isDecided && !opensChangeRequest(options))
     requireNoneActive(context, await listActiveRollouts(context, id, key));
+  requireNoneSkipped([...copies.values()]);
 }
 
 /** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this warns. */

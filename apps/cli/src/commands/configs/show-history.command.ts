@@ -6,6 +6,7 @@ import { abortCommand } from '../../terminal/command-error';
 import { loadUserNames } from '../shared/user-names';
 import { requireKey } from '../../api/config-path';
 import { describeChanges, describeSchemas } from '../shared/describe-changes';
+import { ownerOf } from '../shared/linked-configs';
 import type { Revision } from '../shared/revisions';
 import { listRevisions } from '../shared/revisions';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
@@ -52,12 +53,16 @@ export const historyCommand = (): Command =>
             SCHEMA: ({ schemaName, schemaVersion }) => (schemaName ? `${schemaName} ${schemaVersion}` : null),
             NOTE: ({ note }) => note,
             ...(hasRemoved && { CONTENT: ({ contentRemoved }: Revision) => contentRemoved ?? null }),
+            ...(items.some(({ source }) => source) && { SOURCE: describeSource }),
           });
           if (hasRemoved)
             out.message('Pruned and erased versions cannot be read, compared or restored. Use one of the others.');
         },
       ),
     );
+
+const describeSource = ({ source }: Revision): string | null =>
+  source ? `${ownerOf(source)} ${source.version}` : null;
 
 async function compareVersions(
   { api, out, currentProject }: Context,

@@ -29,6 +29,7 @@ import { describeChanges, describeSchemas } from '../shared/describe-changes';
 import { describeInstances } from '../deletions/deletion-preview';
 import { findEnvironment } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
+import { requireNoneSkipped } from '../shared/linked-configs';
 import { missingSecretHints } from '../shared/missing-secrets';
 import { confirmRisks, isStrict, yesOption, formatWarning } from '../shared/risky-changes';
 import { type Sides, compareFields, planFields } from './promoted-fields';
@@ -37,6 +38,7 @@ import {
   type Promotion,
   describeBlockedIncludes,
   describeSkippedKeys,
+  findNamedCopies,
   reportTargetOverrides,
   reportUnpromoted,
 } from './promotion-report';
@@ -185,12 +187,14 @@ export const promoteCommand = (): Command =>
           reportUnpromoted(context, result, names);
           if (result.changesets.length === 0) reportRunningChanges(context, pending);
         };
-        // Without the options for merging, the exit code stays that of earlier releases.
-        const requireMerged = (): void => {
-          const unmerged = (promotion ?? preview)?.unmerged?.map(({ key }) => key) ?? [];
+        const requireComplete = (): void => {
+          const result = promotion ?? preview ?? noChanges;
+          const unmerged = result.unmerged?.map(({ key }) => key) ?? [];
+          // Without the options for merging, the exit code stays that of earlier releases.
           if (mergesText && unmerged.length > 0) abortCommand('differs', `Could not merge ${unmerged.join(', ')}.`);
+          requireNoneSkipped(findNamedCopies(result, keys));
         };
-        if (!promotion) return preview && report(preview).then(requireMerged);
+        if (!promotion) return preview && report(preview).then(requireComplete);
         const items = itemsOf(promotion);
         const showsDiffs = preview !== undefined && (isByField || mergesText);
         const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
@@ -207,7 +211,7 @@ export const promoteCommand = (): Command =>
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
             out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
-        requireMerged();
+        requireComplete();
         // A config can change between the preview and the promotion.
         if (isStrict(options) && describeSkippedKeys(promotion, keys, names).length > 0)
           abortCommand('differs', 'Incomplete: a config that you named was skipped.');

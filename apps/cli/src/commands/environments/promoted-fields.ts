@@ -7,6 +7,7 @@ import type { ChangeOptions } from '../change-requests/change-options';
 import { ignoreUnsupported } from '../change-requests/failed-checks';
 import type { ChangesetItem } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
+import { describeLink } from '../shared/linked-configs';
 import { type Revision, fetchRecentRevisions } from '../shared/revisions';
 import { requireConfig } from '../shared/stored-config';
 import { describeRemainingExpiries } from './remaining-expiries';
@@ -43,6 +44,9 @@ export async function planFields(
       (await compareFields(context, sides, key)) ??
       abortCommand('failed', 'This server cannot promote single fields. Upgrade it, or copy the value with cg set.');
     const { left, right, fields = [], omittedFields } = config ?? {};
+    if (left?.source) abortCommand('failed', describeLink(key, left.source));
+    if (right?.source && !left)
+      abortCommand('failed', `${describeLink(key, right.source)} Link it in ${target.name} too.`);
     if (!left && right && source.parentId !== null && right.baseVersion === undefined)
       abortCommand('failed', `${key} was created in ${source.name}. Instead of the path, use: ${key} --include ${key}`);
     if (!left || !right)

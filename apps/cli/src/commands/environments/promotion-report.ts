@@ -7,6 +7,7 @@ import type { Lines } from '../../terminal/terminal-text';
 import { formatTime } from '../../terminal/time-arguments';
 import { localZone } from '../../terminal/time-zones/local-zone';
 import type { Context } from '../shared/command';
+import type { LinkedConfig } from '../shared/linked-configs';
 import { describeKeptOverride, formatOverrideListItem, describeRemovedOverride } from './describe-overrides';
 import type { Override } from './describe-overrides';
 import { compareFields } from './promoted-fields';
@@ -97,10 +98,14 @@ export function describeSkippedKeys(
     'temporary-in-source': `it holds a temporary value in ${source ?? base}. Wait until that expires, or make it permanent.`,
     'text-edited': `${target} has edited this text.${unmergedHints['not-requested']}`,
   };
-  return findSkippedKeys(promotion, keys).map(({ key, reason }) =>
-    describeOmission(`This skips ${key}: ${reasons[reason]}`),
-  );
+  return [
+    ...findSkippedKeys(promotion, keys).map(({ key, reason }) => `This skips ${key}: ${reasons[reason]}`),
+    ...findNamedCopies(promotion, keys).map(({ key }) => `This skips ${key}: it is a linked config.`),
+  ].map(describeOmission);
 }
+
+export const findNamedCopies = ({ linkedConfigs = [] }: Promotion, keys: readonly string[]): readonly LinkedConfig[] =>
+  linkedConfigs.filter(({ key }) => keys.includes(key));
 
 /** Reports everything that does not reach the target, and why there is nothing to promote if that is so. */
 export function reportUnpromoted({ out }: Context, promotion: Promotion, names: Names): void {
@@ -112,6 +117,7 @@ export function reportUnpromoted({ out }: Context, promotion: Promotion, names: 
     out.message(
       `Skipped ${key}: it holds a temporary value in ${source ?? base} until ${formatTime(until, localZone()?.name)}.`,
     );
+  for (const { message } of promotion.linkedConfigs ?? []) out.message(message);
   for (const { reason, message } of unmerged) out.message(`${message}${unmergedHints[reason]}`);
   const [shared, own] = [leftBehind.filter(({ isShared }) => isShared), leftBehind.filter(({ isShared }) => !isShared)];
   out.message(listOverrides(`These overrides stay in ${source}:`, own));
@@ -124,14 +130,15 @@ export function reportUnpromoted({ out }: Context, promotion: Promotion, names: 
 }
 
 function describeEmptyPromotion(
-  { kept, skipped = [], leftBehind = [], isSourceEmpty }: Promotion,
+  { kept, skipped = [], leftBehind = [], linkedConfigs = [], isSourceEmpty }: Promotion,
   { target, source, base }: Names,
 ): string {
   if (isSourceEmpty && leftBehind.length === 0)
     return source === undefined
       ? `Nothing to promote: ${base} has no configs.`
       : `Nothing to promote: ${source} has no configs from ${base} yet. Run first: cg promote ${quoteForShell(source)}`;
-  if (kept.length + skipped.length + leftBehind.length > 0) return `Nothing was promoted to ${target}.`;
+  if (kept.length + skipped.length + leftBehind.length + linkedConfigs.length > 0)
+    return `Nothing was promoted to ${target}.`;
   return source === undefined
     ? `${target} is already up to date.`
     : `${target} already has the versions that ${source} has.`;

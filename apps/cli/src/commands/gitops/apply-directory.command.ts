@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import type { Warning } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type Context, defineCommand, withContext } from '../shared/command';
+import { requireNoneSkipped } from '../shared/linked-configs';
 import type { Output } from '../shared/output';
 import { remindToPromote } from '../shared/sibling-environments';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
@@ -36,6 +37,7 @@ import {
 import { requireMergedFiles, requireNoConflict } from './comparison/conflicts';
 import { warnAboutDeletionsInUse, warnAboutOverrides } from './checks/deletion-warnings';
 import { type Difference, describeDifferences, describeDrift, listDifferences } from './comparison/differences';
+import { describeLinkedFiles, withEdits } from './comparison/linked-files';
 import { earlierAppliesIn, reportEarlierApplies } from './apply/earlier-applies';
 import { confirmHaltedCommits } from './checks/halted-commits';
 import { parseDirectory, readDirectory } from './directory/local-configs';
@@ -118,13 +120,15 @@ async function applyDirectory(
 ): Promise<void> {
   // Planning creates the proposed or inferred schemas of new configs. A failed run deletes them again.
   const createdSchemas: CreatedSchema[] = [];
+  let plan: ApplyPlan;
   try {
-    const plan = await planApply(context, directory, keys, options, (schema) => createdSchemas.push(schema));
+    plan = await planApply(context, directory, keys, options, (schema) => createdSchemas.push(schema));
     await applyPlan(context, plan, options);
   } catch (error) {
     await deleteUnusedSchemas(context, createdSchemas);
     throw error;
   }
+  requireNoneSkipped(withEdits(plan.comparison.linkedFiles));
 }
 
 async function applyPlan(context: Context, plan: ApplyPlan, options: Options): Promise<void> {
@@ -288,7 +292,8 @@ async function planApply(
   // Authors must not approve their own commits, so a failure to list them has to be known before the confirmation.
   if (isRequest) await findRequestOrigin(comparison, directory, keys);
   out.message(risks);
-  if (risks.length > 0 || comparison.gitFailures.size > 0) await confirmRisk('Continue?', options);
+  const isPartial = differences.length > 0 && withEdits(comparison.linkedFiles).length > 0;
+  if (risks.length > 0 || isPartial || comparison.gitFailures.size > 0) await confirmRisk('Continue?', options);
   return { keys, comparison, steps, items, differences, warnings };
 }
 
@@ -396,6 +401,7 @@ function toChangesetBody({ comparison, items }: ApplyPlan, options: Options): Ap
 function selectSteps(comparison: Comparison, prune: boolean, out: Output): readonly Step[] {
   const { steps } = comparison.plan;
   out.message(describeDrift(comparison));
+  out.message(describeLinkedFiles(comparison.linkedFiles, comparison.targetFlags));
   if (prune) return steps;
   for (const key of deletedKeys(steps))
     out.message(

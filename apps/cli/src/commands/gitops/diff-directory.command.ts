@@ -4,7 +4,8 @@ import { type Context, defineCommand, withContext } from '../shared/command';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { compareDirectory, convertUntypedValues, warnAboutFiles } from './comparison/compare-directory';
 import { describeMissingBase } from './comparison/conflicts';
-import { describeDifferences, listDifferences } from './comparison/differences';
+import { describeDifferences, listDifferences, listLinkedEdits } from './comparison/differences';
+import { describeLinkedFiles } from './comparison/linked-files';
 import { parseDirectory, readDirectory } from './directory/local-configs';
 import { reviewSteps, toPlannedWrites } from './checks/risky-steps';
 import { SchemasFile } from './directory/schemas-file';
@@ -46,7 +47,11 @@ async function diffDirectory(
   const steps = await convertUntypedValues(api, comparison.plan.steps, new SchemasFile(directory));
   const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison);
   warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
-  const differences = listDifferences(comparison, { ...comparison.plan, steps }, temporaryDeletions);
+  out.message(describeLinkedFiles(comparison.linkedFiles, context.targetFlags));
+  const differences = [
+    ...listDifferences(comparison, { ...comparison.plan, steps }, temporaryDeletions),
+    ...listLinkedEdits(comparison),
+  ];
   out.message(describeStaleValues(await findStaleValues(api, comparison, comparison.plan.steps)));
   const warnings = await findLocalWarnings(api, toPlannedWrites(comparison.project, steps));
   out.message(reviewSteps(context, steps, warnings));

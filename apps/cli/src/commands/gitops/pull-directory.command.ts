@@ -52,7 +52,7 @@ async function pullDirectory(
   const files = existsSync(directory) ? readFiles(directory, keys) : noFiles;
   requireReplaceable(files, force);
   let comparison = await compareDirectory(context, directory, files.configs, { keys, asOf });
-  const configCount = formatCount(comparison.serverConfigs.size, 'config');
+  const configCount = formatCount(comparison.serverConfigs.size + comparison.linkedFiles.length, 'config');
   // Pending expiries concern only the current state, not a past one (--as-of).
   if (asOf === undefined) {
     comparison = withoutTemporaryCreations(context, comparison, files);

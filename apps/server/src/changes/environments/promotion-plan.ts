@@ -3,7 +3,10 @@
 // versions. A promotion from a sibling, such as staging, moves the target to the sibling's base versions.
 import { expiriesIn, inversesOf } from '../../content/write-gate/temporary-values.rules';
 import { lastVersionOf } from '../changesets/changeset.rules';
+import { omitIfCopy } from '../changesets/linked-configs';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
+import { copiesIn } from '../../content/configs/copies/copy.rules';
 import { TimeSlicer } from '../../common/time-slicer';
 import { configBases, configs, configTombstones } from '../../content/configs/tables/configs.table';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
@@ -95,6 +98,29 @@ export async function planPromotion(state: StateView, promotion: PromotionInput)
     planned.push({ key, sourceVersion, baseVersion, current, inverses, isExplicitlyRequested });
   }
   return planned;
+}
+
+/**
+ * Lists the copies that the promotion must omit. One in the source counts too: its content would become an ordinary
+ * config of the target, which neither follows the owner nor has the owner's secrets.
+ */
+export function findLinkedConfigs(
+  state: StateView,
+  { environmentId, fromId, keys }: PromotionInput,
+  planned: readonly PlannedConfig[],
+): readonly LinkedConfigDto[] {
+  const plannedKeys = new Set(planned.map(({ key }) => key));
+  const copies = [
+    ...copiesIn(state, fromId),
+    ...copiesIn(state, environmentId).filter(({ key }) => plannedKeys.has(key)),
+  ];
+  const configOf = (projectId: string, key: string) => state.of(configs).get(projectId, key);
+  return [...new Set(keys ?? copies.map(({ key }) => key))]
+    .sort()
+    .flatMap(
+      (key) =>
+        omitIfCopy(state, configOf(environmentId, key)) ?? omitIfCopy(state, configOf(fromId, key), 'origin') ?? [],
+    );
 }
 
 /** Returns the requested rows or, if no keys were requested, all rows sorted by key. */

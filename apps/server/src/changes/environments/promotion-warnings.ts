@@ -2,9 +2,11 @@ import { createWarning, findBlockedIncludes, findSkippedKeys, formatConfigPath }
 import type { PromotionOmissions, SkipReason, Warning } from '@config-guardian/values';
 import { expiryOf } from '../../content/write-gate/temporary-values.rules';
 import type { StateView } from '../../storage/consensus/state/state';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import type { PromotionInput } from './promotion-plan';
 
 interface PromotionOutcome extends PromotionOmissions {
+  readonly linkedConfigs: readonly LinkedConfigDto[];
   readonly olderKeys: ReadonlySet<string>;
   readonly promotedKeys: ReadonlySet<string>;
 }
@@ -27,6 +29,9 @@ export function findPromotionWarnings(
   const skipped = findSkippedKeys(outcome, namedKeys).map(({ key, reason }) =>
     incomplete(key, '', `This skips ${key}: ${skipReasons[reason]}`),
   );
+  const linked = outcome.linkedConfigs
+    .filter(({ key }) => namedKeys.includes(key))
+    .map(({ key, message }) => incomplete(key, '', message));
   const blocked = findBlockedIncludes(outcome, include ?? [], textMode === 'keep-conflicts').map(({ key, pointer }) =>
     incomplete(key, pointer, `The environment keeps its override of ${formatConfigPath(key, pointer)}.`),
   );
@@ -36,5 +41,5 @@ export function findPromotionWarnings(
   const older = Array.from(outcome.olderKeys, (key) =>
     createWarning('promotion-outdated', { projectId, key }, `${key} gets older values, because the source is behind.`),
   );
-  return [...skipped, ...blocked, ...expiring, ...older];
+  return [...skipped, ...linked, ...blocked, ...expiring, ...older];
 }

@@ -49,6 +49,7 @@ export class PromotionsController {
       'schema-not-found',
       'version-conflict',
       'key-taken',
+      'config-linked',
       ...contentProblems,
       'risky-change',
     ],

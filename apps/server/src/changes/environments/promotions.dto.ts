@@ -16,6 +16,8 @@ import {
 import type { JsonValue, Warning } from '@config-guardian/values';
 import { ChangeIntentDto } from '../../content/write-gate/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
+import { LinkedConfigsProperty } from '../changesets/linked-configs.dto';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { keyPattern } from '../../content/configs/config.rules';
 import { keyProperty, versionProperty } from '../../content/configs/configs.dto';
 import { AnyJson } from '../../content/schemas/any-json';
@@ -273,6 +275,9 @@ export class PromotionDto {
 
   @ApiProperty({ example: false, description: 'True if the source has no configs from the base project.' })
   readonly isSourceEmpty: boolean;
+
+  @LinkedConfigsProperty()
+  readonly linkedConfigs?: readonly LinkedConfigDto[];
 
   @WarningsProperty()
   readonly warnings?: readonly Warning[];

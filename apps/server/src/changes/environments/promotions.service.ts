@@ -5,6 +5,8 @@ import { intentOf } from '../../content/write-gate/change-intent';
 import { expiriesIn } from '../../content/write-gate/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import type { ChangesetResponse } from '../changesets/changeset-history';
+import { linkedConfigsField } from '../changesets/linked-configs';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { ChangesetSeries } from '../changeset-api/changeset-series';
 import type { SeriesInput } from '../changeset-api/changeset-series';
 import type { DryRunResponse } from '../changeset-api/changesets.service';
@@ -18,6 +20,7 @@ import { mapInSlices, TimeSlicer } from '../../common/time-slicer';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import { requireConfig } from '../../content/configs/config.rules';
+import { findCopy, isCopy } from '../../content/configs/copies/copy.rules';
 import { configBases, configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { EnvironmentEntity } from '../../access/projects/environment.entity';
@@ -33,7 +36,7 @@ import type { OverrideView } from './merge/merge-texts';
 import { OverrideReport } from './override-report';
 import type { ConfigOverride } from './override-report';
 import { PromotedChanges } from './promoted-changes';
-import { planPromotion, sourceVersionOf } from './promotion-plan';
+import { findLinkedConfigs, planPromotion, sourceVersionOf } from './promotion-plan';
 import type { PlannedConfig, PromotionInput } from './promotion-plan';
 import type { PromoteDto, PromotionDto, SkippedConfigDto, UnmergedTextDto } from './promotions.dto';
 import { SourceOverrides } from './source-overrides';
@@ -62,6 +65,7 @@ interface Plan {
   readonly otherConfigs: readonly PlannedConfig[];
   readonly skipped: readonly SkippedConfigDto[];
   readonly unmerged: readonly UnmergedTextDto[];
+  readonly linkedConfigs: readonly LinkedConfigDto[];
 }
 
 /**
@@ -108,7 +112,8 @@ export class PromotionsService {
       : await this.series.write(series, context);
     const { keptOverrides: kept, removedOverrides: ended } = report;
     const isSourceEmpty = this.#isSourceEmpty(promotion);
-    return { changesets, kept, ended, skipped, unmerged, older: [...report.olderKeys], leftBehind, isSourceEmpty };
+    const response = { changesets, kept, ended, skipped, unmerged, older: [...report.olderKeys], leftBehind };
+    return { ...response, isSourceEmpty, ...linkedConfigsField(plan.linkedConfigs) };
   }
 
   /** Returns the changes of a promotion, for use in a change request. */
@@ -116,10 +121,11 @@ export class PromotionsService {
     projectId: string,
     scope: PromotionScope,
     context: RequestContext,
-  ): Promise<SeriesChanges & Pick<Plan, 'skipped' | 'unmerged'>> {
+  ): Promise<SeriesChanges & Pick<Plan, 'skipped' | 'unmerged' | 'linkedConfigs'>> {
     const plan = await this.#plan(projectId, scope, context);
     const report = new OverrideReport(new ResponseBudget(this.settings.maxResponseBytes));
-    return { ...this.#changesOf(plan, report), skipped: plan.skipped, unmerged: plan.unmerged };
+    const { skipped, unmerged, linkedConfigs } = plan;
+    return { ...this.#changesOf(plan, report), skipped, unmerged, linkedConfigs };
   }
 
   /** Lists the differences between the config and the version of the base project that was last promoted to it. */
@@ -128,7 +134,9 @@ export class PromotionsService {
     const { state } = this.consensus;
     const { parentId } = this.#requireEnvironment(projectId);
     this.#requireViewerOfBase(parentId, context);
-    const { content } = requireConfig(state, projectId, key);
+    const config = requireConfig(state, projectId, key);
+    if (isCopy(config)) return [];
+    const { content } = config;
     const baseVersion = baseVersionOf(state, { projectId, key });
     const versions = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
     const ancestor = versions(key, baseVersion)?.content ?? null;
@@ -155,15 +163,20 @@ export class PromotionsService {
     const expiries = expiriesIn(state, promotion.fromId);
     const candidates = await planPromotion(state, promotion);
     const planned = expected ? await selectExpected(state, promotion, candidates, expected) : candidates;
-    const temporaryKeys = new Set(planned.map(({ key }) => key).filter((key) => expiries.has(key)));
+    const linkedConfigs = findLinkedConfigs(state, promotion, candidates);
+    const linkedKeys = new Set(linkedConfigs.map(({ key }) => key));
+    const temporaryKeys = new Set(
+      planned.map(({ key }) => key).filter((key) => expiries.has(key) && !linkedKeys.has(key)),
+    );
     const skipped = [...expiries]
       .filter(([key]) => temporaryKeys.has(key))
       .map(([key, expiry]) => ({ key, ...expiry }));
     const includedKeys = new Set(includedConfigs.map(({ promoted }) => promoted.key));
-    const isOther = ({ key }: PlannedConfig): boolean => !expiries.has(key) && !includedKeys.has(key);
+    const isOther = ({ key }: PlannedConfig): boolean =>
+      !expiries.has(key) && !includedKeys.has(key) && !linkedKeys.has(key);
     // An unmerged text has no item in a dry run, so `expected` cannot name it.
     const unmerged = await this.#findUnmerged(promotion, candidates.filter(isOther), includedConfigs);
-    return { promotion, includedConfigs, otherConfigs: planned.filter(isOther), skipped, unmerged };
+    return { promotion, includedConfigs, otherConfigs: planned.filter(isOther), skipped, unmerged, linkedConfigs };
   }
 
   /** Merges the texts in advance, because a change request needs its note before its items are computed. */
@@ -196,10 +209,11 @@ export class PromotionsService {
   }
 
   #findWarnings(plan: Plan, { keptOverrides: kept, olderKeys }: OverrideReport): readonly Warning[] {
-    const { promotion, includedConfigs, otherConfigs, skipped, unmerged } = plan;
+    const { promotion, includedConfigs, otherConfigs, skipped, unmerged, linkedConfigs } = plan;
     const promotedConfigs = [...includedConfigs.map(({ promoted }) => promoted), ...otherConfigs];
     const promotedKeys = new Set(promotedConfigs.map(({ key }) => key));
-    return findPromotionWarnings(this.consensus.state, promotion, { kept, skipped, unmerged, olderKeys, promotedKeys });
+    const outcome = { kept, skipped, unmerged, linkedConfigs, olderKeys, promotedKeys };
+    return findPromotionWarnings(this.consensus.state, promotion, outcome);
   }
 
   async *#generateChanges(plan: Plan, report: OverrideReport): AsyncGenerator<ChangeInput, void> {
@@ -231,7 +245,8 @@ export class PromotionsService {
     const slicer = new TimeSlicer();
     for (const [position, key] of (keys ?? []).entries()) {
       const isIncluded = include?.some((override) => override.key === key);
-      if (!isIncluded && sourceVersionOf(this.consensus.state, promotion, key) === null)
+      const isLinked = [fromId, environmentId].some((projectId) => findCopy(this.consensus.state, { projectId, key }));
+      if (!isIncluded && !isLinked && sourceVersionOf(this.consensus.state, promotion, key) === null)
         errors.add({ pointer: `/keys/${position}`, message: this.#describeMissing(fromId, key) });
       await slicer.next();
     }

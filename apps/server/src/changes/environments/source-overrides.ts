@@ -17,6 +17,7 @@ import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import type { ProjectVersionLookup } from '../../content/configs/history/config-versions';
 import { hasSameContentAs } from '../../content/configs/config.rules';
+import { findCopy, requireNotCopy } from '../../content/configs/copies/copy.rules';
 import { configBases, configs } from '../../content/configs/tables/configs.table';
 import { decideMergedTemplates } from '../../content/configs/template-activation';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -66,7 +67,8 @@ export class SourceOverrides {
     const sourceRows = (): readonly ConfigName[] =>
       [state.of(configs), state.of(configBases)].flatMap((table) => [...table.list('byProject', [fromId])]);
     const allKeys = keys ?? sourceRows().map(({ key }) => key);
-    const sources = await mapInSlices([...new Set(allKeys)].sort(), (key) => ({
+    const ownKeys = [...new Set(allKeys)].filter((key) => !findCopy(state, { projectId: fromId, key }));
+    const sources = await mapInSlices(ownKeys.sort(), (key) => ({
       key,
       baseVersion: baseVersionOf(state, { projectId: fromId, key }),
       current: state.of(configs).get(fromId, key)?.content ?? null,
@@ -137,6 +139,7 @@ export class SourceOverrides {
     const sourceBaseVersion = baseVersionOf(state, { projectId: fromId, key });
     const targetBaseVersion = baseVersionOf(state, { projectId: environmentId, key });
     const newBaseVersion = lastVersion + 1;
+    for (const config of [base, source, target]) requireNotCopy(state, config);
     if (!source) return fail('config-not-found', `the source environment has no config ${key}`);
     if (expiriesIn(state, fromId).has(key) || expiriesIn(state, parentId).has(key))
       fail('version-conflict', `${key} holds a temporary value; wait until it expires, or make it permanent`);

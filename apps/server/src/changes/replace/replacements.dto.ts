@@ -2,6 +2,8 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsBoolean, IsOptional, IsString, ValidateIf } from 'class-validator';
 import type { Warning } from '@config-guardian/values';
 import { ProposedChangesDto } from '../undo/proposed-changes.dto';
+import { LinkedConfigsProperty } from '../changesets/linked-configs.dto';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { keyProperty } from '../../content/configs/configs.dto';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import { WarningsProperty } from '../../common/http/warnings.dto';
@@ -107,6 +109,9 @@ export class ProposedReplacementDto extends ProposedChangesDto {
     description: 'If `hasMore` is true, send this as `cursor` to get the next changes.',
   })
   readonly nextCursor: string | null;
+
+  @LinkedConfigsProperty()
+  readonly linkedConfigs?: readonly LinkedConfigDto[];
 
   @WarningsProperty('The `returningMatches` as warnings')
   readonly warnings?: readonly Warning[];

@@ -5,6 +5,8 @@ import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import type { Proposal } from '../undo/proposed-changes';
 import { ProposedChanges } from '../undo/proposed-changes';
 import type { ChangeInput } from '../changesets/change-input';
+import { linkedConfigsField, omitIfCopy } from '../changesets/linked-configs';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { decodeCursor, encodeCursor } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
@@ -39,6 +41,12 @@ interface ChangeDetails {
   readonly partialMatch: PartialMatchDto | undefined;
 }
 
+interface OmittedCopy {
+  readonly copy: LinkedConfigDto;
+  /** The number of changes that precede it, which decides the page that lists it. */
+  readonly changeCount: number;
+}
+
 function toWarning(match: ReturningMatchDto): Warning {
   const event = match.kind === 'expiry' ? 'expires' : 'is published';
   const message = `The replaced text returns to ${match.key} when ${match.requestId.slice(0, 8)} (${match.title}) ${event}.`;
@@ -59,10 +67,12 @@ export class ReplacementsService {
     if (dto.find === dto.replace)
       reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be different from find' }] });
     const details: ChangeDetails[] = [];
-    const changes = this.#generateChanges(dto, details, context);
+    const omitted: OmittedCopy[] = [];
+    const changes = this.#generateChanges(dto, { details, omitted }, context);
     const { items, preview, hasMore } = await this.proposals.propose(changes, context);
     const pageSize = pageLength(details, items.length);
     const last = details[pageSize - 1];
+    const omittedInPage = omitted.filter(({ changeCount }) => !hasMore || changeCount < pageSize);
     const returningMatches =
       dto.cursor === undefined ? await this.returning.find(this.#resolveProjectIds(dto, context), dto, context) : [];
     return {
@@ -71,6 +81,7 @@ export class ReplacementsService {
       hasMore,
       partialMatches: details.slice(0, pageSize).flatMap(({ partialMatch }) => partialMatch ?? []),
       ...(returningMatches.length > 0 && { returningMatches, warnings: capWarnings(returningMatches.map(toWarning)) }),
+      ...linkedConfigsField(omittedInPage.map(({ copy }) => copy)),
       nextCursor: hasMore && last ? encodeCursor(last.position) : null,
     };
   }
@@ -105,22 +116,28 @@ export class ReplacementsService {
   }
 
   /**
-   * Yields an update for each config that contains the text, and appends its details to `details`. The search also
-   * matches keys and field names and ignores case, so some of its results produce no change.
+   * Yields an update for each config that contains the text, and appends its details to `details`. A copy goes to
+   * `omitted` instead. The search also matches keys and field names and ignores case, so some results produce no change.
    */
   async *#generateChanges(
     dto: ReplaceDto,
-    details: ChangeDetails[],
+    { details, omitted }: { readonly details: ChangeDetails[]; readonly omitted: OmittedCopy[] },
     context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
-    for await (const { projectId, key, version: expectedVersion, content } of this.#searchAll(dto, context)) {
+    for await (const config of this.#searchAll(dto, context)) {
+      const { projectId, key, version: expectedVersion, content } = config;
       let partialMatch: PartialMatchDto | undefined;
       const newContent = await replaceInJson(content, dto, this.settings.maxContentBytes, (excerpt) => {
         partialMatch ??= { projectId, key, excerpt };
       });
+      if (newContent === undefined) continue;
+      const copy = omitIfCopy(this.consensus.state, config);
+      if (copy) {
+        omitted.push({ copy, changeCount: details.length });
+        continue;
+      }
       if (newContent === null)
         reject('payload-too-large', `${key} would exceed MAX_CONTENT_BYTES after the replacement.`);
-      if (newContent === undefined) continue;
       details.push({ position: [this.#baseIdOf(projectId), key, projectId], partialMatch });
       yield { projectId, key, operation: 'update', content: new JsonText(newContent), expectedVersion };
     }

@@ -1,4 +1,6 @@
 import type { ChangeInput } from '../changesets/change-input';
+import { omitIfCopy } from '../changesets/linked-configs';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { JsonText, pointerOf } from '@config-guardian/values';
 import { maxErrors } from '../../common/problems/input-errors';
 import type { InputError } from '../../common/problems/rejected';
@@ -24,6 +26,7 @@ export class ImportPlan {
   /** One step for each config, in the order of the file. */
   readonly #steps: Step[] = [];
   readonly #conflicts: InputError[] = [];
+  readonly #linkedConfigs: LinkedConfigDto[] = [];
 
   constructor(
     private readonly projectId: string,
@@ -36,6 +39,11 @@ export class ImportPlan {
   /** One error for each existing config that differs from the file. */
   get conflicts(): readonly InputError[] {
     return this.#conflicts;
+  }
+
+  /** The copies that differ from the file. */
+  get linkedConfigs(): readonly LinkedConfigDto[] {
+    return this.#linkedConfigs;
   }
 
   /** Compares the file with the project. Rejects a config whose schema is neither stored nor in the file. */
@@ -87,6 +95,11 @@ export class ImportPlan {
     const activatesTemplates = config.hasTemplates && !hasTemplates(current) && templatesIn(config.content).length > 0;
     if (!hasOtherSchema && !activatesTemplates && isSameValue(current.content, config.content)) return 'skip';
     if (onConflict === 'skip') return 'skip';
+    const copy = omitIfCopy(this.state(), current);
+    if (copy) {
+      this.#linkedConfigs.push(copy);
+      return 'skip';
+    }
     if (onConflict === 'fail' && this.#conflicts.length < maxErrors) {
       const conflict = hasOtherSchema
         ? 'already exists with a different schema'

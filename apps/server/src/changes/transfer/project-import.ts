@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
-import { JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
+import { createWarning, JsonText, MalformedJson, pointerOf } from '@config-guardian/values';
 import { ChangeRequestsService, deriveContext } from '../change-requests/api/change-requests.service';
 import {
   bypassesApproval,
@@ -19,6 +19,7 @@ import { itemSizeBytes } from '../changesets/changeset-size';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import type { DryRunResponse } from '../changeset-api/changesets.service';
 import { applyChangeset } from '../changesets/commands/apply-changeset.command';
+import { linkedConfigsField } from '../changesets/linked-configs';
 import type { SimulatedItem } from '../changesets/dry-run-item';
 import type { ContextRequest, RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
@@ -150,14 +151,17 @@ export class ProjectImport {
         const schema = item.schemaId === undefined ? undefined : missingByName.get(item.schemaId);
         return schema && this.#simulateWithMissingSchema(item, schema, intent, context);
       },
+      findWarnings: () => plan.linkedConfigs.map((copy) => createWarning('import-incomplete', copy, copy.message)),
       prepare: () => this.missingSchemas.create(missing, projectId, intent.note, context),
     };
     const names = [...missingByName.keys()];
-    if (opensChangeRequests && !dryRun) return this.#openChangeRequests(names, series, context);
-    if (!dryRun) return { schemas: names, changesets: await this.series.write(series, context) };
+    const omitted = linkedConfigsField(plan.linkedConfigs);
+    if (opensChangeRequests && !dryRun)
+      return { ...(await this.#openChangeRequests(names, series, context)), ...omitted };
+    if (!dryRun) return { schemas: names, changesets: await this.series.write(series, context), ...omitted };
     const previews = await this.series.dryRun(series, context);
     const changesets = await mapInSlices(previews, (changeset) => markConflicts(changeset, onConflict));
-    return { valid: changesets.every(({ valid }) => valid), schemas: names, changesets };
+    return { valid: changesets.every(({ valid }) => valid), schemas: names, changesets, ...omitted };
   }
 
   async #openChangeRequests(

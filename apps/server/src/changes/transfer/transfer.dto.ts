@@ -3,6 +3,8 @@ import { IsIn, IsOptional } from 'class-validator';
 import type { Warning } from '@config-guardian/values';
 import { ChangeIntentQuery } from '../../content/write-gate/change-intent.dto';
 import { ChangesetDryRunDto, ChangesetDto } from '../changesets/changesets.dto';
+import { LinkedConfigsProperty } from '../changesets/linked-configs.dto';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { IsFlag } from '../../common/http/validation/is-flag';
 import { ReadQuery } from '../../common/http/read-query';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
@@ -89,6 +91,9 @@ export class ImportDto {
       'Present with `request`. The IDs of the change requests that were opened. Each one is published atomically.',
   })
   readonly requests?: readonly string[];
+
+  @LinkedConfigsProperty()
+  readonly linkedConfigs?: readonly LinkedConfigDto[];
 
   @WarningsProperty()
   readonly warnings?: readonly Warning[];

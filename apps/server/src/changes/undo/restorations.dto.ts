@@ -2,6 +2,8 @@ import { ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsBoolean, IsString, Matches, ValidateIf } from 'class-validator';
 import { IsTimestamp } from '../../storage/audit/is-timestamp';
 import { ProposedChangesDto } from './proposed-changes.dto';
+import { LinkedConfigsProperty } from '../changesets/linked-configs.dto';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { keyPattern } from '../../content/configs/config.rules';
 import { IsIntBetween } from '../../common/http/validation/bounds';
 
@@ -82,4 +84,7 @@ export class RestorationDto extends ProposedChangesDto {
       'true. Absent if there are none.',
   })
   readonly skippedKeys?: readonly string[];
+
+  @LinkedConfigsProperty()
+  readonly linkedConfigs?: readonly LinkedConfigDto[];
 }

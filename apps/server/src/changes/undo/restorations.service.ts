@@ -2,6 +2,8 @@ import { Injectable } from '@nestjs/common';
 import type { ChangeInput } from '../changesets/change-input';
 import { changeToState, currentStateOf, isSameState } from './change-to-state';
 import { lastVersionOf } from '../changesets/changeset.rules';
+import { linkedConfigsField, omitIfCopy } from '../changesets/linked-configs';
+import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { ProposedChanges } from './proposed-changes';
 import type { Proposal } from './proposed-changes';
 import { inBatches } from '../../common/batches';
@@ -11,13 +13,14 @@ import { reject, rejectionWithAdvice } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
+import { findCopy, isCopy } from '../../content/configs/copies/copy.rules';
 import { configs, configTombstones } from '../../content/configs/tables/configs.table';
 import { HistoricalConfigs } from '../../content/configs/point-in-time/historical-configs';
 import { take, listKeysAt, classifyKeyAt, joinByKey } from '../../content/configs/point-in-time/historical-keys';
 import type { HistoricalKey, ProjectAtTime } from '../../content/configs/point-in-time/historical-keys';
 import { PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
 import type { PointInTime } from '../../content/configs/point-in-time/point-in-time';
-import { includesVersion, removedRangesOf } from '../../content/configs/removed-versions.rules';
+import { includesVersion, removedRangesOf, requireNotRemoved } from '../../content/configs/removed-versions.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { findChangedSecrets } from '../../content/secrets/changed-secrets';
@@ -32,6 +35,12 @@ interface ChangedKey {
   readonly key: string;
   /** Undefined if the config did not exist then. */
   readonly past: HistoricalKey | undefined;
+}
+
+/** Receives what the response reports besides the changes. */
+interface Observer {
+  readonly onPastContent: (content: string | null) => void;
+  readonly onCopy: (copy: LinkedConfigDto) => void;
 }
 
 /** Previews a rollback to a point in time: lists the keys changed since, and proposes the past content of each. */
@@ -50,7 +59,7 @@ export class RestorationsService {
     projectId: string,
     { keys, after, skipRemoved = false, ...target }: RestoreDto,
     context: RequestContext,
-  ): Promise<Proposal & Pick<RestorationDto, 'changedSecrets' | 'skippedKeys'>> {
+  ): Promise<Proposal & Pick<RestorationDto, 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'>> {
     const pointInTime = await this.#resolveTarget(projectId, target, context);
     const project = { projectId, pointInTime };
     const keyBatches = () =>
@@ -73,12 +82,15 @@ export class RestorationsService {
     const onPastContent = (content: string | null): void => {
       for (const name of changedSecretsIn(content)) changedSecrets.add(name);
     };
-    const changes = this.#generateChanges(project, keyBatches(), new Set(skippedKeys), onPastContent, context);
+    const linkedConfigs: LinkedConfigDto[] = [];
+    const observer: Observer = { onPastContent, onCopy: (copy) => linkedConfigs.push(copy) };
+    const changes = this.#generateChanges(project, keyBatches(), new Set(skippedKeys), observer, context);
     const proposal = await this.proposals.propose(changes, context);
     return {
       ...proposal,
       ...(changedSecrets.size > 0 && { changedSecrets: [...changedSecrets].sort() }),
       ...(skippedKeys.length > 0 && { skippedKeys }),
+      ...linkedConfigsField(linkedConfigs),
     };
   }
 
@@ -134,8 +146,10 @@ export class RestorationsService {
     const slicer = new TimeSlicer();
     for (const keys of changedKeyBatches) {
       const candidates = keys.flatMap(({ key, past }) => (past && rangesOf(key).length > 0 ? past : []));
-      for (const [key, { version }] of await this.historicalConfigs.find(project, candidates, context))
-        if (includesVersion(rangesOf(key), version)) removedKeys.push(key);
+      for (const [key, past] of await this.historicalConfigs.find(project, candidates, context)) {
+        const isOmitted = isCopy(past) || findCopy(this.consensus.state, past) !== undefined;
+        if (!isOmitted && includesVersion(rangesOf(key), past.version)) removedKeys.push(key);
+      }
       await slicer.next();
     }
     return removedKeys.sort();
@@ -145,7 +159,7 @@ export class RestorationsService {
     project: ProjectAtTime,
     changedKeyBatches: Iterable<readonly ChangedKey[]>,
     skippedKeys: ReadonlySet<string>,
-    onPastContent: (content: string | null) => void,
+    { onPastContent, onCopy }: Observer,
     context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
     const { projectId } = project;
@@ -160,15 +174,22 @@ export class RestorationsService {
       const baseVersions = await this.historicalConfigs.findBaseVersions(project, promotedSince, context);
       for (const batch of inBatches(keys, batchLimits, ({ key }) => pastConfigsByKey.get(key)?.bytes ?? 0)) {
         const pastConfigs = batch.flatMap(({ key }) => pastConfigsByKey.get(key) ?? []);
-        const pastVersions = pastConfigs.map(({ key, version }) => [key, version] as const);
-        const lookUpVersion = await this.versions.read(projectId, pastVersions);
+        const lookUpVersion = await this.versions.readIncludingRemoved(pastConfigs);
         for (const { key } of batch) {
           const past = pastConfigsByKey.get(key);
-          const content = lookUpVersion(key, past?.version ?? null)?.content ?? null;
+          const { content = null, contentRemoved } = (past && lookUpVersion(past)) ?? {};
+          const { state } = this.consensus;
+          const config = state.of(configs).get(projectId, key);
+          const copy = omitIfCopy(state, config) ?? omitIfCopy(state, past, 'past');
+          if (copy) {
+            if (contentRemoved || content !== (config?.content ?? null)) onCopy(copy);
+            continue;
+          }
+          if (past) requireNotRemoved({ key, version: past.version, contentRemoved });
           onPastContent(content);
           const { schemaId = null, baseVersion = baseVersions.get(key) ?? null } = past ?? {};
           const restored = { content, schemaId, baseVersion };
-          const current = currentStateOf(this.consensus.state, { projectId, key });
+          const current = currentStateOf(state, { projectId, key });
           if (!isSameState(current, restored)) yield changeToState({ projectId, key }, current, restored);
         }
       }

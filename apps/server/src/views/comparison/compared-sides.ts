@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { runMerge } from '../../changes/environments/merge/merge-reply';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
+import { findCopy, isCopy, sourceFieldOf } from '../../content/configs/copies/copy.rules';
 import { ConfigVersions } from '../../content/configs/history/config-versions';
 import type { ConfigVersion } from '../../content/configs/history/config-versions';
 import type { HistoricalConfig } from '../../content/configs/point-in-time/historical-configs';
@@ -95,11 +96,12 @@ export class ComparedSides {
     const { key, version, updatedAt, updatedBy, baseVersion } = config;
     const updatedByName = actorName(state, context, updatedBy, [projectId]);
     const summary = { version, schema: namedSchema(state, config), updatedAt, updatedBy, updatedByName };
-    if (baseVersion === null) return summary;
+    if (baseVersion === null) return { ...summary, ...sourceFieldOf(state, config) };
     if (parentId === null) return { ...summary, baseVersion };
     const promotion = { environmentId: projectId, parentId, fromId: parentId, keys: null };
-    // `isOlder` means that the config is behind base.
-    const isOlder = (sourceVersionOf(state, promotion, key) ?? 0) > baseVersion;
+    // `isOlder` means that the config is behind base. A copy in the base project is never promoted.
+    const isOlder =
+      !findCopy(state, { projectId: parentId, key }) && (sourceVersionOf(state, promotion, key) ?? 0) > baseVersion;
     return {
       ...summary,
       baseVersion,
@@ -116,7 +118,7 @@ export class ComparedSides {
     const isAllTemporary = !current || state.of(temporaryChanges).get(projectId, config.key) !== undefined;
     return {
       content,
-      base: parentId === null ? content : (contents.baseOf(config)?.content ?? null),
+      base: parentId === null || isCopy(config) ? content : (contents.baseOf(config)?.content ?? null),
       isBaseHidden: parentId === null && environmentOf(state, projectId) !== undefined,
       baseVersion: config.baseVersion,
       hasTemplates: hasTemplates === true,

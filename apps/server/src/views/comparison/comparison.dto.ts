@@ -10,6 +10,8 @@ import {
   PlainDataProperty,
 } from '../../content/configs/history/config-revisions.dto';
 import { baseVersionDescription, keyProperty, versionProperty } from '../../content/configs/configs.dto';
+import { SourceProperty } from '../../content/configs/copies/config-source.dto';
+import type { ConfigSourceDto } from '../../content/configs/copies/config-source.dto';
 import type { RemovalReason } from '../../storage/database/columns';
 import { NamedSchemaDto } from '../../content/schemas/named-schema';
 import { IsNonEmptyStringUpTo } from '../../common/http/validation/bounds';
@@ -121,6 +123,9 @@ export class ComparedSideDto {
       'the whole content.',
   })
   readonly ownValuesCombined?: number;
+
+  @SourceProperty()
+  readonly source?: ConfigSourceDto;
 }
 
 const sideProperty = { type: ComparedSideDto, nullable: true };

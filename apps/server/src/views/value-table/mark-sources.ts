@@ -9,6 +9,7 @@ import { reject, Rejected } from '../../common/problems/rejected';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
 import { hasSameContentAs } from '../../content/configs/config.rules';
+import { isCopy } from '../../content/configs/copies/copy.rules';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
@@ -24,7 +25,7 @@ export interface CellState {
   readonly key: string;
   readonly config: ConfigEntity | undefined;
   readonly temporary: readonly MarkSource[];
-  /** Undefined in the base project, and if the caller cannot read it. */
+  /** Undefined in the base project, if the caller cannot read it, and if either config is a copy. */
   readonly base?: { readonly version: number | null; readonly latest: string | null; readonly isBehind: boolean };
 }
 
@@ -37,6 +38,7 @@ export function readCell(state: StateView, projectId: string, key: string, paren
   };
   if (parentId === undefined || parentId === projectId) return cell;
   const [version, latest] = [baseVersionOf(state, cell), state.of(configs).get(parentId, key)];
+  if (isCopy(cell.config) || isCopy(latest)) return cell;
   const newest = sourceVersionOf(state, { environmentId: projectId, parentId, fromId: parentId, keys: null }, key);
   const isBehind = version !== null && (latest ? !hasSameContentAs(latest, version) : (newest ?? 0) > version);
   return { ...cell, base: { version, latest: latest?.content ?? null, isBehind } };

@@ -7,6 +7,8 @@ import { IsFlag } from '../../common/http/validation/is-flag';
 import { PageQuery } from '../../common/http/pagination/page';
 import { keyProperty, versionProperty } from '../../content/configs/configs.dto';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
+import { SourceProperty } from '../../content/configs/copies/config-source.dto';
+import type { ConfigSourceDto } from '../../content/configs/copies/config-source.dto';
 
 const exampleId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
 const defaultFields = 12;
@@ -135,6 +137,9 @@ export class ValueCellDto {
 
   @ApiProperty({ type: [ValueMarkDto], description: 'Includes at most ten open change requests.' })
   readonly marks: readonly ValueMarkDto[];
+
+  @SourceProperty()
+  readonly source?: ConfigSourceDto;
 }
 
 export class DifferingLineDto {

@@ -9,6 +9,7 @@ import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { TimeSlicer } from '../../common/time-slicer';
+import { sourceFieldOf } from '../../content/configs/copies/copy.rules';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { environmentOf, environmentsOf } from '../../access/projects/environment.rules';
@@ -201,6 +202,7 @@ export class ValueTableService {
         version: config?.version ?? null,
         schemaName: config ? namedSchema(this.consensus.state, config).name : null,
         marks: marks[column] ?? [],
+        ...(config && sourceFieldOf(this.consensus.state, config)),
       })),
       ...fields,
       ...(isTooLarge && { isTooLarge }),

@@ -53,14 +53,16 @@ function toSentEdit({ files, commitRange }: Comparison, step: Step): SentEdit {
 
 /** After a run that had nothing to send, records the configs that match their files, unless the record is up to date. */
 export function recordUnchanged(comparison: Comparison, out: Output): void {
-  const { plan, files, pulledVersions } = comparison;
+  const { plan, files, linkedFiles, pulledVersions } = comparison;
   if (!pulledVersions) return;
   const isRecordedAsIdentical = (remote: StoredConfig): boolean =>
     pulledVersions.isCurrent(remote) &&
     !pulledVersions.isNewFile(remote.key) &&
     pulledVersions.savedBaseOf(remote.key) === undefined &&
     pulledVersions.mappedNameOf(remote.key) === mappedNameOf(files.get(remote.key));
-  if (!plan.unchangedConfigs.every(isRecordedAsIdentical)) recordApplied(comparison, [], { items: [] }, out);
+  const hasForgottenKeys = linkedFiles.some(({ state }) => state === 'removed');
+  if (hasForgottenKeys || !plan.unchangedConfigs.every(isRecordedAsIdentical))
+    recordApplied(comparison, [], { items: [] }, out);
 }
 
 /** Records the new versions. Also writes merged server changes to the files, or the next run would revert them. */

@@ -11,13 +11,14 @@ import type { SchemasFile } from '../directory/schemas-file';
 
 /** Warns about keys from the command line that have no file, unless `steps` delete their configs. */
 export function describeSkippedKeys(
-  { directory, files, serverConfigs }: Comparison,
+  { directory, files, serverConfigs, linkedFiles }: Comparison,
   keys: readonly string[],
   steps: readonly Step[],
 ): readonly string[] {
   const deleted = new Set(deletedKeys(steps));
+  const isAbsentCopy = (key: string): boolean => linkedFiles.some((file) => file.key === key && !file.local);
   return keys
-    .filter((key) => serverConfigs.has(key) && !files.has(key) && !deleted.has(key))
+    .filter((key) => isAbsentCopy(key) || (serverConfigs.has(key) && !files.has(key) && !deleted.has(key)))
     .map((key) => `Warning: ${key} is not applied, because no file in ${directory} is read as that config.`);
 }
 

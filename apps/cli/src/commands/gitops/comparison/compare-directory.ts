@@ -19,6 +19,7 @@ import { readPulledVersions } from '../merge-base/published-requests';
 import { PulledMergeBase } from '../merge-base/pulled-merge-base';
 import type { PulledVersions } from '../merge-base/pulled-versions';
 import type { SchemasFile } from '../directory/schemas-file';
+import { type LinkedFile, findLinkedFiles } from './linked-files';
 
 /** The common ancestor of the files and the server: the last pull, or the commit that --base names. */
 interface Baseline {
@@ -42,6 +43,8 @@ export interface Comparison extends Baseline {
   readonly plan: Plan;
   readonly files: ReadonlyMap<string, LocalConfig>;
   readonly serverConfigs: ReadonlyMap<string, StoredConfig>;
+  /** The linked configs. They and their files are in neither `plan`, `files` nor `serverConfigs`. */
+  readonly linkedFiles: readonly LinkedFile[];
   /** The git checkout that contains the files, if any. */
   readonly git: GitFolder | undefined;
   /** The failures of git, which are already printed. Later queries of `git` add to it. */
@@ -98,13 +101,23 @@ export async function compareDirectory(
 
   const query = { include: 'content', at: asOf };
   const allConfigs = await api.list<StoredConfig>(`/v1/projects/${project.id}/configs`, query);
-  const isSelected = (key: string): boolean => keys.length === 0 || keys.includes(key);
+  const isRequested = (key: string): boolean => keys.length === 0 || keys.includes(key);
+  const linkedFiles = await findLinkedFiles(
+    allConfigs.filter(({ key }) => isRequested(key)),
+    { files: allFiles, mergeBase: baseline.mergeBase, hasExplicitKeys: keys.length > 0 },
+  );
+  // Otherwise --prune would delete an ordinary config that gets this key after the link has ended.
+  for (const { key, state } of linkedFiles) if (state === 'removed') baseline.pulledVersions?.forget(key);
+  const linkedKeys = new Set(linkedFiles.map(({ key }) => key));
+  const isSelected = (key: string): boolean => isRequested(key) && !linkedKeys.has(key);
   const serverConfigs = new Map(allConfigs.filter(({ key }) => isSelected(key)).map((config) => [config.key, config]));
   const files = new Map<string, LocalConfig>();
   for (const [key, local] of allFiles)
     if (isSelected(key)) files.set(key, normalizeLike(local, serverConfigs.get(key)?.content));
   const baseKeys = [...baseline.mergeBase.keys].filter(isSelected);
-  const unknownKey = keys.find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
+  const unknownKey = keys
+    .filter(isSelected)
+    .find((key) => !files.has(key) && !serverConfigs.has(key) && !baseKeys.includes(key));
   if (unknownKey !== undefined)
     abortCommand('failed', `Config "${unknownKey}" was not found in ${project.name} or in ${directory}.`);
 
@@ -114,7 +127,19 @@ export async function compareDirectory(
     const changedFiles = [...files.values()].filter(({ key }) => !unchangedKeys.has(key));
     await requireExactLineEndings(git, directory, changedFiles);
   }
-  return { ...baseline, directory, branch, project, targetFlags, plan, files, serverConfigs, git, gitFailures };
+  return {
+    ...baseline,
+    directory,
+    branch,
+    project,
+    targetFlags,
+    plan,
+    files,
+    serverConfigs,
+    linkedFiles,
+    git,
+    gitFailures,
+  };
 }
 
 /** Converts values from .env and .properties files to the types that the schema expects. */

@@ -1,10 +1,12 @@
 // Turns a comparison into the diff that `cg diff` and `cg apply` print.
 import type { Change, JsonValue } from '@config-guardian/values';
 import { hangingIndent } from '../../../terminal/terminal-text';
+import { type ConfigSource, ownerOf } from '../../shared/linked-configs';
 import { holdsPlainData } from '../../shared/stored-config';
 import { changesBetween, describeChanges } from '../../shared/describe-changes';
 import type { Comparison } from './compare-directory';
 import { type Plan, deletedKeys } from '../plan/plan';
+import { withEdits } from './linked-files';
 import { lacksOnlyTemporaryValues } from './temporary-changes';
 
 export interface Difference {
@@ -19,6 +21,8 @@ export interface Difference {
   readonly isPlainData?: true;
   /** Set in a dry run for a new config whose schema does not exist yet. */
   readonly isUnvalidated?: true;
+  /** Set for a `conflict` if the config is linked, so that its file cannot be applied. */
+  readonly source?: ConfigSource;
 }
 
 const diffMarkers = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
@@ -53,6 +57,14 @@ export function listDifferences(
   return [...localChanges, ...serverChanges, ...conflicts].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
+export const listLinkedEdits = ({ linkedFiles }: Comparison): readonly Difference[] =>
+  withEdits(linkedFiles).map(({ key, source, remote, local }) => ({
+    key,
+    state: 'conflict',
+    source,
+    changes: diffValues(remote.content, local?.value),
+  }));
+
 function diffValues(before: JsonValue | undefined, after: JsonValue | undefined): readonly Change[] {
   if (before === undefined) return [{ pointer: '', kind: 'added', after }];
   if (after === undefined) return [{ pointer: '', kind: 'removed', before }];
@@ -60,11 +72,17 @@ function diffValues(before: JsonValue | undefined, after: JsonValue | undefined)
 }
 
 export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
-  differences.flatMap(({ key, state, changes, isTemporary, isPlainData, isUnvalidated }) => {
-    const stateLabel = isUnvalidated ? '  (new, not validated)' : stateLabels[state];
-    const label = isTemporary ? '  (temporary change on the server)' : stateLabel;
-    return hangingIndent([`${diffMarkers[state]} ${key}${label}`, ...describeChanges(changes, { isPlainData })], 4);
+  differences.flatMap((difference) => {
+    const { key, state, changes, isPlainData } = difference;
+    const heading = `${diffMarkers[state]} ${key}${labelOf(difference)}`;
+    return hangingIndent([heading, ...describeChanges(changes, { isPlainData })], 4);
   });
+
+function labelOf({ state, source, isTemporary, isUnvalidated }: Difference): string {
+  if (source) return `  (linked to ${ownerOf(source)})`;
+  if (isTemporary) return '  (temporary change on the server)';
+  return isUnvalidated ? '  (new, not validated)' : stateLabels[state];
+}
 
 /** Names everything on the server that will still differ from the files after `cg apply`. */
 export function describeDrift({ plan, files, serverConfigs, commitRange }: Comparison): readonly string[] {

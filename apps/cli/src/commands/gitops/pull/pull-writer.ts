@@ -4,11 +4,13 @@
 import { type JsonValue, formatCount } from '@config-guardian/values';
 import { abortCommand } from '../../../terminal/command-error';
 import type { Output } from '../../shared/output';
+import { ownerOf } from '../../shared/linked-configs';
 import type { StoredConfig } from '../../shared/stored-config';
 import { FormatError } from '../../../files/file-format';
 import { makeFolder } from '../../../files/make-folder';
 import { backUpFile } from '../directory/backups';
 import type { Comparison } from '../comparison/compare-directory';
+import type { LinkedFile } from '../comparison/linked-files';
 import type { FileMapping } from '../directory/file-mappings';
 import type { DirectoryFiles } from '../directory/local-configs';
 import { type Step, deletedKeys } from '../plan/plan';
@@ -35,7 +37,7 @@ export class PullWriter {
   ) {}
 
   writeConfigs(): void {
-    const { directory, plan, files, serverConfigs, pulledVersions } = this.comparison;
+    const { directory, plan, files, serverConfigs, linkedFiles, pulledVersions } = this.comparison;
     makeFolder(directory, { inheritsOwner: true });
     for (const key of this.#keysToOverwrite()) {
       const remote = serverConfigs.get(key);
@@ -44,6 +46,7 @@ export class PullWriter {
     }
     for (const step of plan.steps) if (step.kind === 'update') this.#mergeIntoEditedFile(step);
     for (const remote of plan.unchangedConfigs) pulledVersions?.recordMatch(remote, files.get(remote.key));
+    for (const linkedFile of linkedFiles) this.#removeLinkedFile(linkedFile);
   }
 
   saveState(schemas: SchemasFile, serverSchemaNames: ReadonlyMap<string, string>): void {
@@ -94,6 +97,24 @@ export class PullWriter {
       this.out.message(`Removed ${local.path}: ${key} ${reason}.`);
     }
     pulledVersions?.recordPulledDeletion(key);
+  }
+
+  /** A linked config gets no file. One with edits stays, unless --force discards them. */
+  #removeLinkedFile({ key, source, local, state }: LinkedFile): void {
+    const { directory, pulledVersions } = this.comparison;
+    const owner = ownerOf(source);
+    if (!local) return this.out.message(`${key} is linked to ${owner}, so it gets no file.`);
+    if (state === 'edited' && !this.options.force) {
+      const advice = `Make the change there. To remove ${local.path} and keep a copy, add --force.`;
+      this.errorsByKey.set(key, `It is linked to ${owner}, but its file differs. ${advice}`);
+      return;
+    }
+    this.#tryWrite(key, () => {
+      this.out.message(`Saved a copy of ${local.path} as ${backUpFile(directory, local.path)}`);
+      removeFile(directory, local);
+      pulledVersions?.forget(key);
+      this.out.message(`Removed ${local.path}: ${key} is linked to ${owner}.`);
+    });
   }
 
   /** `isMerged` means that `local.value` has server changes that the file on disk still lacks. */

@@ -12,6 +12,7 @@ import type { ConfigName } from '../../../common/config-name';
 import type { CommandDefinition } from '../../../storage/consensus/command';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PromotionsService } from '../../environments/promotions.service';
+import { linkedConfigsField } from '../../changesets/linked-configs';
 import { withUnmergedNotice } from '../../environments/unmerged-texts';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
 import {
@@ -115,7 +116,11 @@ export class ChangeRequestsService {
     }
     // A body without items asks for a promotion to an environment, whose items the server computes.
     const { projectId, ...scope } = parsePromotion(dto);
-    const { skipped, unmerged, ...changes } = await this.promotions.plannedChanges(projectId, scope, context);
+    const { skipped, unmerged, linkedConfigs, ...changes } = await this.promotions.plannedChanges(
+      projectId,
+      scope,
+      context,
+    );
     const batches = this.series.toBatches({ title: dto.title, ...intentOf(dto), ...changes }, metadata, context);
     const ids = await this.openAll(
       { ...metadata, note: withUnmergedNotice(metadata.note, unmerged) },
@@ -129,8 +134,15 @@ export class ChangeRequestsService {
         'request-not-ready',
         `There is nothing to promote. ${skipped[0].key} is skipped while it holds a temporary value.`,
       );
+    if (ids.length === 0 && linkedConfigs[0])
+      reject('request-not-ready', `There is nothing to promote. ${linkedConfigs[0].message}`);
     const response = await this.#toResponse(ids, context);
-    return { ...response, ...(skipped.length > 0 && { skipped }), ...(unmerged.length > 0 && { unmerged }) };
+    return {
+      ...response,
+      ...(skipped.length > 0 && { skipped }),
+      ...(unmerged.length > 0 && { unmerged }),
+      ...linkedConfigsField(linkedConfigs),
+    };
   }
 
   async openRotation(

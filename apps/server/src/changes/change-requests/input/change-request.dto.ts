@@ -2,6 +2,8 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { JsonValue, Warning } from '@config-guardian/values';
 import { secretNameProperty } from '../../../content/secrets/secrets.dto';
 import { patchProperty } from '../../changesets/changesets.dto';
+import { LinkedConfigsProperty } from '../../changesets/linked-configs.dto';
+import type { LinkedConfigDto } from '../../changesets/linked-configs.dto';
 import { nameSchema } from '../../../common/http/validation/is-name';
 import { InputErrorDto } from '../../../common/http/problem-docs';
 import { nameProperty } from '../../../common/http/stamped.dto';
@@ -451,6 +453,9 @@ export class RequestWithChangesDto extends RequestDto {
 
   @ApiPropertyOptional(unmergedProperty)
   readonly unmerged?: readonly UnmergedTextDto[];
+
+  @LinkedConfigsProperty()
+  readonly linkedConfigs?: readonly LinkedConfigDto[];
 
   @WarningsProperty('Likely mistakes in a change request that is pending or was just submitted')
   readonly warnings?: readonly Warning[];

@@ -1,0 +1,102 @@
+import type { Command } from 'commander';
+import { isId } from '../../api/api';
+import { requireKey } from '../../api/config-path';
+import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
+import { ownerOf } from '../shared/linked-configs';
+import { type Connection, connectPairs } from './connect-pairs';
+import { type Side, pairUp, sideOf } from './pairs';
+import { type Family, findPartyById, findVisibleProject, isNamedBy, loadFamily, toParty, toSide } from './parties';
+import { finishRemoval, removeCopies } from './remove-copies';
+import { describeHidden, linkPath, listLinks } from './shares';
+
+export const linkCommand = (): Command =>
+  defineGroup('link', 'Use configs that other projects share', [listCommand(), addCommand(), removeCommand()]);
+
+const listCommand = (): Command =>
+  defineCommand('list', 'List the configs that are shared with a project and its environments', [
+    'cg link list -p checkout',
+  ])
+    .argument('[key]', 'Only this config')
+    .action(
+      withContext(async (context, key: string | undefined) => {
+        const consumer = await loadFamily(context, await context.currentProject());
+        const listing = await listLinks(context, consumer, key && requireKey(key));
+        context.out.message(describeHidden(listing));
+        if (listing.items.length === 0)
+          context.out.message(`No project shares ${key ?? 'a config'} with ${consumer.project.label}.`);
+        context.out.list(listing.items, {
+          KEY: (link) => link.key,
+          OWNER: ({ source }) => ownerOf(source),
+          CONSUMER: (link) => link.consumer.label,
+          STATE: ({ isLinked }) => (isLinked ? 'linked' : 'shared'),
+        });
+      }),
+    );
+
+const addCommand = (): Command =>
+  defineCommand('add', "Link another project's config, and share it first if you may. Exits with 1 if a step is left", [
+    '# Pair the environments that have equal names',
+    'cg link add kafka platform -p checkout',
+    'cg link add kafka platform/production -p checkout/live',
+  ])
+    .argument('<key>', 'Config key. A config with this key must have the same value as the source, or not exist')
+    .argument('<owner>', 'Project, PROJECT/ENVIRONMENT, or ID. An ID is paired with exactly the current project')
+    .option('--yes', 'Confirm the proposed pairs of environments')
+    .action(
+      withContext(async (context, key: string, name: string, { yes }: { readonly yes?: true }) => {
+        const consumer = await loadFamily(context, await context.currentProject());
+        const pairs = await pairWithOwner(context, requireKey(key), consumer, name);
+        await connectPairs(context, { key, ...pairs, goal: 'linked', renewsShares: false, yes });
+      }),
+    );
+
+/** Without a role in the owner, the user knows its environments only from the shares that they have made. */
+async function pairWithOwner(
+  context: Context,
+  key: string,
+  consumer: Family,
+  name: string,
+): Promise<Pick<Connection, 'pairing' | 'hiddenOwner'>> {
+  const links = await listLinks(context, consumer, key);
+  const offers = links.items.filter(({ source }) => isNamedBy(name, source)).map(({ source }) => toParty(source));
+  if (isId(name)) {
+    const source = offers[0] ?? (await findPartyById(context, name));
+    return { pairing: pairUp(sideOf(source), sideOf(consumer.project)) };
+  }
+  const project = await findVisibleProject(context, name);
+  if (project) return { pairing: pairUp(toSide(await loadFamily(context, project)), toSide(consumer)) };
+  const named = offers.find(({ label }) => label === name);
+  const owner: Side = named ? sideOf(named) : { parties: offers, hasEnvironments: true };
+  return { pairing: pairUp(owner, toSide(consumer)), hiddenOwner: name };
+}
+
+interface RemoveOptions {
+  readonly yes?: true;
+  readonly emergency?: string;
+}
+
+const removeCommand = (): Command =>
+  defineCommand('remove', 'Delete the copy of a linked config. It stays shared, so you can link it again', [
+    'cg link remove kafka -p checkout/staging',
+    '# In a protected environment',
+    'cg link remove kafka -p checkout/production --yes --emergency "Checkout no longer uses Kafka"',
+  ])
+    .argument('<key>', 'Config key')
+    .option('--yes', 'Confirm the deletion of a copy that is in use, or of the copies in all environments')
+    .option('--emergency <reason>', 'Unlink in a protected project. The change is flagged for review')
+    .action(
+      withContext(async (context, key: string, options: RemoveOptions) => {
+        const { out } = context;
+        const family = await loadFamily(context, await context.currentProject());
+        const listing = await listLinks(context, family, requireKey(key));
+        const removals = listing.items
+          .filter(({ isLinked }) => isLinked)
+          .map(({ source, consumer }) => ({ key, owner: toParty(source), consumer, path: linkPath(key, consumer) }));
+        if (removals.length === 0) out.message(`${key} is not linked in ${family.project.label}.`);
+        const isExpanded = removals.some(({ consumer }) => consumer.id !== family.project.id);
+        const { removed, failures } = await removeCopies(context, removals, { ...options, isExpanded });
+        for (const { owner, consumer } of removed)
+          out.message(`Deleted ${key} from ${consumer.label}. ${owner.label} still shares it.`);
+        finishRemoval(context, removed, [...failures, ...describeHidden(listing)]);
+      }),
+    );

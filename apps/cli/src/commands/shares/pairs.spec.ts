@@ -1,0 +1,33 @@
+import { type Side, mergePairings, pairUp, sideOf } from './pairs';
+
+/** `shop:a,b` is a project with two environments, `shop/a` one environment, and `shop` a project without any. */
+function side(text: string): Side {
+  const [label = '', environments] = text.split(':');
+  if (!environments) return sideOf({ id: label, label, environment: label.split('/')[1] ?? null });
+  const parties = environments.split(',').flatMap((name) => side(`${label}/${name}`).parties);
+  return { parties, hasEnvironments: true };
+}
+
+it.each([
+  ['kafka:live,test,dev', 'shop:live,test', ['kafka/live shop/live', 'kafka/test shop/test'], [], true],
+  ['kafka:live', 'shop:live,test', ['kafka/live shop/live'], ['shop/test'], true],
+  ['kafka/live', 'shop:live,test', ['kafka/live shop/live'], [], true],
+  ['kafka:live,test', 'shop/test', ['kafka/test shop/test'], [], true],
+  ['kafka/live', 'shop:prod,test', [], ['shop/prod', 'shop/test'], true],
+  ['kafka', 'shop:live', [], ['shop/live'], true],
+  ['kafka:live', 'shop', [], ['shop'], true],
+  ['kafka/live', 'shop/prod', ['kafka/live shop/prod'], [], false],
+  ['kafka', 'shop', ['kafka shop'], [], false],
+])('pairs the owner %s with the consumer %s', (owner, consumer, pairs, unpaired, isProposed) => {
+  const pairing = pairUp(side(owner), side(consumer));
+  expect({
+    pairs: pairing.pairs.map((pair) => `${pair.owner.label} ${pair.consumer.label}`),
+    unpaired: pairing.unpaired.map(({ label }) => label),
+    isProposed: pairing.isProposed,
+  }).toEqual({ pairs, unpaired, isProposed });
+});
+
+it('pairs a consumer once if it is named twice', () => {
+  const pairings = ['shop:prod', 'shop/prod', 'shop/prod'].map((name) => pairUp(side('kafka/live'), side(name)));
+  expect(mergePairings(pairings)).toMatchObject({ pairs: [{ consumer: { label: 'shop/prod' } }], unpaired: [] });
+});

@@ -1,0 +1,77 @@
+// Reads shares from either end. A share is a link once its consumer has accepted it.
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
+import type { Context } from '../shared/command';
+import type { Pair, Party } from './pairs';
+import { type Family, membersOf } from './parties';
+
+export type Share = ApiSchemas['ShareDto'] & { readonly owner: Party };
+export type Link = ApiSchemas['LinkDto'] & { readonly consumer: Party };
+
+export const sharePath = (key: string, { owner, consumer }: Pair): string =>
+  `/v1/projects/${owner.id}/shares/${encodeURIComponent(key)}/${consumer.id}`;
+
+export const linkPath = (key: string, consumer: Party): string =>
+  `/v1/projects/${consumer.id}/links/${encodeURIComponent(key)}`;
+
+export const lacksRole = (error: unknown): boolean => error instanceof ApiError && error.code === 'project-not-found';
+
+/** Returns undefined if the user has no role in the project. */
+async function listIn<Item>(
+  api: Api,
+  { id }: Party,
+  kind: 'shares' | 'links',
+  key: string | undefined,
+): Promise<readonly Item[] | undefined> {
+  return api.list<Item>(`/v1/projects/${id}/${kind}`, { key }).catch((error: unknown) => {
+    if (lacksRole(error)) return undefined;
+    throw error;
+  });
+}
+
+export interface Listing<Item> {
+  readonly items: readonly Item[];
+  /** The environments that could not be read. */
+  readonly hidden: readonly Party[];
+}
+
+async function listInFamily<Item>(
+  family: Family,
+  list: (party: Party) => Promise<readonly Item[] | undefined>,
+): Promise<Listing<Item>> {
+  const items: Item[] = [];
+  const hidden: Party[] = [];
+  for (const party of membersOf(family)) {
+    const listed = await list(party);
+    if (!listed) hidden.push(party);
+    for (const item of listed ?? []) items.push(item);
+  }
+  return { items, hidden };
+}
+
+export const listShares = ({ api }: Context, family: Family, key: string | undefined): Promise<Listing<Share>> =>
+  listInFamily(family, async (owner) =>
+    (await listIn<ApiSchemas['ShareDto']>(api, owner, 'shares', key))?.map((share) => ({ ...share, owner })),
+  );
+
+export const listLinks = ({ api }: Context, family: Family, key: string | undefined): Promise<Listing<Link>> =>
+  listInFamily(family, async (consumer) =>
+    (await listIn<ApiSchemas['LinkDto']>(api, consumer, 'links', key))?.map((link) => ({ ...link, consumer })),
+  );
+
+export const describeHidden = ({ hidden }: Listing<unknown>): readonly string[] =>
+  hidden.map(({ label }) => `Skipped ${label}: you have no role there.`);
+
+export type PairState = 'not-shared' | 'shared' | 'linked';
+
+export async function fetchState(api: Api, key: string, { owner, consumer }: Pair): Promise<PairState> {
+  const links = await listIn<ApiSchemas['LinkDto']>(api, consumer, 'links', key);
+  const share = links
+    ? links.find(({ source }) => source.projectId === owner.id)
+    : (await listIn<ApiSchemas['ShareDto']>(api, owner, 'shares', key))?.find(
+        (listed) => listed.consumer.projectId === consumer.id,
+      );
+  if (!share) return 'not-shared';
+  return share.isLinked ? 'linked' : 'shared';
+}
