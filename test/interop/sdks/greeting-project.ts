@@ -29,6 +29,17 @@ export class GreetingProject {
     return new GreetingProject(admin, serviceName, String(id), String(apiKey));
   }
 
+  /** Creates a project that links these configs, and returns its name and API key. */
+  async addConsumer(keys: readonly string[]): Promise<Readonly<Record<'name' | 'apiKey', string>>> {
+    const name = `consumer-${randomUUID()}`;
+    const { id, apiKey } = await this.admin.do('POST', '/v1/projects', { name });
+    for (const key of keys) {
+      await this.admin.do('PUT', `/v1/projects/${this.projectId}/shares/${key}/${String(id)}`);
+      await this.admin.do('PUT', `/v1/projects/${String(id)}/links/${key}`, { sourceProjectId: this.projectId });
+    }
+    return { name, apiKey: String(apiKey) };
+  }
+
   /** Returns the rollout once it has ended, or after a timeout. */
   async rollOut(change: object, stages: readonly object[] = defaultStages): Promise<RolloutDto> {
     const { id, hash } = await this.admin.do('POST', '/v1/requests', { ...(await this.#toChangeset(change)), stages });

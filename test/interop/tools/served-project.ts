@@ -57,6 +57,16 @@ export class ServedProject {
     return (await this.#admin.do('GET', `/v1/projects/${this.#projectId}/configs/${key}`)) as never;
   }
 
+  /** Creates a project that links these configs, and returns its API key. */
+  async addConsumer(keys: readonly string[]): Promise<string> {
+    const { id, apiKey } = await this.#admin.do('POST', '/v1/projects', { name: 'consumer' });
+    for (const key of keys) {
+      await this.#admin.do('PUT', `/v1/projects/${this.#projectId}/shares/${key}/${String(id)}`);
+      await this.#admin.do('PUT', `/v1/projects/${String(id)}/links/${key}`, { sourceProjectId: this.#projectId });
+    }
+    return String(apiKey);
+  }
+
   /** Rolls the configs out to all instances in one stage, and returns the rollout once it has ended. */
   async rollOut(configs: Configs): Promise<RolloutDto> {
     const request = { title: 'Rollout', items: await this.#itemsOf(configs), stages: [{ percent: 100, seconds: 5 }] };

@@ -60,7 +60,8 @@ it('tells the author that a direct change broke a consumer, and tells the consum
       ]);
     expect((await waitAs(onCall, consumer)).err).toContain(`This change came from ${owner.name}.`);
 
-    await world.as(author, 'post', `/v1/activity/${index}/undo`).send({}).expect(200);
+    const { items, reverts } = (await world.as(author, 'post', `/v1/activity/${index}/undo`).send({}).expect(200)).body;
+    await world.as(author, 'post', '/v1/changesets').send({ title: 'Undo', items, reverts }).expect(201);
     await suite.run(60, 'good');
     await eventually(() => receiver.received.length >= 2);
     const health = { app: 'web', consumerId: consumer.id, suspects: [index] };

@@ -114,7 +114,34 @@ describeUnless(withoutRelease(release) ?? withoutTools('bash', 'flock', 'go', 'p
     }
   }
 
+  async function expectToUseLink(name: string, script: string): Promise<void> {
+    const { node, admin } = current;
+    const owner = await GreetingProject.create(admin, name);
+    const { id: schemaId } = await admin.do('POST', '/v1/schemas', { name, content: {} });
+    await admin.do('POST', `/v1/projects/${owner.projectId}/configs`, { key: 'banner', schemaId, content: 'Open' });
+    const { name: consumer, apiKey } = await owner.addConsumer(['greeting', 'banner']);
+    const env = { CG_URL: node.url, CG_API_KEY: apiKey, CG_APP: 'greeter' };
+    const service = await RunningService.start({ script }, { parent: directory, env });
+    try {
+      await service.untilServes('Hello', 1);
+      const finished = await owner.rollOut({ text: 'Bonjour' }, shortStages);
+      expect(finished).toMatchObject({ state: 'finished', apps: [{ consumer, app: 'greeter', holders: 1 }] });
+      await service.untilServes('Bonjour');
+
+      const { state, reason } = await owner.rollOut({ failPercent: 100 });
+      expect({ state, reason }).toEqual({ state: 'halted', reason: expect.stringContaining(`${consumer}:greeter`) });
+      await service.untilServes('Bonjour');
+    } finally {
+      await service.stop();
+    }
+  }
+
   for (const [client, scriptFor] of Object.entries(clients)) {
+    it.concurrent(
+      `its ${client} reads a linked config with its own API key, and takes part in the owner's rollouts`,
+      async () => expectToUseLink(`linked ${client}`, await scriptFor(released.checkout)),
+      testTimeoutMs,
+    );
     it.concurrent(
       `its ${client} is judged as before by the current node`,
       async () => expectToWork(`released ${client}`, await scriptFor(released.checkout), current),
