@@ -9864,6 +9864,12 @@ paths:
         - $ref: "#/components/parameters/q"
         - $ref: "#/components/parameters/sort"
         - $ref: "#/components/parameters/ids"
+        - name: grouped
+          required: false
+          in: query
+          description: Returns `section` and `team`, and sorts by them and then by name, instead of by `sort`. Defaults to `false`.
+          schema:
+            type: boolean
       responses:
         "200":
           description: OK
@@ -12485,6 +12491,41 @@ components:
         - name
         - configs
         - instances
+    RevokedTokenDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 9b1f6c1e-3c55-4a0b-8d0e-2f4a7c9d1e33
+        name:
+          type: string
+          example: CI deploy
+        lastUsedOn:
+          type: string
+          nullable: true
+          example: 2026-01-31
+          description: A day in UTC, or null if unused.
+      required:
+        - id
+        - name
+        - lastUsedOn
+    AdministeredProjectDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        projectName:
+          type: string
+          example: production
+          description: The name of the project or environment.
+        parentName:
+          type: string
+          example: checkout
+          description: For an environment, the name of its base project.
+      required:
+        - projectId
+        - projectName
     DeletionPreviewDto:
       type: object
       properties:
@@ -12531,6 +12572,16 @@ components:
           example: 1
           description: For a schema, the number of open or scheduled change requests that need it. Absent if there are none.
           format: int64
+        tokens:
+          description: For a user, their API tokens that have not expired. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/RevokedTokenDto"
+        soleAdminOf:
+          description: For a user, the projects and environments in which no other active user has the admin role, directly or through a team or an SSO group. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/AdministeredProjectDto"
         restorableUntil:
           type: string
           format: date-time
@@ -18458,7 +18509,7 @@ components:
           description: Must be unique among teams. Leading and trailing whitespace is trimmed.
       required:
         - name
-    TeamProjectDto:
+    ProjectRoleDto:
       type: object
       properties:
         projectId:
@@ -18471,14 +18522,14 @@ components:
           type: string
           example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
           description: For an environment, the ID of its base project.
+        parentName:
+          type: string
+          example: shop
+          description: For an environment, the name of its base project.
         role:
           example: editor
           allOf:
             - $ref: "#/components/schemas/RoleName"
-        parentName:
-          type: string
-          example: checkout
-          description: For an environment, the name of its base project.
       required:
         - projectId
         - projectName
@@ -18535,7 +18586,7 @@ components:
           description: The team's roles in the projects that you can see.
           type: array
           items:
-            $ref: "#/components/schemas/TeamProjectDto"
+            $ref: "#/components/schemas/ProjectRoleDto"
         members:
           description: Sorted by email address.
           type: array
@@ -18591,7 +18642,7 @@ components:
           description: The team's roles in the projects that you can see.
           type: array
           items:
-            $ref: "#/components/schemas/TeamProjectDto"
+            $ref: "#/components/schemas/ProjectRoleDto"
       required:
         - modIndex
         - createdAt
@@ -18958,27 +19009,6 @@ components:
         - isAdmin
         - permissions
         - mayCopy
-    ProjectRoleDto:
-      type: object
-      properties:
-        projectId:
-          type: string
-          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-        projectName:
-          type: string
-          example: checkout
-        parentId:
-          type: string
-          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-          description: For an environment, the ID of its base project.
-        role:
-          example: editor
-          allOf:
-            - $ref: "#/components/schemas/RoleName"
-      required:
-        - projectId
-        - projectName
-        - role
     MeDto:
       type: object
       properties:
@@ -20662,6 +20692,19 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProjectStatusDto"
+        section:
+          type: string
+          enum:
+            - failing
+            - team
+            - own
+            - other
+          example: team
+          description: "With `grouped`, the first that applies: an app is failing in one of `environments`, a team of yours has a role in the project, you have another role, or you see it only as a system administrator."
+        team:
+          description: "With `grouped`: the team with the highest role in the project, among your teams if one has a role. Absent for API tokens, which cannot read teams."
+          allOf:
+            - $ref: "#/components/schemas/NamedTeamDto"
       required:
         - id
         - name

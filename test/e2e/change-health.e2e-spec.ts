@@ -10,6 +10,7 @@ it('names the change after which an app got worse, and shows the recovery after 
   const readAlarms = async () => ({
     suspects: (await get('/v1/activity?worse=true')).body.items.map(({ index }: { index: number }) => index),
     failingApps: (await get(fixture.path('instances'))).body.failingApps,
+    isFirstOnHome: (await get('/v1/overview?grouped=true&limit=1')).body.items[0].section === 'failing',
     metric: /^config_guardian_apps_worse (\d+)$/m.exec((await get('/metrics')).text)?.[1],
   });
   const olderClient = await fixture.watch();
@@ -24,13 +25,13 @@ it('names the change after which an app got worse, and shows the recovery after 
     healthyMs: 0,
     apps: [{ app: 'web', projectId: fixture.project.id, signal: 'outcomes:invoices', before: { all: 6_000, bad: 0 } }],
   });
-  expect(await readAlarms()).toEqual({ suspects: [bad], failingApps: ['web'], metric: '1' });
+  expect(await readAlarms()).toEqual({ suspects: [bad], failingApps: ['web'], isFirstOnHome: true, metric: '1' });
 
   const fix = await suite.publish('fixed');
   await suite.run(60, 'good');
   expect(await suite.healthOf(bad)).toMatchObject({ state: 'recovered' });
   expect(await suite.healthOf(fix)).toMatchObject({ state: 'failing-before', suspects: [] });
-  expect(await readAlarms()).toEqual({ suspects: [], failingApps: [], metric: '0' });
+  expect(await readAlarms()).toEqual({ suspects: [], failingApps: [], isFirstOnHome: false, metric: '0' });
   expect(olderClient.events.map(({ event }) => event)).toEqual(['change', 'change']);
 });
 

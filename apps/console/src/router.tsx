@@ -94,6 +94,11 @@ const projectRoutes = {
     path: 'protection',
     component: lazyRouteComponent(() => import('./screens/protection/protection-screen'), 'ProtectionScreen'),
   }),
+  delegation: createRoute({
+    getParentRoute: () => project,
+    path: 'delegation',
+    component: lazyRouteComponent(() => import('./screens/delegation/delegation-screen'), 'DelegationScreen'),
+  }),
   retention: createRoute({
     getParentRoute: () => project,
     path: 'retention',
@@ -213,6 +218,22 @@ const globalRoutes = {
     path: 'users',
     validateSearch: (search) => stringParams(search, 'q'),
     component: lazyRouteComponent(() => import('./screens/users/users-screen'), 'UsersScreen'),
+  }),
+  user: createRoute({
+    getParentRoute: () => root,
+    path: 'users/$userId',
+    component: lazyRouteComponent(() => import('./screens/users/user-screen'), 'UserScreen'),
+  }),
+  teams: createRoute({
+    getParentRoute: () => root,
+    path: 'teams',
+    validateSearch: (search) => stringParams(search, 'q'),
+    component: lazyRouteComponent(() => import('./screens/teams/teams-screen'), 'TeamsScreen'),
+  }),
+  team: createRoute({
+    getParentRoute: () => root,
+    path: 'teams/$teamId',
+    component: lazyRouteComponent(() => import('./screens/teams/team-screen'), 'TeamScreen'),
   }),
   audit: createRoute({
     getParentRoute: () => root,

@@ -79,6 +79,24 @@ describe('a deletion dry run', () => {
     expect(await previewOf(`/v1/schemas/${needed.id}`)).not.toHaveProperty('changeRequests');
   });
 
+  it("names a user's tokens, and the projects of which they are the only admin", async () => {
+    const [project, shared] = [await world.aProject(), await world.aProject()];
+    const [user, colleague] = [await world.aMember(project, 'admin'), await world.aUser()];
+    const { body: team } = await world.asAdmin('post', '/v1/teams').send({ name: shared.name }).expect(201);
+    for (const { userId } of [user, colleague])
+      await world.asAdmin('put', `/v1/teams/${team.id}/members/${userId}`).expect(204);
+    const grant = { teamId: team.id, role: 'admin' };
+    await world.asAdmin('post', `/v1/projects/${shared.id}/team-roles`).send(grant).expect(201);
+    await world.as(user, 'post', `/v1/users/${user.userId}/tokens`).send({ name: 'deploy' }).expect(201);
+
+    expect(await previewOf(`/v1/users/${user.userId}`)).toMatchObject({
+      tokens: [{ name: 'deploy', lastUsedOn: null }],
+      soleAdminOf: [{ projectId: project.id, projectName: project.name }],
+    });
+    await world.asAdmin('delete', `/v1/users/${user.userId}`).expect(204);
+    expect(await previewOf(`/v1/users/${colleague.userId}`)).toMatchObject({ soleAdminOf: [{ projectId: shared.id }] });
+  });
+
   it('fails in the same cases as the deletion', async () => {
     const unused = await world.aSchema();
     const user = await world.aUser();

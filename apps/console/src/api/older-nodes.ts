@@ -12,3 +12,13 @@ export const withParamFallback = <Params extends object, Result>(
     if (hasCode(error, 'validation-failed')) return send({});
     throw error;
   });
+
+/** Returns the items of a list. A cluster that does not have the feature yet has none. */
+export const emptyOnOlderNodes = <Item>(list: Promise<{ readonly items: readonly Item[] }>): Promise<readonly Item[]> =>
+  list.then(
+    ({ items }) => items,
+    (error: unknown) => {
+      if (hasCode(error, 'cluster-upgrading', 'route-not-found')) return [];
+      throw error;
+    },
+  );

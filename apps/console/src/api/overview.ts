@@ -9,8 +9,8 @@ export const homePollIntervalMs = 30_000;
 export const overviewQuery = (q: string) => ({
   ...filteredPagedQuery(['projects', 'overview', q], async (cursor, signal) => {
     const query = { sort: 'name', limit: 50, cursor, ...(q && { q }) } as const;
-    const { items, nextCursor, unreachableNodes } = await dataOf(
-      api.GET('/v1/overview', { params: { query }, signal }),
+    const { items, nextCursor, unreachableNodes } = await withParamFallback({ grouped: true }, (newParams) =>
+      dataOf(api.GET('/v1/overview', { params: { query: { ...query, ...newParams } }, signal })),
     );
     return { items: items.map((item) => ({ ...item, unreachableNodes })), nextCursor };
   }),

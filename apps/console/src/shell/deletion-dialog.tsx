@@ -8,7 +8,7 @@ import { deletionPreviewQuery } from '../api/deletion';
 import { currentUserQuery, instancesQuery } from '../api/queries';
 import { QueryView } from '../ui/query-view';
 import { ChangeButton } from '../ui/change-button';
-import { EnvironmentBadge, isProduction } from '../ui/environment';
+import { EnvironmentBadge, isProduction, ProjectName } from '../ui/environment';
 import { ClockTime } from '../ui/relative-time';
 import { TargetSummary } from '../ui/target-summary';
 import type { Target } from '../ui/target-summary';
@@ -82,6 +82,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
         {kind === 'project' && <ProjectImpact {...preview} />}
         {kind === 'config' && <ConfigImpact {...preview} />}
         {children}
+        <UserImpact {...preview} />
         {changeRequests !== undefined && (
           <p className="error">{formatCount(changeRequests, 'open change request')} cannot be published without it.</p>
         )}
@@ -166,6 +167,39 @@ const ProjectImpact = ({ configs, environments }: DeletionPreview) => (
       ))}
     </ul>
   </div>
+);
+
+const UserImpact = ({ tokens, soleAdminOf }: DeletionPreview) => (
+  <>
+    {tokens && (
+      <div>
+        These API tokens are revoked permanently:
+        <ul className="changes">
+          {tokens.map(({ id, name, lastUsedOn }) => (
+            <li key={id}>
+              <b>
+                <UserText>{name}</UserText>
+              </b>{' '}
+              <span className="hint">{lastUsedOn ? `last used on ${lastUsedOn}` : 'never used'}</span>
+            </li>
+          ))}
+        </ul>
+      </div>
+    )}
+    {soleAdminOf && (
+      <div>
+        <b className="error">No other user is an admin of these projects:</b>
+        <ul className="changes">
+          {soleAdminOf.map(({ projectId, projectName, parentName }) => (
+            <li key={projectId}>
+              <ProjectName projectName={parentName ?? projectName} environment={parentName ? projectName : null} />
+            </li>
+          ))}
+        </ul>
+        <p className="hint">Give another member the admin role, or system administrators will have to manage them.</p>
+      </div>
+    )}
+  </>
 );
 
 /** The node reports a far-future date for items that can be restored for as long as their project exists. */

@@ -34,11 +34,15 @@ const projectScreens = [
   destination('environments', 'Environments', '/projects/$projectId/settings/environments', { scope: 'project' }),
   destination('members', 'Access', '/projects/$projectId/members', {
     scope: 'project',
-    keywords: 'members roles groups',
+    keywords: 'members roles groups teams',
   }),
   destination('protection', 'Protection', '/projects/$projectId/protection', {
     scope: 'environment',
     keywords: 'approvals safeguards',
+  }),
+  destination('branch', 'Delegation', '/projects/$projectId/delegation', {
+    scope: 'environment',
+    keywords: 'self-service editors copy',
   }),
   destination('key', 'API keys', '/projects/$projectId/api-key', { scope: 'environment' }),
   destination('webhooks', 'Webhooks', '/projects/$projectId/webhooks', {
@@ -64,6 +68,7 @@ const globalScreens = [
   destination('search', 'Find and replace', '/search'),
   destination('schemas', 'Schemas', '/schemas'),
   destination('members', 'Users', '/users', { scope: 'system', requires: 'system-admin', keywords: 'settings' }),
+  destination('teams', 'Teams', '/teams', { scope: 'system' }),
   destination('audit', 'System audit log', '/audit', { scope: 'system', requires: 'system-admin' }),
   destination('cluster', 'Cluster', '/cluster', { scope: 'system' }),
   destination('account', 'Sessions and tokens', '/account', { scope: 'account', keywords: 'account settings' }),

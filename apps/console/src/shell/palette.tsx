@@ -235,7 +235,7 @@ function useResults(term: string): { readonly results: readonly Result[]; readon
       icon: 'account',
       text: <UserText>{email}</UserText>,
       context: 'user',
-      open: () => navigate({ to: '/users', search: { q: email } }),
+      open: () => navigate({ to: '/users/$userId', params: { userId: id } }),
     })),
   ];
   const allResultsLink: Result = {

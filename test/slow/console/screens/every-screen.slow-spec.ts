@@ -44,6 +44,7 @@ describeConsole('every screen of the console', () => {
     ['no rollouts', ({ projectId }) => `/projects/${projectId}/requests/rollouts`, 'No rollouts yet'],
     ['all change requests', () => '/requests', markup],
     ['protection', ({ projectId }) => `/projects/${projectId}/protection`, 'Required approvals'],
+    ['delegation', ({ projectId }) => `/projects/${projectId}/delegation`, 'Editors can create configs'],
     ['retention', ({ projectId }) => `/projects/${projectId}/retention`, 'Prune old versions'],
     [
       'differences between environments',
@@ -69,6 +70,9 @@ describeConsole('every screen of the console', () => {
     ['a schema', ({ schemaId }) => `/schemas/${schemaId}`, markup],
     ['a new schema', () => '/new-schema', 'The port that the service listens on'],
     ['users', () => '/users', markup],
+    ['a user', ({ userId }) => `/users/${userId}`, markup],
+    ['teams', () => '/teams', markup],
+    ['a team', ({ teamId }) => `/teams/${teamId}`, markup],
     ['the system audit log', () => '/audit', markup],
     ['cluster', () => '/cluster', 'healthy'],
     ['sessions and tokens', () => '/account', markup],

@@ -12,6 +12,8 @@ export interface MarkupFixture {
   readonly webhookId: string;
   readonly webhookUrl: string;
   readonly requestId: string;
+  readonly teamId: string;
+  readonly userId: string;
   readonly key: string;
 }
 
@@ -57,7 +59,10 @@ export async function createMarkupFixture(world: World): Promise<MarkupFixture> 
   const later = { title: text, note: text, publishAt: '2999-01-31T09:00:00Z' };
   const changeRequest = await send('/v1/requests', { ...later, items: [{ ...items[0], expectedVersion: 2 }] });
 
-  await addMemberWithMarkup(world, project.id, text);
+  const userId = await addMemberWithMarkup(world, project.id, text);
+  const team = await send('/v1/teams', { name: text });
+  await world.asAdmin('put', `/v1/teams/${team.id}/members/${userId}`).expect(204);
+  await send(`${projectPath}/team-roles`, { teamId: team.id, role: 'viewer' });
   await send(`/v1/users/${world.admin.userId}/tokens`, { name: text, expiresInDays: 7 });
   // This test triggers no event that the webhook subscribes to.
   const hook = { url: `https://127.0.0.1/${text}?${text}`, description: text, events: ['webhook.disabled'] };
@@ -75,11 +80,13 @@ export async function createMarkupFixture(world: World): Promise<MarkupFixture> 
     webhookId: webhook.id,
     webhookUrl: webhook.url,
     requestId: changeRequest.id,
+    teamId: team.id,
+    userId,
   };
 }
 
 /** A quoted email address can contain anything. The tests' response validation rejects such addresses, so bypass it. */
-async function addMemberWithMarkup({ url, admin }: World, projectId: string, name: string): Promise<void> {
+async function addMemberWithMarkup({ url, admin }: World, projectId: string, name: string): Promise<string> {
   const send = async (path: string, body: object): Promise<{ readonly id: string }> => {
     const headers = { 'Content-Type': 'application/json', Authorization: `Bearer ${admin.accessToken}` };
     const response = await fetch(url + path, { method: 'POST', headers, body: JSON.stringify(body) });
@@ -89,4 +96,5 @@ async function addMemberWithMarkup({ url, admin }: World, projectId: string, nam
   const email = `"${unique('<b data-planted>')}"@example.com`;
   const { id: userId } = await send('/v1/users', { email, password: 'a long password', name });
   await send(`/v1/projects/${projectId}/roles`, { userId, role: 'editor' });
+  return userId;
 }

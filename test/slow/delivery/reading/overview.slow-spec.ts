@@ -48,6 +48,49 @@ it('shows only the projects and environments that the caller can read', async ()
   expect(body.items).toMatchObject([{ id: production.id }]);
 });
 
+it("groups by the caller's teams, then by other teams, across pages", async () => {
+  const user = await world.aUser({ isAdmin: true });
+  const prefix = project.name;
+  const aTeam = async (name: string): Promise<{ id: string; name: string }> =>
+    (
+      await world
+        .asAdmin('post', '/v1/teams')
+        .send({ name: `${prefix} ${name}` })
+        .expect(201)
+    ).body;
+  const [billing, platform, web] = [await aTeam('billing'), await aTeam('platform'), await aTeam('web')];
+  for (const team of [platform, web])
+    await world.asAdmin('put', `/v1/teams/${team.id}/members/${user.userId}`).expect(204);
+  const aService = async (name: string, ...grants: readonly (readonly [{ id: string }, string])[]) => {
+    const service = await world.aProject(`${prefix} ${name}`);
+    for (const [{ id: teamId }, role] of grants)
+      await world.asAdmin('post', `/v1/projects/${service.id}/team-roles`).send({ teamId, role }).expect(201);
+    return service;
+  };
+  await aService('a', [billing, 'admin']);
+  const direct = await aService('b');
+  await aService('c', [platform, 'viewer'], [web, 'editor'], [billing, 'admin']);
+  await aService('d', [platform, 'admin']);
+  const grant = { userId: user.userId, role: 'viewer' };
+  await world.asAdmin('post', `/v1/projects/${direct.id}/roles`).send(grant).expect(201);
+
+  const pageAfter = async (cursor?: string | null): Promise<OverviewDto> =>
+    (
+      await world
+        .as(user, 'get', '/v1/overview')
+        .query({ grouped: true, q: `${prefix} `, limit: 3, cursor })
+        .expect(200)
+    ).body;
+  const first = await pageAfter();
+  const items = [...first.items, ...(await pageAfter(first.nextCursor)).items];
+  expect(items.map(({ name, section, team }) => [name.at(-1), section, team?.id])).toEqual([
+    ['d', 'team', platform.id],
+    ['c', 'team', web.id],
+    ['b', 'own', undefined],
+    ['a', 'other', billing.id],
+  ]);
+});
+
 it('counts instances until they disconnect', async () => {
   const rollouts = new Rollouts(world, project);
   await rollouts.connectMany(2);

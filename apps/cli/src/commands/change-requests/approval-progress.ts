@@ -50,9 +50,10 @@ function describeStatus({ needed, missing, approvals }: ApiSchemas['ProjectAppro
   return `${missing === 0 ? 'approved' : `${approvals.length} of ${needed} approvals`}${names}`;
 }
 
-function describeApprovers({ members, memberCount, administratorCount }: ProjectApprovers): string {
+function describeApprovers({ members, memberCount, administratorCount, teams = [] }: ProjectApprovers): string {
   const choices = members.slice(0, maxNamedApprovers).map(nameOf);
   if (memberCount > choices.length) choices.push(formatCount(memberCount - choices.length, 'other member'));
   if (administratorCount > 0) choices.push(formatCount(administratorCount, 'system administrator'));
-  return choices.length === 0 ? '. No other user can approve' : `. Can approve: ${choices.join(', ')}`;
+  const teamNote = teams.length > 0 ? ` (${teams.map(({ name }) => `team ${name}`).join(', ')})` : '';
+  return choices.length === 0 ? '. No other user can approve' : `. Can approve: ${choices.join(', ')}${teamNote}`;
 }

@@ -25,3 +25,12 @@ it('reports no usage for a webhook, user or schema', () => {
   const preview = { name: 'hook', configs: 0, environments: [], instances: 0, restorableUntil: null };
   expect(describeUsage(preview, 'other')).toEqual([]);
 });
+
+it('names the projects that a user leaves without an admin', () => {
+  const soleAdminOf = [
+    { projectId: '1', projectName: 'cart' },
+    { projectId: '2', projectName: 'production', parentName: 'shop' },
+  ];
+  const user = { name: 'ada', configs: 0, environments: [], instances: 0, restorableUntil: null, soleAdminOf };
+  expect(describeUsage(user, 'other')).toEqual([expect.stringContaining('is an admin of cart, shop/production.')]);
+});

@@ -29,7 +29,7 @@ export type ResourceKind = 'project' | 'config' | 'other';
 export function describeUsage(preview: DeletionPreview | undefined, kind: ResourceKind): readonly string[] {
   if (preview?.changeRequests)
     return [`${formatCount(preview.changeRequests, 'open change request')} cannot be published without it.`];
-  if (kind === 'other') return [];
+  if (kind === 'other') return describeSoleAdmin(preview);
   if (!preview) return ['This server cannot report usage.'];
   const { configs, environments, unreachableNodes = [] } = preview;
   const warnings = unreachableNodes.map(describeUnreachableNode);
@@ -51,6 +51,15 @@ export function describeUsage(preview: DeletionPreview | undefined, kind: Resour
     `In use by ${describeProcesses(preview.instances)}.`,
     ...warnings,
   ];
+}
+
+/** Names the projects that a deleted user leaves without an admin. */
+export function describeSoleAdmin(preview: DeletionPreview | undefined): readonly string[] {
+  if (!preview?.soleAdminOf) return [];
+  const names = preview.soleAdminOf.map(({ projectName, parentName }) =>
+    [parentName, projectName].filter(Boolean).join('/'),
+  );
+  return [`No other user is an admin of ${names.join(', ')}. To add one, run: cg role give EMAIL admin -p PROJECT`];
 }
 
 /** Counts the processes that read the base project rather than one of its environments. */

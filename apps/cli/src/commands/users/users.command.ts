@@ -13,7 +13,7 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
-import { confirmDeletion } from '../deletions/deletion-preview';
+import { confirmDeletion, describeSoleAdmin } from '../deletions/deletion-preview';
 import type { User } from './find-user';
 import { findUser } from './find-user';
 
@@ -109,6 +109,9 @@ const deleteCommand = (): Command =>
         const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description, kind: 'other', yes });
         await warnAboutBlockedRequests({ api, out }, undefined, () => api.change('DELETE', `/v1/users/${id}`));
         out.message(`Deleted user ${email}.${describeRestore(preview, `user restore ${id}${targetFlags}`)}`);
+        if (preview?.tokens)
+          out.message(`Revoked their API tokens: ${preview.tokens.map(({ name }) => name).join(', ')}.`);
+        for (const line of describeSoleAdmin(preview)) out.message(line);
       }),
     );
 

@@ -8,6 +8,7 @@ import { api, dataOf } from '../../api/client';
 import type { SchemaRef } from '../../ui/change-list';
 import { Icon } from '../../ui/icons';
 import { Person } from '../../ui/people';
+import { UserText } from '../../ui/user-text';
 import './approvers.css';
 import { RequestProject } from './request-project';
 
@@ -21,10 +22,12 @@ export interface PlannedChange extends Readonly<ApiSchemas['PlannedChangeDto']> 
 
 /** Says who could approve these changes, before the user opens a change request. */
 export function Approvers({ changes }: { readonly changes: readonly PlannedChange[] }) {
-  const kinds = changes.map(({ projectId, operation, changesSchema, previousSchema, schema }) => ({
+  const kinds = changes.map(({ projectId, operation, changesSchema, schemaId, previousSchema, schema }) => ({
     projectId,
     operation,
     changesSchema: changesSchema ?? Boolean(previousSchema && schema && previousSchema.id !== schema.id),
+    // The schema decides whether an editor can approve a creation.
+    ...(operation === 'create' && { schemaId: schemaId ?? schema?.id ?? undefined }),
   }));
   const body = { changes: [...new Map(kinds.map((kind) => [JSON.stringify(kind), kind])).values()] };
   const query = useQuery({
@@ -117,7 +120,7 @@ function GroupProjects({
 }
 
 function Requirement({ project, isExpanded }: { readonly project: ProjectApprovers; readonly isExpanded: boolean }) {
-  const { missing, role, members, memberCount, administratorCount, isSufficient } = project;
+  const { missing, role, members, memberCount, administratorCount, isSufficient, teams = [] } = project;
   const named = isExpanded ? members : members.slice(0, maxCollapsedMembers);
   const unnamed = memberCount - named.length;
   const choices: ReactNode[] = named.map(({ id, name }) => (
@@ -140,6 +143,7 @@ function Requirement({ project, isExpanded }: { readonly project: ProjectApprove
     return (
       <>
         {requires} {missing === 1 ? 'from' : 'from among'} {list}.
+        {teams.length > 0 && <UserText>{` Ask ${teams.map(({ name }) => `team ${name}`).join(' or ')}.`}</UserText>}
       </>
     );
   return (

@@ -9,6 +9,8 @@ export interface ProjectInfo {
   readonly project: Project;
   /** An environment's base project, if the user has access to it. */
   readonly parent: Project | undefined;
+  /** The name of the base project, which is known even if the user has a role only in the environment. */
+  readonly parentName?: string | undefined;
 }
 
 type ProjectInfos = ReadonlyMap<string, ProjectInfo>;
@@ -25,13 +27,16 @@ export function useProjectInfos(projectIds: readonly string[]): ProjectInfos {
     id !== null &&
     (currentUser?.isAdmin === true || currentUser?.roles.some(({ projectId }) => projectId === id) === true);
   const parents = useQueries(queriesFor([...new Set(projects.map(({ parentId }) => parentId).filter(canSee))]));
-  return new Map(
-    projects.map((each) => [each.id, { project: each, parent: parents.find(({ id }) => id === each.parentId) }]),
-  );
+  const infoOf = (project: Project): ProjectInfo => ({
+    project,
+    parent: parents.find(({ id }) => id === project.parentId),
+    parentName: currentUser?.roles.find(({ projectId }) => projectId === project.id)?.parentName,
+  });
+  return new Map(projects.map((project) => [project.id, infoOf(project)]));
 }
 
-export const toNamedProject = ({ project: { name, environment }, parent }: ProjectInfo): NamedProject => ({
-  projectName: environment === null ? name : parent?.name,
+export const toNamedProject = ({ project: { name, environment }, parent, parentName }: ProjectInfo): NamedProject => ({
+  projectName: environment === null ? name : (parent?.name ?? parentName),
   environment,
 });
 

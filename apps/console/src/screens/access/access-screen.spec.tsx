@@ -16,6 +16,7 @@ function open(responses: Record<string, unknown> = {}) {
     [`GET /v1/projects/${id}/permissions`]: { permissions: ['role.change'] },
     [`GET /v1/projects/${id}/roles?limit=200`]: listOf(ada),
     [`GET /v1/projects/${id}/group-roles`]: listOf({ group: '/ops', role: 'editor' }),
+    [`GET /v1/projects/${id}/team-roles`]: listOf(),
   });
   mockApi({ ...readsOf(base), ...readsOf(live), ...responses });
   const family = {
@@ -38,7 +39,7 @@ function open(responses: Record<string, unknown> = {}) {
     await user.paste(name);
     await click('Add');
   };
-  return { click, add };
+  return { user, click, add };
 }
 
 const alertText = async () => (await screen.findByRole('alert')).textContent;
@@ -95,11 +96,24 @@ describe('the access table', () => {
     expect(screen.queryByLabelText('SSO group')).toBeNull();
   });
 
+  it('finds a team that the user is not in by its name, and gives it the role by its ID', async () => {
+    const { user, click } = open({
+      'GET /v1/teams?name=sre': listOf({ id: 't1', name: 'sre' }),
+      'POST /v1/projects/base/team-roles': {},
+      'POST /v1/projects/live/team-roles': {},
+    });
+    await click('Team', 'radio');
+    await user.type(await screen.findByPlaceholderText('Team name'), 'sre');
+    await click('Add');
+    await screen.findByText('Team sre now has the viewer role in base and live.');
+    expect(postedBodies('/live/team-roles')).toEqual([{ teamId: 't1', role: 'viewer' }]);
+  });
+
   it('trims a pasted group name, and keeps its case and length', async () => {
     login.provider.set({ name: 'Example', passwords: 'everybody' });
     const { click, add } = open({ 'POST /v1/projects/base/group-roles': {} });
     const group = 'G'.repeat(251);
-    await click('SSO group', 'checkbox');
+    await click('SSO group', 'radio');
     await click('live', 'checkbox');
     await add(` ${group} `);
     await screen.findByText(`Group ${group} now has the viewer role in base.`);

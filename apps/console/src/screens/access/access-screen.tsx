@@ -33,6 +33,11 @@ export function AccessScreen() {
           You have the {own.role} role through the group <UserText>{own.group}</UserText>.
         </p>
       )}
+      {own?.team && (
+        <p>
+          You have the {own.role} role through the team <UserText>{own.team.name}</UserText>.
+        </p>
+      )}
       <QueryView query={useCompleteFamily(projectId)}>{(family) => <FamilyAccess family={family} />}</QueryView>
     </Screen>
   );
@@ -44,6 +49,9 @@ export const FamilyAccess = ({ family }: { family: ProjectFamily }) => (
       <>
         {access.managed.length > 0 && <AddMember access={access} />}
         <MemberTable access={access} />
+        {access.members.some(({ kind }) => kind !== 'user') && (
+          <p className="hint">Users also have the roles of their teams and groups, and the highest one applies.</p>
+        )}
         {family.inaccessible.length > 0 && (
           <p className="hint">
             You have no role in <UserText>{listEnvironments(family.inaccessible)}</UserText>, so the members there are
@@ -61,7 +69,7 @@ function MemberTable({ access }: { access: Access }) {
   if (members.length === 0)
     return (
       <Empty icon="members" title="No members yet">
-        Add the people who work with these configs.
+        Add the people or teams who work with these configs.
       </Empty>
     );
   const matches = members.filter(({ name }) => name.toLowerCase().includes(filter.trim().toLowerCase()));
@@ -71,7 +79,12 @@ function MemberTable({ access }: { access: Access }) {
   return (
     <>
       {(members.length > maxRowsWithoutFilter || filter) && (
-        <Filter label="Filter members" placeholder="Filter people and groups" value={filter} onChange={setFilter} />
+        <Filter
+          label="Filter members"
+          placeholder="Filter people, teams and groups"
+          value={filter}
+          onChange={setFilter}
+        />
       )}
       {matches.length === 0 ? (
         <Empty icon="members" title="No matching members" />

@@ -1,4 +1,4 @@
-import { Checkbox, Group, PasswordInput, Radio, TextInput } from '@mantine/core';
+import { Autocomplete, Checkbox, Group, PasswordInput, Radio, TextInput } from '@mantine/core';
 import { useInputState, useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -8,6 +8,7 @@ import { hasCode } from '../../api/problem';
 import { currentUserQuery, queryClient, usersQuery } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { useSubject } from '../../api/subject';
+import { findTeam, teamsQuery } from '../../api/teams';
 import type { Project } from '../../ui/project-family';
 import { ChangeButton } from '../../ui/change-button';
 import { environmentNameOf } from '../../ui/environment';
@@ -56,43 +57,60 @@ async function grantRole(access: Access, member: Member, role: Role, projects: r
   reportOutcome(member, outcome, { caveats: [...kept, ...describeUnmanaged(access.unmanaged)] });
 }
 
-/** Gives a user or an SSO group a role in several environments, and creates the user's account if necessary. */
+/** Gives a user, a team or an SSO group a role in several environments, and creates the user's account if necessary. */
 export function AddMember({ access }: { access: Access }) {
   const provider = useSubject(login.provider);
-  const [isGroup, setIsGroup] = useState(false);
+  const [chosenKind, setChosenKind] = useState<Member['kind']>();
+  const hasChosenKind = chosenKind !== undefined;
+  const kind = chosenKind ?? 'user';
   const [text, setText] = useInputState('');
   const [password, setPassword] = useInputState('');
   const [role, setRole] = useState<Role>('viewer');
   const [projectIds, setProjectIds] = useState(access.managed.map(({ id }) => id));
   // A pasted name may have invisible surrounding whitespace, and would then match no group.
-  const name = isGroup ? text.trim() : text.trim().toLowerCase();
-  const isNewUser = useCanCreateAccount(isGroup ? '' : name);
+  const name = kind === 'user' ? text.trim().toLowerCase() : text.trim();
+  const isNewUser = useCanCreateAccount(kind === 'user' ? name : '');
   const projects = access.managed.filter(({ id }) => projectIds.includes(id));
   const add = useMutation({
     mutationFn: async () => {
       if (isNewUser) await createAccount(name, password);
       setPassword('');
-      await grantRole(access, { kind: isGroup ? 'group' : 'user', name }, role, projects);
+      const team = kind === 'team' ? await findTeam(name) : undefined;
+      await grantRole(access, { kind, name: team?.name ?? name, teamId: team?.id }, role, projects);
     },
     onSuccess: () => setText((current) => (current === text ? '' : current)),
   });
   return (
     <Form onSubmit={() => add.mutate()} className="add-member">
       <Group align="flex-end" gap="sm">
-        <TextInput
-          label={isGroup ? 'Add a group' : 'Add a member'}
-          type={isGroup ? 'text' : 'email'}
-          placeholder={isGroup ? `Group name in ${provider?.name}` : 'Email address'}
-          required
-          // On a phone, the keyboard would cover the list of members.
-          autoFocus={matchMedia('(pointer: fine)').matches}
-          autoComplete="off"
-          spellCheck={false}
-          className="grow"
-          value={text}
-          onChange={setText}
-        />
-        {provider && <Checkbox label="SSO group" mb={7} checked={isGroup} onChange={() => setIsGroup(!isGroup)} />}
+        {kind === 'team' ? (
+          <TeamInput value={text} onChange={setText} />
+        ) : (
+          <TextInput
+            label={kind === 'group' ? 'Add a group' : 'Add a member'}
+            type={kind === 'group' ? 'text' : 'email'}
+            placeholder={kind === 'group' ? `Group name in ${provider?.name}` : 'Email address'}
+            required
+            // On a phone, the keyboard would cover the list of members.
+            autoFocus={!hasChosenKind && matchMedia('(pointer: fine)').matches}
+            autoComplete="off"
+            spellCheck={false}
+            className="grow"
+            value={text}
+            onChange={setText}
+          />
+        )}
+        <Radio.Group
+          aria-label="Kind of member"
+          value={kind}
+          onChange={(next) => setChosenKind(next as Member['kind'])}
+        >
+          <Group mb={7}>
+            <Radio value="user" label="User" />
+            <Radio value="team" label="Team" />
+            {provider && <Radio value="group" label="SSO group" />}
+          </Group>
+        </Radio.Group>
       </Group>
       {isNewUser && (
         <PasswordInput
@@ -125,6 +143,24 @@ export function AddMember({ access }: { access: Access }) {
       </div>
       {add.error && <AddError error={add.error} canCreateAccount={isNewUser} />}
     </Form>
+  );
+}
+
+/** Suggests the teams that the user can list. Any other team is found by its exact name. */
+function TeamInput({ value, onChange }: { value: string; onChange: (name: string) => void }) {
+  const [term] = useDebouncedValue(value.trim(), debounceMs);
+  const { data: teams = [] } = useInfiniteQuery(teamsQuery(term));
+  return (
+    <Autocomplete
+      label="Add a team"
+      placeholder="Team name"
+      required
+      spellCheck={false}
+      className="grow"
+      data={teams.map(({ name }) => name)}
+      value={value}
+      onChange={onChange}
+    />
   );
 }
 

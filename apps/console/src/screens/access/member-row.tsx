@@ -4,6 +4,7 @@ import type { Project } from '../../ui/project-family';
 import { Avatar } from '../../ui/avatar';
 import { environmentNameOf, EnvironmentBadge } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
+import { TextLink } from '../../ui/links';
 import { MenuButton, MenuItem } from '../../ui/menu-button';
 import { UserText } from '../../ui/user-text';
 import type { Role } from './roles';
@@ -49,12 +50,18 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
       <td>
         <Group gap="xs" wrap="nowrap">
           <Avatar name={member.name} />
-          <UserText>{member.name}</UserText>
-          {member.kind === 'group' && <span className="tag">group</span>}
+          {member.teamId === undefined ? (
+            <UserText>{member.name}</UserText>
+          ) : (
+            <TextLink to="/teams/$teamId" params={{ teamId: member.teamId }} c="inherit">
+              <UserText>{member.name}</UserText>
+            </TextLink>
+          )}
+          {member.kind !== 'user' && <span className="tag">{member.kind}</span>}
         </Group>
       </td>
       {accessible.map((project) => {
-        const { role, higher } = member.roles.get(project.id) ?? {};
+        const { role, higher, higherTeam } = member.roles.get(project.id) ?? {};
         const environment = environmentNameOf(project);
         const text = role ?? <span className="missing">no role</span>;
         return (
@@ -73,6 +80,11 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
             {higher && (
               <div className="aside">
                 {higher.role} through group <UserText>{higher.group}</UserText>
+              </div>
+            )}
+            {higherTeam && (
+              <div className="aside">
+                {higherTeam.role} through team <UserText>{higherTeam.teamName}</UserText>
               </div>
             )}
           </td>
@@ -168,9 +180,9 @@ function RemoveMember({ member, access }: { member: MemberRoles; access: Access 
           </li>
         )}
       </ul>
-      {member.kind === 'group'
-        ? 'Users who have a role only through this group lose it immediately.'
-        : access.members.some(({ kind }) => kind === 'group') && 'Any role that they have through a group stays.'}
+      {member.kind === 'user'
+        ? access.members.some(({ kind }) => kind !== 'user') && 'Any role that they have through a team or group stays.'
+        : `Users who have a role only through this ${member.kind} lose it immediately.`}
     </>
   );
   return (

@@ -15,13 +15,14 @@ export const roleChoices: readonly { readonly role: Role; readonly description: 
   { role: 'admin', description: 'Also manages access and settings' },
 ];
 
-/** A user or an SSO group. */
+/** A user, a team or an SSO group. */
 export interface Member {
-  readonly kind: 'user' | 'group';
-  /** The user's email address, or the group's name. */
+  readonly kind: 'user' | 'team' | 'group';
+  /** The user's email address, or the name of the team or group. */
   readonly name: string;
   /** Known once the user has a role. */
   readonly userId?: string;
+  readonly teamId?: string;
 }
 
 /** A change of a member's role in one environment. `undefined` means no role. */
@@ -31,12 +32,15 @@ export interface RoleChange {
   readonly to: Role | undefined;
 }
 
-export const labelOf = ({ kind, name }: Member): string => (kind === 'group' ? `group ${name}` : name);
+export const labelOf = ({ kind, name }: Member): string => (kind === 'user' ? name : `${kind} ${name}`);
 
 export const listEnvironments = (projects: readonly Project[]): string =>
   new Intl.ListFormat('en').format(projects.map(environmentNameOf));
 
-const sendChange = ({ kind, name, userId = '' }: Member, { project: { id: projectId }, from, to: role }: RoleChange) =>
+const sendChange = (
+  { kind, name, userId = '', teamId = '' }: Member,
+  { project: { id: projectId }, from, to: role }: RoleChange,
+) =>
   retryWrite<unknown>((header) => {
     const params = { path: { projectId, userId }, header };
     if (kind === 'user') {
@@ -44,6 +48,13 @@ const sendChange = ({ kind, name, userId = '' }: Member, { project: { id: projec
       if (from) return dataOf(api.PATCH('/v1/projects/{projectId}/roles/{userId}', { params, body: { role } }));
       const body = userId ? { userId, role } : { email: name, role };
       return dataOf(api.POST('/v1/projects/{projectId}/roles', { params, body }));
+    }
+    if (kind === 'team') {
+      const route = '/v1/projects/{projectId}/team-roles';
+      const teamParams = { ...params, query: { teamId } };
+      if (!role) return dataOf(api.DELETE(route, { params: teamParams }));
+      if (from) return dataOf(api.PATCH(route, { params: teamParams, body: { role } }));
+      return dataOf(api.POST(route, { params, body: { teamId, role } }));
     }
     const route = '/v1/projects/{projectId}/group-roles';
     const groupParams = { ...params, query: { group: name } };
@@ -69,6 +80,7 @@ export async function applyChanges(member: Member, changes: readonly RoleChange[
   // Users can change their own role, and with it the environments that they can read.
   await queryClient.invalidateQueries({ queryKey: ['me'] });
   await queryClient.invalidateQueries({ queryKey: ['project'] });
+  void queryClient.invalidateQueries({ queryKey: ['teams'] });
   return { applied, failed };
 }
 
@@ -78,7 +90,7 @@ export function reportOutcome(
   { applied, failed }: Outcome,
   { caveats = [], undo }: { readonly caveats?: readonly string[]; readonly undo?: () => void } = {},
 ): void {
-  const subject = member.kind === 'group' ? `Group ${member.name}` : member.name;
+  const subject = { user: '', team: 'Team ', group: 'Group ' }[member.kind] + member.name;
   const results = [...new Set(applied.map(({ to }) => to))].map((role) => {
     const environments = listEnvironments(applied.filter(({ to }) => to === role).map(({ project }) => project));
     return role

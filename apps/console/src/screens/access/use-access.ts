@@ -2,10 +2,11 @@ import { queryOptions, useQueries } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { allMembersQuery, projectPermissionsQuery } from '../../api/queries';
+import { teamRolesQuery } from '../../api/teams';
 import type { Project, ProjectFamily } from '../../ui/project-family';
 import type { Member } from './roles';
 
-type Grant = Pick<ApiSchemas['RoleDto'], 'role' | 'higher'>;
+type Grant = Pick<ApiSchemas['RoleDto'], 'role' | 'higher' | 'higherTeam'>;
 
 export interface MemberRoles extends Member {
   /** The member's roles by project ID. */
@@ -14,7 +15,7 @@ export interface MemberRoles extends Member {
 
 /** The roles in a base project and its environments. */
 export interface Access extends ProjectFamily {
-  /** Groups first, then users, each sorted by name. */
+  /** Groups first, then teams, then users, each sorted by name. */
   readonly members: readonly MemberRoles[];
   /** The projects in which the current user can change roles. */
   readonly managed: readonly Project[];
@@ -33,8 +34,9 @@ export function useAccess(family: ProjectFamily) {
   const { accessible, inaccessible } = family;
   const users = useQueries({ queries: accessible.map(({ id }) => ({ ...allMembersQuery(id), staleTime: 0 })) });
   const groups = useQueries({ queries: accessible.map(({ id }) => groupRolesQuery(id)) });
+  const teams = useQueries({ queries: accessible.map(({ id }) => teamRolesQuery(id)) });
   const permissions = useQueries({ queries: accessible.map(({ id }) => projectPermissionsQuery(id)) });
-  const results = [...users, ...groups, ...permissions];
+  const results = [...users, ...groups, ...teams, ...permissions];
 
   const members = new Map<string, MemberRoles>();
   for (const [index, { id }] of accessible.entries()) {
@@ -44,6 +46,8 @@ export function useAccess(family: ProjectFamily) {
     };
     for (const grant of users[index]?.data ?? []) add({ kind: 'user', name: grant.email, userId: grant.userId }, grant);
     for (const grant of groups[index]?.data?.items ?? []) add({ kind: 'group', name: grant.group }, grant);
+    for (const grant of teams[index]?.data ?? [])
+      add({ kind: 'team', name: grant.teamName, teamId: grant.teamId }, grant);
   }
   const managed = accessible.filter((_project, index) => permissions[index]?.data?.permissions.includes('role.change'));
   const access: Access = {

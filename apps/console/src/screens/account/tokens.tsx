@@ -37,7 +37,7 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
                   <td>
                     <UserText>{name}</UserText>
                   </td>
-                  <td data-label="Maximum role">{scope === 'backup' ? 'backups only' : (role ?? 'same as you')}</td>
+                  <td data-label="Maximum role">{scope ? scopeLabels[scope] : (role ?? 'same as you')}</td>
                   <td className="col-narrow" data-label="Last used">
                     {lastUsedOn ? formatDay(lastUsedOn) : 'never'}
                   </td>
@@ -51,9 +51,18 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
                       message={
                         <>
                           <p>
-                            This token can {scope === 'backup' ? 'back up' : `${describeRole(role)} in`}{' '}
-                            {projectId ? <ProjectName id={projectId} /> : scope ? 'the cluster' : 'all your projects'}.{' '}
-                            {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
+                            This token can{' '}
+                            {scope === 'backup'
+                              ? 'back up'
+                              : `${scope === 'manage' ? 'manage roles and settings' : describeRole(role)} in`}{' '}
+                            {projectId ? (
+                              <ProjectName id={projectId} />
+                            ) : scope === 'backup' ? (
+                              'the cluster'
+                            ) : (
+                              'all your projects'
+                            )}
+                            . {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
                           </p>
                           <p>
                             Anything that uses it will lose access immediately. Its unpublished change requests are
@@ -85,8 +94,10 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
 const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
 const formatDay = (date: string): string => dayFormat.format(new Date(date));
 
+const scopeLabels = { backup: 'backups only', manage: 'admin, with settings' };
+
 const describeRole = (role: string | null): string =>
-  ({ viewer: 'read configs', editor: 'change configs', admin: 'manage projects' })[role ?? ''] ??
+  ({ viewer: 'read configs', editor: 'change configs', admin: 'create, change and delete configs' })[role ?? ''] ??
   'do everything you can';
 
 function ProjectName({ id }: { id: string }) {
@@ -98,8 +109,12 @@ const roleOptions: readonly { readonly value: ApiSchemas['RoleName'] | ''; reado
   { value: '', label: 'Same access as me' },
   { value: 'viewer', label: 'Read configs (viewer)' },
   { value: 'editor', label: 'Edit configs (editor)' },
-  { value: 'admin', label: 'Manage projects (admin)' },
+  { value: 'admin', label: 'Also create and delete configs (admin)' },
 ];
+const manageOption = { value: 'manage', label: 'Also manage roles and settings (manage)' };
+const manageDescription =
+  'It also manages roles, protection, safeguards, webhooks and API keys where you can. In a protected project it ' +
+  'cannot change roles, API keys or delegation. It never approves or weakens protection.';
 const backupOption = { value: 'backup', label: 'Take backups only' };
 const lifetimeOptions = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
 
@@ -107,14 +122,16 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
   const [name, setName] = useInputState('');
   const [access, setAccess] = useState('viewer');
   const isBackup = access === backupOption.value;
+  const isManage = access === manageOption.value;
   const [days, setDays] = useState('90');
   const [projectId, setProjectId] = useState('');
   const { data: myProjects = [] } = useInfiniteQuery(projectsQuery());
   const create = useChange(
     (_input: undefined, header) => {
-      const limits = isBackup
-        ? { scope: 'backup' as const }
-        : { ...(access && { role: access as ApiSchemas['RoleName'] }), ...(projectId && { projectId }) };
+      const level = isManage
+        ? { scope: 'manage' as const }
+        : { ...(access && { role: access as ApiSchemas['RoleName'] }) };
+      const limits = isBackup ? { scope: 'backup' as const } : { ...level, ...(projectId && { projectId }) };
       const body = { name, expiresInDays: Number(days), ...limits };
       return dataOf(api.POST('/v1/users/{userId}/tokens', { params: { path: { userId }, header }, body }));
     },
@@ -155,7 +172,9 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
       />
       <Select
         label="Access"
-        data={isAdmin ? [...roleOptions, backupOption] : roleOptions}
+        description={isManage && manageDescription}
+        inputWrapperOrder={['label', 'input', 'description']}
+        data={[...roleOptions, manageOption, ...(isAdmin ? [backupOption] : [])]}
         value={access}
         allowDeselect={false}
         onChange={(next) => setAccess(next ?? '')}

@@ -181,15 +181,19 @@ const categories = [
   ['rollout', 'Rollouts'],
   ['secret', 'Secrets'],
   ['schema', 'Schemas'],
-  ['project', 'Projects and environments'],
+  ['project', 'Projects'],
+  ['environment', 'New environments'],
   ['role', 'Members'],
+  ['team-role', 'Team roles'],
+  ['delegation', 'Delegation'],
   ['webhook', 'Webhooks'],
   ['user', 'Users'],
+  ['team', 'Teams'],
   ['session', 'Sessions'],
   ['token', 'API tokens'],
 ] as const;
 /** These categories do not belong to a project. */
-const globalCategories: ReadonlySet<string> = new Set(['schema', 'user', 'session', 'token']);
+const globalCategories: ReadonlySet<string> = new Set(['schema', 'user', 'team', 'session', 'token']);
 
 interface AuditFiltersProps {
   /** The current project, or undefined in the system audit log. */

@@ -62,6 +62,12 @@ function SubjectLink({
         {children}
       </TextLink>
     );
+  if (type === 'team')
+    return (
+      <TextLink to="/teams/$teamId" params={{ teamId: id }} underline="always">
+        {children}
+      </TextLink>
+    );
   if (projectId === null || projectName === null) return children;
   if (type === 'project')
     return (

@@ -115,7 +115,7 @@ function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfig
     enabled: entryBeforeDeletion !== undefined && !removal,
   });
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const canRestore = !removal && lastRevision && access?.permissions.includes('config.create');
+  const canRestore = !removal && lastRevision && access?.permissions.includes('config.rollback');
   const dryRun = useDryRun(canRestore ? buildRestoreRequest(lastRevision).items : []);
   const restore = useMutation({
     mutationFn: recreateConfig,

@@ -3,6 +3,7 @@ import { useDisclosure } from '@mantine/hooks';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useSearch } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
+import { copyableProjectsQuery } from '../../api/delegation';
 import { deletedProjectsQuery } from '../../api/deletion';
 import { overviewQuery } from '../../api/overview';
 import { currentUserQuery } from '../../api/queries';
@@ -24,6 +25,10 @@ export function HomeScreen() {
   const { data: currentUser } = useQuery(currentUserQuery());
   const { data: projects } = useInfiniteQuery(overviewQuery(''));
   const { data: deletedProjects = [] } = useInfiniteQuery(deletedProjectsQuery());
+  const { data: copyable = [] } = useQuery({
+    ...copyableProjectsQuery(),
+    enabled: currentUser?.isAdmin === false && currentUser.roles.some(({ role }) => role === 'admin'),
+  });
   const isEmpty = projects?.length === 0;
   const isSettingUp = setup !== undefined || (isEmpty && currentUser?.isAdmin === true);
   return (
@@ -31,7 +36,7 @@ export function HomeScreen() {
       title="Home"
       subtitle={isSettingUp && 'Welcome to Config Guardian. Connect your first service in three steps.'}
       actions={
-        currentUser?.isAdmin &&
+        (currentUser?.isAdmin || copyable.length > 0) &&
         projects &&
         !isSettingUp && (
           <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
@@ -47,7 +52,7 @@ export function HomeScreen() {
       ) : isEmpty ? (
         currentUser && (
           <Empty icon="projects" title="No projects yet">
-            You are not a member of any project yet. Ask an administrator to add you.
+            You are not a member of any project yet. Ask an administrator to add you to a team or a project.
           </Empty>
         )
       ) : (

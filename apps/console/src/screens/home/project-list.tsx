@@ -1,5 +1,6 @@
 import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
+import { Fragment } from 'react';
 import { formatProcessCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { lastChangesQuery, overviewQuery } from '../../api/overview';
@@ -14,6 +15,8 @@ import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
 import { areAllWorking, type FailingApp, listFailingApps, useFailuresElsewhere } from '../change-health/app-status';
 import { HomeSection } from './home-section';
+import type { ProjectGroup } from './project-groups';
+import { toGroups } from './project-groups';
 
 type Status = ApiSchemas['ProjectStatusDto'];
 
@@ -63,23 +66,43 @@ export function ProjectList({ q }: { q: string }) {
       )}
       <QueryView query={list}>
         {(projects) => (
-          <ul className="home-list">
-            {projects.length === 0 && <li className="home-meta">No matching projects</li>}
-            {projects.map((project) => (
-              <ProjectRow
-                key={project.id}
-                project={project}
-                lastChange={lastChanges.get(project.id)}
-                knownFailures={knownFailures}
-              />
+          <>
+            {projects.length === 0 && <p className="home-meta">No matching projects</p>}
+            {toGroups(projects).map((group) => (
+              <Fragment key={group.key}>
+                {group.title !== undefined && <GroupHeading group={group} />}
+                <ul className="home-list">
+                  {group.projects.map((project) => (
+                    <ProjectRow
+                      key={project.id}
+                      project={project}
+                      lastChange={lastChanges.get(project.id)}
+                      knownFailures={knownFailures}
+                    />
+                  ))}
+                </ul>
+              </Fragment>
             ))}
-          </ul>
+          </>
         )}
       </QueryView>
       <LoadMore {...list} />
     </HomeSection>
   );
 }
+
+const GroupHeading = ({ group: { key, title, teamId } }: { group: ProjectGroup }) => (
+  <h3 className="home-group" data-failing={key === 'failing' || undefined}>
+    {teamId === undefined ? (
+      title
+    ) : (
+      <Link to="/teams/$teamId" params={{ teamId }}>
+        <Icon name="teams" size={14} />
+        <UserText>{title}</UserText>
+      </Link>
+    )}
+  </h3>
+);
 
 function ProjectRow({
   project,

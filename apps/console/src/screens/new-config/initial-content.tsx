@@ -62,7 +62,7 @@ function ContentEditor({
 }: InitialContentProps & { readonly bundle: SchemaBundle }) {
   const [editSession] = useState(() => {
     const initial = initialValue(compileBundle(bundle), {
-      kind: bundle.root !== true ? undefined : formatOfFileName(configKey) === 'text' ? 'string' : 'object',
+      kind: !acceptsAnything(bundle) ? undefined : formatOfFileName(configKey) === 'text' ? 'string' : 'object',
       isForm: true,
     });
     return new EditSession(draftKey, { version: 0, content: new JsonText(initial) });

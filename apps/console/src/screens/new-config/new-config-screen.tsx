@@ -254,7 +254,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
           error={create.error}
           disabled={disabledReason !== undefined}
           isValidated={isValidated}
-          changes={[{ projectId, operation: 'create' }]}
+          changes={[{ projectId, operation: 'create', ...(schemaId && { schemaId }) }]}
           buildRequest={() => ({
             title: truncateTitle(`Create ${key}`),
             items: [{ projectId, operation: 'create', ...buildConfig() }],

@@ -1,10 +1,11 @@
-import { chooseSchemaName } from '@config-guardian/values';
+import { anyJsonSchemaId, chooseSchemaName } from '@config-guardian/values';
 import { Anchor, Group, Select } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
-import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
+import { useInfiniteQuery, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
-import { schemasQuery, queryClient } from '../../api/queries';
+import { delegationQuery } from '../../api/delegation';
+import { projectPermissionsQuery, schemasQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { searchSchemas } from '../../api/search-schemas';
 import { JsonText } from '../../json/json-text';
@@ -52,9 +53,13 @@ function usePermissiveSchema(projectId: string, onChoose: (schemaId: string) => 
     },
     onError: notifyError,
   });
+  // Editors cannot write schemas. Where they can create configs, the built-in schema exists.
+  const canCreate = canEdit(baseProjectId);
+  const { data: delegation } = useQuery({ ...delegationQuery(projectId), enabled: !canCreate });
+  const usableId = !canCreate && delegation?.editorsCreateConfigs ? anyJsonSchemaId : existing?.id;
   return {
-    isAvailable: existing !== undefined || canEdit(baseProjectId),
-    choose: () => (existing ? onChoose(existing.id) : create.mutate()),
+    isAvailable: usableId !== undefined || canCreate,
+    choose: () => (usableId === undefined ? create.mutate() : onChoose(usableId)),
   };
 }
 
@@ -75,7 +80,14 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
   // The server also searches descriptions, so its results are shown unfiltered. Until it responds, filter the previous
   // results by name, so that Enter cannot pick a stale one.
   const isFresh = query === debouncedQuery && !isPlaceholderData;
-  const canCreate = useSchemaPermissions().canEdit(useBaseProjectId(projectId));
+  const baseProjectId = useBaseProjectId(projectId);
+  const canCreate = useSchemaPermissions().canEdit(baseProjectId);
+  const { data: access } = useQuery(projectPermissionsQuery(projectId));
+  // The server refuses the schemas of other projects for an editor, so they are not offered.
+  const isEditor = access?.role === 'editor' && !access.isAdmin;
+  const offered = matchingSchemas.filter(
+    (schema) => !isEditor || !schema.projectId || schema.projectId === baseProjectId,
+  );
   const permissiveSchema = usePermissiveSchema(projectId, onChange);
   return (
     <div>
@@ -87,7 +99,7 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
         clearable
         clearButtonProps={{ 'aria-label': 'Clear schema' }}
         nothingFoundMessage={query ? 'No matching schemas' : 'No schemas yet'}
-        data={matchingSchemas.map(({ id, name }) => ({ value: id, label: name }))}
+        data={offered.map(({ id, name }) => ({ value: id, label: name }))}
         filter={isFresh ? ({ options }) => options : undefined}
         searchValue={search}
         onSearchChange={setSearch}

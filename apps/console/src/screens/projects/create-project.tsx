@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
 import { CredentialDialog } from '../../ui/form-dialog';
+import { CreatedCopy, isCopy } from './created-copy';
 import { NewProjectForm } from './new-project-form';
 
 export function CreateProject({ onClose }: { onClose: () => void }) {
@@ -16,11 +17,16 @@ export function CreateProject({ onClose }: { onClose: () => void }) {
     <CredentialDialog
       opened
       onClose={close}
-      title={created ? 'API key for the new project' : 'Create project'}
-
+      title={created ? `API ${isCopy(created) ? 'keys' : 'key'} for the new project` : 'Create project'}
       isRevealed={Boolean(created)}
     >
-      {created ? <ApiKeyReveal apiKey={created.apiKey} onDone={close} /> : <NewProjectForm onCreated={setCreated} />}
+      {!created ? (
+        <NewProjectForm onCreated={setCreated} />
+      ) : isCopy(created) ? (
+        <CreatedCopy created={created} onDone={close} />
+      ) : (
+        <ApiKeyReveal apiKey={created.apiKey} onDone={close} />
+      )}
     </CredentialDialog>
   );
 }

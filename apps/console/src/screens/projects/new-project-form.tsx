@@ -1,19 +1,45 @@
-import { Textarea, TextInput } from '@mantine/core';
+import { Select, Textarea, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
-import { useMutation } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
+import { copyableProjectsQuery, setDelegation } from '../../api/delegation';
+import { messageOf } from '../../api/problem';
 import { retryWrite } from '../../api/retry-write';
-import { queryClient } from '../../api/queries';
+import { currentUserQuery, queryClient } from '../../api/queries';
+import { ErrorAlert } from '../../ui/error-alert';
 import { DialogForm } from '../../ui/form';
+import { notifyWarning } from '../../ui/notices';
+import { EditorsCreateConfigs } from '../delegation/editors-create-configs';
 
-export function NewProjectForm({ onCreated }: { onCreated: (project: ApiSchemas['CreatedProjectDto']) => void }) {
+type CreatedProject = ApiSchemas['CreatedProjectDto'];
+
+async function createProject(body: ApiSchemas['CreateProjectDto'], editorsCreateConfigs: boolean) {
+  const project = await retryWrite((header) => dataOf(api.POST('/v1/projects', { params: { header }, body })));
+  // The API key is shown only once, so a later failure must not hide it.
+  if (editorsCreateConfigs)
+    await setDelegation(project.id, { editorsCreateConfigs }).catch((error: unknown) =>
+      notifyWarning(`Editors cannot create configs yet. Allow it under Settings › Delegation. ${messageOf(error)}`),
+    );
+  return project;
+}
+
+/** System administrators can start from nothing. Other users can only copy a project that allows it. */
+export function NewProjectForm({ onCreated }: { onCreated: (project: CreatedProject) => void }) {
   const [name, setName] = useInputState('');
   const [description, setDescription] = useInputState('');
+  const [editorsCreateConfigs, setEditorsCreateConfigs] = useInputState(true);
+  const [chosenSourceId, setChosenSourceId] = useState<string | null>(null);
+  const { data: currentUser } = useQuery(currentUserQuery());
+  const { data: sources = [], error: sourcesError } = useQuery(copyableProjectsQuery());
+  const mustCopy = currentUser?.isAdmin === false;
+  const like = chosenSourceId ?? (mustCopy && sources.length === 1 ? sources[0]?.id : undefined);
   const create = useMutation({
     mutationFn: () =>
-      retryWrite((header) =>
-        dataOf(api.POST('/v1/projects', { params: { header }, body: { name, ...(description && { description }) } })),
+      createProject(
+        { name, ...(description && { description }), ...(like && { like }) },
+        !like && editorsCreateConfigs,
       ),
     onSuccess: (project) => {
       void queryClient.invalidateQueries({ queryKey: ['projects'] });
@@ -22,16 +48,37 @@ export function NewProjectForm({ onCreated }: { onCreated: (project: ApiSchemas[
     },
   });
   return (
-    <DialogForm submitLabel="Create project" mutation={create} onSubmit={() => create.mutate()}>
+    <DialogForm
+      submitLabel="Create project"
+      canSubmit={!mustCopy || like !== undefined}
+      mutation={create}
+      onSubmit={() => create.mutate()}
+    >
       <TextInput
         label="Name"
-        description="Usually a product or team name, e.g. shop"
+        description="Usually the name of a service or product, e.g. shop"
         required
         data-autofocus
         value={name}
         onChange={setName}
       />
       <Textarea label="Description" description="Optional" autosize value={description} onChange={setDescription} />
+      {sourcesError && <ErrorAlert title="Could not load the projects that you can copy" error={sourcesError} />}
+      {sources.length > 0 && (
+        <Select
+          label="Set it up like"
+          description="Copies the environments, roles, protection and safeguards, but no configs or secrets."
+          placeholder={mustCopy ? 'Select a project' : 'Optional'}
+          required={mustCopy}
+          searchable
+          clearable={!mustCopy}
+          clearButtonProps={{ 'aria-label': 'Clear the project to copy' }}
+          data={sources.map((source) => ({ value: source.id, label: source.name }))}
+          value={like ?? null}
+          onChange={setChosenSourceId}
+        />
+      )}
+      {!like && !mustCopy && <EditorsCreateConfigs checked={editorsCreateConfigs} onChange={setEditorsCreateConfigs} />}
     </DialogForm>
   );
 }

@@ -28,6 +28,18 @@ describe('ProtectionForm', () => {
     expect(JSON.parse(String(sent?.body))).toEqual({ approvals: 2, undoHours: 2, emergency: 'nobody' });
   });
 
+  it('shows a team by its name, and lets a project admin keep it', async () => {
+    mockApi({ 'PUT /v1/projects/p1/protection': {} });
+    const saved = { approvals: 1, undoHours: 24, emergency: 'admin' as const, approvers: ['team:t1'] };
+    const current = { ...saved, approverTeams: [{ id: 't1', name: 'SRE' }] };
+    const { user } = renderPage(<ProtectionForm projectId="p1" current={current} access="strengthen" />);
+    screen.getByDisplayValue('team:SRE');
+    await user.click(screen.getByRole('radio', { name: 'No one' }));
+    await user.click(getSaveButton());
+    const [, sent] = jest.mocked(fetch).mock.calls.find(([, { method } = {}]) => method === 'PUT') ?? [];
+    expect(JSON.parse(String(sent?.body))).toEqual({ ...saved, emergency: 'nobody' });
+  });
+
   it('shows the valid range of the undo window', async () => {
     const { user } = renderForm('weaken');
     await user.type(screen.getByLabelText('Undo window (hours)'), '00');

@@ -55,7 +55,7 @@ interface ProtectionFormProps {
   readonly environments?: readonly Project[];
 }
 
-const saveProtection = (projectId: string, protection: Protection): Promise<unknown> =>
+const saveProtection = (projectId: string, { approverTeams: _readOnly, ...protection }: Protection): Promise<unknown> =>
   retryWrite(async (header) => {
     const params = { path: { projectId }, header };
     if (protection.approvals > 0)
@@ -80,7 +80,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   const [formValues, setFormValues] = useState(current);
   const [hours, setHours] = useState(String(current.undoHours));
   const [coversSecrets, setCoversSecrets] = useInputState(current.secrets ?? current.approvals === 0);
-  const { toName, toApprover } = useApproverNames(projectId);
+  const { toName, toApprover } = useApproverNames(projectId, current);
   const [editedApprovers, setEditedApprovers] = useState<string>();
   const approversText = editedApprovers ?? current.approvers?.map(toName).join('\n') ?? '';
   const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
@@ -127,7 +127,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
             />
             <Textarea
               label="Approvers"
-              description="One email address or SSO group (group:NAME) per line. They also need the role for the change. If empty, everyone with that role can approve."
+              description="One email address, team (team:NAME) or SSO group (group:NAME) per line. They also need the role for the change. If empty, everyone with that role can approve."
               autosize
               minRows={2}
               spellCheck={false}

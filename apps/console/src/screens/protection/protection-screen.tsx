@@ -16,12 +16,13 @@ import { useApproverNames } from './use-approver-names';
 /** A read-only view for users who cannot change protection. Disabled inputs would have poor contrast. */
 function ProtectionSummary({
   projectId,
-  current: { approvals, undoHours, emergency, secrets, approvers },
+  current,
 }: {
   readonly projectId: string;
   readonly current: ApiSchemas['ProtectionDto'];
 }) {
-  const { toName } = useApproverNames(projectId);
+  const { approvals, undoHours, emergency, secrets, approvers } = current;
+  const { toName } = useApproverNames(projectId, current);
   const labelOf = (choices: readonly { readonly value: string; readonly label: string }[], selectedValue: string) =>
     choices.find(({ value }) => value === selectedValue)?.label;
   return (

@@ -1,14 +1,22 @@
 import { isProductionName } from '@config-guardian/values';
-import { Checkbox, Stack, Text, TextInput } from '@mantine/core';
+import { Alert, Button, Checkbox, Group, Select, Stack, Text, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, dataOf } from '../../api/client';
+import { delegationQuery, setDelegation } from '../../api/delegation';
 import { promote } from '../../api/promotions';
+import { environmentsQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
-import { useChange } from '../../ui/use-change';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
+import { isProduction } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';
+import { Icon } from '../../ui/icons';
+import type { Project } from '../../ui/project-family';
+import { UserText } from '../../ui/user-text';
+import { EditorsCreateConfigs } from '../delegation/editors-create-configs';
+import { CreatedCopy, isCopy } from '../projects/created-copy';
 
 async function copyConfigs(projectId: string): Promise<void> {
   const { skipped } = await retryWrite((header) => promote(projectId, {}, header));
@@ -21,32 +29,67 @@ const protect = (projectId: string): Promise<unknown> =>
     return dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { approvals: 1, secrets: true } }));
   });
 
+interface NewEnvironment {
+  readonly name: string;
+  readonly like: string | undefined;
+  readonly shouldCopy: boolean;
+  readonly shouldDelegate: boolean;
+  readonly shouldProtect: boolean;
+}
+
+async function createEnvironment(parentId: string, { name, like, ...steps }: NewEnvironment) {
+  const created = await retryWrite((header) => {
+    const params = { path: { projectId: parentId }, header };
+    return dataOf(api.POST('/v1/projects/{projectId}/environments', { params, body: { name, like } }));
+  });
+  // The API key is shown only once, so a later failure must not hide it.
+  const failures: { readonly title: string; readonly error: unknown }[] = [];
+  const report = (title: string) => (error: unknown) => failures.push({ title, error });
+  // Copying comes first, because it would need approval afterwards.
+  if (steps.shouldCopy) await copyConfigs(created.id).catch(report('Configs are missing. Fix this, then promote them'));
+  if (steps.shouldDelegate)
+    await setDelegation(created.id, { editorsCreateConfigs: true }).catch(
+      report('Editors cannot create configs. Allow it under Settings'),
+    );
+  if (steps.shouldProtect) await protect(created.id).catch(report('Not protected. Protect it under Settings'));
+  return { ...created, failures };
+}
+
 export function AddEnvironment({ parentId, onClose }: { parentId: string; onClose: () => void }) {
   const [name, setName] = useInputState('');
-  const [shouldCopy, setShouldCopy] = useInputState(true);
+  const [sourceId, setSourceId] = useState<string | null>(null);
+  const [wantsCopy, setWantsCopy] = useInputState(true);
+  const [delegationChoice, setDelegationChoice] = useState<boolean>();
   const [protectionChoice, setProtectionChoice] = useState<boolean>();
-  const shouldProtect = protectionChoice ?? isProductionName(name);
-  const create = useChange(
-    async (_input: undefined, header) => {
-      const params = { path: { projectId: parentId }, header };
-      const created = await dataOf(api.POST('/v1/projects/{projectId}/environments', { params, body: { name } }));
-      // The API key is shown only once, so a later failure must not hide it.
-      const failures: { readonly title: string; readonly error: unknown }[] = [];
-      const report = (title: string) => (error: unknown) => failures.push({ title, error });
-      // Copying comes first, because it would need approval afterwards.
-      if (shouldCopy) await copyConfigs(created.id).catch(report('Configs are missing. Fix this, then promote them'));
-      if (shouldProtect) await protect(created.id).catch(report('Not protected. Protect it under Settings'));
-      return { ...created, failures };
+  const { data: siblings = [] } = useQuery(environmentsQuery(parentId));
+  const { data: baseDelegation } = useQuery(delegationQuery(parentId));
+  const source = siblings.find(({ id }) => id === sourceId);
+  const isBornProtected = source?.isProtected === true;
+  const suggested = isProductionName(name) && !isBornProtected ? findProtectedSibling(siblings) : undefined;
+  const environment: NewEnvironment = {
+    name,
+    like: source?.id,
+    shouldCopy: wantsCopy && !isBornProtected,
+    shouldDelegate: !source && (delegationChoice ?? baseDelegation?.editorsCreateConfigs ?? false),
+    shouldProtect: !isBornProtected && (protectionChoice ?? isProductionName(name)),
+  };
+  const create = useMutation({
+    mutationFn: () => createEnvironment(parentId, environment),
+    onSuccess: () => {
+      for (const queryKey of [['project'], ['me']]) void queryClient.invalidateQueries({ queryKey });
     },
-    { invalidates: [['project'], ['me']], showsErrorsInline: true },
-  );
+  });
   return (
     <FormDialog
-      title={create.data ? `API key for ${create.data.environment ?? name}` : 'Add environment'}
+      title={
+        create.data
+          ? `${create.data.apiKey ? 'API key for' : 'Added'} ${create.data.environment ?? name}`
+          : 'Add environment'
+      }
       size="lg"
       submitLabel="Add environment"
       mutation={create}
-      onSubmit={() => create.mutate(undefined)}
+      onSubmit={() => create.mutate()}
       onClose={onClose}
       result={
         create.data && (
@@ -54,7 +97,11 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
             {create.data.failures.map((failure) => (
               <ErrorAlert key={failure.title} {...failure} />
             ))}
-            <ApiKeyReveal apiKey={create.data.apiKey} onDone={onClose} />
+            {isCopy(create.data) ? (
+              <CreatedCopy created={create.data} onDone={onClose} />
+            ) : (
+              <ApiKeyReveal apiKey={create.data.apiKey} onDone={onClose} />
+            )}
           </Stack>
         )
       }
@@ -65,24 +112,65 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
       </Text>
       <TextInput
         label="Name"
-        description="For example, staging or production. It gets its own API key, and the same members as the project."
+        description="For example, staging or production. It gets its own API key."
         required
         data-autofocus
         value={name}
         onChange={setName}
       />
-      <Checkbox
-        label="Copy the values from base"
-        description="Secrets are not copied. If base uses any, add them to the environment first, and promote afterwards."
-        checked={shouldCopy}
-        onChange={setShouldCopy}
-      />
-      <Checkbox
-        label="Protect it"
-        description="Every change needs a second person’s approval. Only a system administrator can turn this off."
-        checked={shouldProtect}
-        onChange={({ currentTarget }) => setProtectionChoice(currentTarget.checked)}
-      />
+      {siblings.length > 0 && (
+        <Select
+          label="Set it up like"
+          description="Copies that environment’s roles, protection and safeguards. Otherwise it gets the members of base."
+          placeholder="Optional"
+          clearable
+          clearButtonProps={{ 'aria-label': 'Clear the environment to copy' }}
+          data={siblings.map(({ id, name: label }) => ({ value: id, label }))}
+          value={sourceId}
+          onChange={setSourceId}
+        />
+      )}
+      {suggested && (
+        <Alert color="orange" icon={<Icon name="protection" />} role="status">
+          This name counts as production, but it would not get the approvers and safeguards of{' '}
+          <UserText>{suggested.name}</UserText>.
+          <Group mt="xs">
+            <Button variant="default" size="xs" onClick={() => setSourceId(suggested.id)}>
+              Set it up like {suggested.name}
+            </Button>
+          </Group>
+        </Alert>
+      )}
+      {isBornProtected ? (
+        <Text size="sm">It is protected from the start, so it gets its values when a promotion is approved.</Text>
+      ) : (
+        <>
+          <Checkbox
+            label="Copy the values from base"
+            description="Secrets are not copied. If base uses any, add them to the environment first, and promote afterwards."
+            checked={wantsCopy}
+            onChange={setWantsCopy}
+          />
+          <Checkbox
+            label="Protect it"
+            description="Every change needs a second person’s approval. Only a system administrator can turn this off."
+            checked={environment.shouldProtect}
+            onChange={({ currentTarget }) => setProtectionChoice(currentTarget.checked)}
+          />
+        </>
+      )}
+      {!source && (
+        <EditorsCreateConfigs
+          checked={environment.shouldDelegate}
+          onChange={({ currentTarget }) => setDelegationChoice(currentTarget.checked)}
+        />
+      )}
     </FormDialog>
   );
+}
+
+/** Prefers another production environment. */
+function findProtectedSibling(siblings: readonly Project[]): Project | undefined {
+  const protectedSiblings = siblings.filter(({ isProtected }) => isProtected);
+  return protectedSiblings.find(isProduction) ?? protectedSiblings[0];
 }

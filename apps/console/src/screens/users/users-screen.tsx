@@ -64,7 +64,7 @@ function AllUsers() {
     ({ id: userId }: ApiSchemas['UserDto'], header) =>
       dataOf(api.DELETE('/v1/users/{userId}', { params: { path: { userId }, header } })),
     {
-      invalidates: [['users']],
+      invalidates: [['users'], ['teams']],
       onDone: (_result, user) =>
         notifySuccess('User deleted.', {
           label: 'Undo delete',
@@ -75,7 +75,7 @@ function AllUsers() {
   return (
     <Screen
       title="Users"
-      subtitle="Everyone who can sign in. Roles are set under Access in each project's settings."
+      subtitle="Everyone who can sign in. Open a user to see their teams and roles."
       actions={
         <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
           Create user
@@ -135,7 +135,9 @@ const UserRow = ({ user, onEdit, onDelete }: UserRowProps) => (
     <td>
       <span className="place-name">
         <Avatar name={user.email} />
-        <UserText>{user.email}</UserText>
+        <TextLink to="/users/$userId" params={{ userId: user.id }} c="inherit">
+          <UserText>{user.email}</UserText>
+        </TextLink>
         {user.isAdmin && <span className="tag">system administrator</span>}{' '}
         {user.suspendedAt && <span className="tag">suspended</span>}
       </span>

@@ -11,6 +11,7 @@ import {
   projectPermissionsQuery,
   queryClient,
 } from '../../api/queries';
+import { teamRolesQuery } from '../../api/teams';
 import { valuesRevisionQuery } from '../../api/values';
 import type { ValueColumn, ValuesFilter } from '../../api/values';
 import { useDrafts } from '../../editing/document/drafts';
@@ -132,11 +133,16 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
 
 function CreateHint({ projectId }: { projectId: string }) {
   const { data: members = [] } = useQuery(allMembersQuery(projectId));
-  const admins = members.flatMap(({ role, email }) => (role === 'admin' ? email : [])).slice(0, 2);
+  const { data: teams = [] } = useQuery(teamRolesQuery(projectId));
+  const admins = [
+    ...teams.flatMap(({ role, teamName }) => (role === 'admin' ? `team ${teamName}` : [])),
+    ...members.flatMap(({ role, email }) => (role === 'admin' ? email : [])),
+  ].slice(0, 2);
   return (
     <p className="hint">
       Creating a config requires the admin role. Ask{' '}
-      <UserText>{admins.join(' or ') || 'a system administrator'}</UserText>.
+      <UserText>{admins.join(' or ') || 'a system administrator'}</UserText>. An admin can also allow it for editors,
+      under Settings › Delegation.
     </p>
   );
 }

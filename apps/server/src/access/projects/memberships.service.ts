@@ -54,6 +54,7 @@ export class MembershipsService {
 
   readonly #withName = ({ projectId, role }: Membership): ProjectRoleDto => {
     const { name: projectName, parentId } = parseProjectName(requireProject(this.consensus.state, projectId));
-    return { projectId, projectName, ...(parentId !== null && { parentId }), role };
+    const base = parentId !== null && { parentId, parentName: requireProject(this.consensus.state, parentId).name };
+    return { projectId, projectName, ...base, role };
   };
 }

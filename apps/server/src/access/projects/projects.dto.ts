@@ -316,6 +316,9 @@ export class ProjectRoleDto {
   @ApiPropertyOptional({ example: exampleProjectId, description: 'For an environment, the ID of its base project.' })
   readonly parentId?: string;
 
+  @ApiPropertyOptional({ example: 'shop', description: 'For an environment, the name of its base project.' })
+  readonly parentName?: string;
+
   @ApiProperty({ enum: roleNames, enumName: 'RoleName', example: 'editor' })
   readonly role: RoleName;
 }

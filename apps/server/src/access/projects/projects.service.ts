@@ -60,7 +60,12 @@ export class ProjectsService {
     @Inject(SETTINGS) private readonly settings: Settings,
   ) {}
 
-  list(query: ListProjectsQuery, context: RequestContext): Page<ProjectView> {
+  /** With `sort=name`, `sortPrefixOf` returns a string that is compared before a project's name. */
+  list(
+    query: ListProjectsQuery,
+    context: RequestContext,
+    sortPrefixOf?: (projectId: string) => string,
+  ): Page<ProjectView> {
     const ids = query.ids === undefined ? undefined : new Set(query.ids.split(','));
     if (query.deleted) return this.#listDeleted(query, ids, context);
     const { state } = this.consensus;
@@ -81,7 +86,7 @@ export class ProjectsService {
       *rowsAfter(after) {
         for (const project of visibleProjects(state, context, after)) if (isListed(project)) yield project;
       },
-      nameOf,
+      nameOf: sortPrefixOf ? (project) => sortPrefixOf(project.id) + nameOf(project) : nameOf,
       searchableTexts: (project: ProjectEntity) => [nameOf(project), project.description],
       present: (project) => toListedProject(state, context, project),
     });

@@ -36,14 +36,9 @@ export class TeamDto extends StampedDto {
   readonly memberCount: number;
 }
 
-export class TeamProjectDto extends ProjectRoleDto {
-  @ApiPropertyOptional({ example: 'checkout', description: 'For an environment, the name of its base project.' })
-  readonly parentName?: string;
-}
-
 export class TeamWithRolesDto extends TeamDto {
-  @ApiProperty({ type: [TeamProjectDto], description: "The team's roles in the projects that you can see." })
-  readonly roles: readonly TeamProjectDto[];
+  @ApiProperty({ type: [ProjectRoleDto], description: "The team's roles in the projects that you can see." })
+  readonly roles: readonly ProjectRoleDto[];
 }
 
 export class TeamMemberDto {

@@ -1,14 +1,12 @@
-import { Body, Controller, Delete, Get, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { PageOf, Reads, Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
-import { DryRunQuery, ApiDeletionPreview } from '../../common/http/deletion-preview';
 import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
 import type { RequestContext } from '../../common/http/request-context';
 import { Created, WithEtag } from '../../common/http/response.interceptor';
 import { Executes, Requires } from '../../storage/consensus/access.decorators';
 import { createErasableUser } from './commands/create-user.command';
-import { deleteUser } from './commands/delete-user.command';
 import { restoreUser } from './commands/restore-user.command';
 import { updateUser } from './commands/update-user.command';
 import { CreateUserDto, ListUsersQuery, RestoreUserDto, UpdateUserDto, UserDto } from './users.dto';
@@ -70,21 +68,6 @@ export class UsersController {
   })
   update(@Param('userId') userId: string, @Body() dto: UpdateUserDto, @Ctx() context: RequestContext) {
     return this.users.update(userId, dto, context);
-  }
-
-  @Delete(':userId')
-  @Executes(deleteUser)
-  @ApiOperation({
-    operationId: 'deleteUser',
-    summary: 'Delete a user',
-    description:
-      "Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The " +
-      'last system administrator cannot be deleted. History names the user until `DELETE /v1/deleted-users/{userId}`.',
-  })
-  @ApiDeletionPreview()
-  @Writes(null, { status: 204, problems: ['user-not-found', 'last-admin', 'version-conflict'] })
-  delete(@Param('userId') userId: string, @Query() { dryRun }: DryRunQuery, @Ctx() context: RequestContext) {
-    return dryRun ? this.users.previewDeletion(userId) : this.users.delete(userId, context);
   }
 
   @Post(':userId/restore')

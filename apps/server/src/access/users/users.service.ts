@@ -3,19 +3,13 @@ import { randomUUID } from 'node:crypto';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { namedPage } from '../../common/http/pagination/named-page';
-import type { DeletionPreviewDto } from '../../common/http/deletion-preview';
-import { unusedPreview } from '../../common/http/deletion-preview';
 import type { Page } from '../../common/http/pagination/page';
 import { etagOf } from '../../common/http/etag';
 import { ifMatchOf, withEtagInRejection } from '../../common/http/precondition';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import {
-  toDeletionView,
-  deletedRows,
-  projectedRestoreDeadline,
-} from '../../storage/consensus/deletions/deletion.rules';
+import { toDeletionView, deletedRows } from '../../storage/consensus/deletions/deletion.rules';
 import { createErasableUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
 import { restoreUser } from './commands/restore-user.command';
@@ -29,7 +23,7 @@ import { SecurityNotices } from './security-notices';
 import { isSuspended } from './suspension.rules';
 import type { UserEntity } from './user.entity';
 import type { PublicUser } from './user.rules';
-import { normalizeEmail, publicUser, requireAnotherAdmin, requireFreeEmail, requireUser } from './user.rules';
+import { normalizeEmail, publicUser, requireFreeEmail, requireUser } from './user.rules';
 import type { CreateUserDto, ListUsersQuery, UpdateUserDto } from './users.dto';
 import { requireActor } from './users.permissions';
 import { users } from './users.table';
@@ -126,14 +120,6 @@ export class UsersService {
   #sendNotice(kind: SecurityNotice['kind'], { id: userId, email }: UserEntity, context: RequestContext): void {
     const { actorId, requestId } = context;
     this.notices.send({ kind, userId, email, actorId, requestId });
-  }
-
-  /** Rejects in the same cases as the deletion itself. */
-  previewDeletion(userId: string): DeletionPreviewDto {
-    const { state } = this.consensus;
-    const user = requireUser(state, userId);
-    if (user.isAdmin) requireAnotherAdmin(state, user);
-    return unusedPreview(user.email, projectedRestoreDeadline(state, deleteUser, this.consensus.now));
   }
 
   async delete(userId: string, context: RequestContext): Promise<void> {

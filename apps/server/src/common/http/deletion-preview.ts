@@ -16,6 +16,28 @@ export class AffectedEnvironmentDto {
   readonly instances: number;
 }
 
+export class RevokedTokenDto {
+  @ApiProperty({ example: '9b1f6c1e-3c55-4a0b-8d0e-2f4a7c9d1e33' })
+  readonly id: string;
+
+  @ApiProperty({ example: 'CI deploy' })
+  readonly name: string;
+
+  @ApiProperty({ type: String, nullable: true, example: '2026-01-31', description: 'A day in UTC, or null if unused.' })
+  readonly lastUsedOn: string | null;
+}
+
+export class AdministeredProjectDto {
+  @ApiProperty({ example: '5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41' })
+  readonly projectId: string;
+
+  @ApiProperty({ example: 'production', description: 'The name of the project or environment.' })
+  readonly projectName: string;
+
+  @ApiPropertyOptional({ example: 'checkout', description: 'For an environment, the name of its base project.' })
+  readonly parentName?: string;
+}
+
 /** The result of a dry-run delete. */
 export class DeletionPreviewDto {
   @ApiProperty({ example: 'checkout', description: 'The name, key, email address or URL of the resource.' })
@@ -72,6 +94,20 @@ export class DeletionPreviewDto {
       'For a schema, the number of open or scheduled change requests that need it. Absent if there are none.',
   })
   readonly changeRequests?: number;
+
+  @ApiPropertyOptional({
+    type: [RevokedTokenDto],
+    description: 'For a user, their API tokens that have not expired. Absent if there are none.',
+  })
+  readonly tokens?: readonly RevokedTokenDto[];
+
+  @ApiPropertyOptional({
+    type: [AdministeredProjectDto],
+    description:
+      'For a user, the projects and environments in which no other active user has the admin role, directly or ' +
+      'through a team or an SSO group. Absent if there are none.',
+  })
+  readonly soleAdminOf?: readonly AdministeredProjectDto[];
 
   @ApiProperty({
     type: String,

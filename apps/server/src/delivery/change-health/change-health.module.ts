@@ -26,6 +26,6 @@ import { CounterReportsController } from './api/counter-reports.controller';
     WindowOffers,
     WindowSurvey,
   ],
-  exports: [ChangeHealthReader],
+  exports: [ChangeHealthReader, LoggedWindows],
 })
 export class ChangeHealthModule {}

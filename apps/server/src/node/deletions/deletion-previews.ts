@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { AffectedEnvironmentDto, DeletionPreviewDto } from '../../common/http/deletion-preview';
-import { restorableForever } from '../../common/http/deletion-preview';
+import { restorableForever, unusedPreview } from '../../common/http/deletion-preview';
 import { TimeSlicer } from '../../common/time-slicer';
 import { listNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
@@ -12,7 +12,12 @@ import { projectedRestoreDeadline } from '../../storage/consensus/deletions/dele
 import { InstancesService } from '../../delivery/instances/instances.service';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { environmentsOf, parseProjectName } from '../../access/projects/environment.rules';
-import { projectNamesOf, requireProject } from '../../access/projects/project.rules';
+import { projectNamesOf, qualifiedNameOf, requireProject } from '../../access/projects/project.rules';
+import { isOnlyAdmin } from '../../access/roles/members.rules';
+import { projectsWithRole } from '../../access/roles/roles.permissions';
+import { tokens } from '../../access/tokens/tokens.table';
+import { deleteUser } from '../../access/users/commands/delete-user.command';
+import { requireAnotherAdmin, requireUser } from '../../access/users/user.rules';
 import type { ConfigName } from '../../common/config-name';
 
 interface InstanceUsage {
@@ -86,6 +91,26 @@ export class DeletionPreviews {
       configs: 1,
       ...(await this.#summarizeUsage(projectId, [], key)),
       restorableUntil: null,
+    };
+  }
+
+  /** Rejects in the same cases as the deletion itself. */
+  previewUser(userId: string): DeletionPreviewDto {
+    const { state, now } = this.consensus;
+    const user = requireUser(state, userId);
+    if (user.isAdmin) requireAnotherAdmin(state, user);
+    const validTokens = [...state.withDeleted(tokens).list('byUser', [userId])]
+      .filter(({ expiresAt }) => Date.parse(expiresAt) > now)
+      .map(({ id, name, lastUsedOn }) => ({ id, name, lastUsedOn }))
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+    const soleAdminOf = [...projectsWithRole(state, userId)]
+      .filter((projectId) => isOnlyAdmin(state, projectId, userId))
+      .sort((a, b) => (qualifiedNameOf(state, a) < qualifiedNameOf(state, b) ? -1 : 1))
+      .map((projectId) => projectNamesOf(state, projectId));
+    return {
+      ...unusedPreview(user.email, projectedRestoreDeadline(state, deleteUser, now)),
+      ...(validTokens.length > 0 && { tokens: validTokens }),
+      ...(soleAdminOf.length > 0 && { soleAdminOf }),
     };
   }
 

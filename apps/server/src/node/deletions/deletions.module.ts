@@ -2,17 +2,24 @@ import { Module } from '@nestjs/common';
 import { ConfigsModule } from '../../content/configs/configs.module';
 import { InstancesModule } from '../../delivery/instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
+import { UsersModule } from '../../access/users/users.module';
 import { ConfigDeletionsController } from './config-deletions.controller';
 import { CopyDeletions } from './copy-deletions';
 import { CopyDeletionsController } from './copy-deletions.controller';
 import { DeletionPreviews } from './deletion-previews';
 import { ProjectDeletionsController } from './project-deletions.controller';
 import { DeletionPurger } from './deletion-purger';
+import { UserDeletionsController } from './user-deletions.controller';
 
 /** Previews deletions and purges expired ones. This is a separate module because it depends on most other features. */
 @Module({
-  imports: [ConfigsModule, InstancesModule, ProjectsModule],
-  controllers: [ConfigDeletionsController, CopyDeletionsController, ProjectDeletionsController],
+  imports: [ConfigsModule, InstancesModule, ProjectsModule, UsersModule],
+  controllers: [
+    ConfigDeletionsController,
+    CopyDeletionsController,
+    ProjectDeletionsController,
+    UserDeletionsController,
+  ],
   providers: [CopyDeletions, DeletionPreviews, DeletionPurger],
 })
 export class DeletionsModule {}

@@ -4,9 +4,8 @@ import { Reads } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
 import type { RequestContext } from '../../common/http/request-context';
 import { AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
-import { SearchProjectsQuery } from '../../access/projects/projects.dto';
 import { anyUser } from '../../access/users/users.permissions';
-import { OverviewDto } from './overview.dto';
+import { OverviewDto, OverviewQuery } from './overview.dto';
 import { OverviewService } from './overview.service';
 
 @ApiTags('Projects')
@@ -26,7 +25,7 @@ export class OverviewController {
       'connected to any node. An environment is a separate item only if you cannot read its base project.',
   })
   @Reads(OverviewDto, { list: true })
-  get(@Query() query: SearchProjectsQuery, @Ctx() context: RequestContext): Promise<OverviewDto> {
+  get(@Query() query: OverviewQuery, @Ctx() context: RequestContext): Promise<OverviewDto> {
     return this.overview.get(query, context);
   }
 }

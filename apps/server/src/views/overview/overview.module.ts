@@ -1,9 +1,14 @@
 import { Module } from '@nestjs/common';
+import { ChangeHealthModule } from '../../delivery/change-health/change-health.module';
 import { InstancesModule } from '../../delivery/instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { OverviewController } from './overview.controller';
 import { OverviewService } from './overview.service';
 
 /** The state of many projects in one response. */
-@Module({ imports: [InstancesModule, ProjectsModule], controllers: [OverviewController], providers: [OverviewService] })
+@Module({
+  imports: [ChangeHealthModule, InstancesModule, ProjectsModule],
+  controllers: [OverviewController],
+  providers: [OverviewService],
+})
 export class OverviewModule {}

@@ -2,13 +2,15 @@ import { Injectable } from '@nestjs/common';
 import { projectsVisibleTo } from '../../changes/changesets/visible-projects';
 import type { RequestContext } from '../../common/http/request-context';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { LoggedWindows } from '../../delivery/change-health/log/logged-windows';
+import { failingAppsOf } from '../../delivery/change-health/rule/window.rules';
 import { InstancesService } from '../../delivery/instances/instances.service';
 import { requireProject, toListedProject } from '../../access/projects/project.rules';
-import type { SearchProjectsQuery } from '../../access/projects/projects.dto';
 import { ProjectsService } from '../../access/projects/projects.service';
 import { environments } from '../../access/projects/projects.table';
 import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
-import type { OverviewDto } from './overview.dto';
+import type { OverviewDto, OverviewQuery } from './overview.dto';
+import { placeProjectsFor, toSortPrefix } from './project-placement';
 
 @Injectable()
 export class OverviewService {
@@ -16,37 +18,52 @@ export class OverviewService {
     private readonly consensus: ConsensusService,
     private readonly projects: ProjectsService,
     private readonly instances: InstancesService,
+    private readonly windows: LoggedWindows,
   ) {}
 
-  async get(query: SearchProjectsQuery, context: RequestContext): Promise<OverviewDto> {
+  async get(query: OverviewQuery, context: RequestContext): Promise<OverviewDto> {
     const { state } = this.consensus;
-    const page = this.projects.list({ ...query, include: 'environments-without-base' }, context);
     const visible = projectsVisibleTo(state, context);
+    const readableEnvironmentsOf = (projectId: string): readonly string[] =>
+      Array.from(state.of(environments).list('byParent', [projectId]), (row) => row.projectId).filter(
+        (environmentId) => visible?.has(environmentId) ?? true,
+      );
+    const isFailing = (projectId: string): boolean =>
+      [projectId, ...readableEnvironmentsOf(projectId)].some((id) => this.#hasFailingApp(id));
+    const placementOf = query.grouped ? placeProjectsFor(state, context, isFailing) : undefined;
+    const page = this.projects.list(
+      { ...query, include: 'environments-without-base', ...(placementOf && { sort: 'name' }) },
+      context,
+      placementOf && ((projectId) => toSortPrefix(placementOf(projectId))),
+    );
     const load = (id: string) => toListedProject(state, context, requireProject(state, id));
     // The state is read before waiting for the other nodes, because a project may be deleted in the meantime.
     const families = page.items.map(({ id }) => {
       const project = load(id);
-      const readable = Array.from(state.of(environments).list('byParent', [id]), (row) => row.projectId).filter(
-        (environmentId) => visible?.has(environmentId) ?? true,
-      );
-      const statuses = [project, ...readable.map(load)].map((each) => ({
+      const statuses = [project, ...readableEnvironmentsOf(id).map(load)].map((each) => ({
         id: each.id,
         environment: each.environment,
         isProtected: each.isProtected,
         requiresRollouts: Boolean(safeguardsOf(state, each.id)?.stages),
       }));
-      return { project, statuses };
+      return { project, statuses, placement: placementOf?.(id) };
     });
     const { connectionsOf, unreachableNodes } = await this.instances.summarize(
       families.flatMap(({ statuses }) => statuses.map(({ id }) => id)),
     );
-    const items = families.map(({ project: { id, name, parentName, description }, statuses }) => ({
+    const items = families.map(({ project: { id, name, parentName, description }, statuses, placement }) => ({
       id,
       name,
       parentName,
       description,
       environments: statuses.map((status) => ({ ...status, connections: connectionsOf(status.id) })),
+      ...placement,
     }));
     return { items, nextCursor: page.nextCursor, unreachableNodes };
+  }
+
+  #hasFailingApp(projectId: string): boolean {
+    const window = this.windows.openIn(projectId);
+    return window !== undefined && failingAppsOf(window).length > 0;
   }
 }

@@ -1,0 +1,141 @@
+import { Checkbox, Group, Stack } from '@mantine/core';
+import { useInputState } from '@mantine/hooks';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useParams } from '@tanstack/react-router';
+import { useState } from 'react';
+import type { Delegation } from '../../api/delegation';
+import { delegationQuery, setDelegation } from '../../api/delegation';
+import { projectPermissionsQuery, projectQuery, queryClient } from '../../api/queries';
+import { CurrentEnvironment } from '../../shell/current-environment';
+import { changeEach, useEnvironments } from '../../shell/use-environments';
+import { ChangeButton } from '../../ui/change-button';
+import { ErrorAlert } from '../../ui/error-alert';
+import { Form } from '../../ui/form';
+import { notifySuccess } from '../../ui/notices';
+import { QueryView } from '../../ui/query-view';
+import { Screen } from '../../ui/screen';
+import { UserText } from '../../ui/user-text';
+import { EditorsCreateConfigs } from './editors-create-configs';
+
+export function DelegationScreen() {
+  const { projectId } = useParams({ from: '/projects/$projectId/delegation' });
+  const delegation = useQuery(delegationQuery(projectId));
+  const permissions = useQuery(projectPermissionsQuery(projectId));
+  const { data: project } = useQuery(projectQuery(projectId));
+  const isBase = project?.parentId === null;
+  return (
+    <Screen
+      title="Delegation"
+      subtitle="Let members do more without an administrator. Approvals and safeguards still apply."
+    >
+      <QueryView query={delegation}>
+        {(current) => (
+          <QueryView query={permissions}>
+            {({ role, isAdmin }) =>
+              isAdmin || role === 'admin' ? (
+                <DelegationForm {...{ projectId, current, isBase }} isSystemAdmin={isAdmin} />
+              ) : (
+                <DelegationSummary current={current} isBase={isBase} />
+              )
+            }
+          </QueryView>
+        )}
+      </QueryView>
+    </Screen>
+  );
+}
+
+interface DelegationSummaryProps {
+  readonly current: Delegation;
+  /** Only a base project can be copied. */
+  readonly isBase: boolean;
+}
+
+const DelegationSummary = ({ current, isBase }: DelegationSummaryProps) => (
+  <dl className="facts">
+    <dt>Editors can create configs</dt>
+    <dd>{current.editorsCreateConfigs ? 'Yes' : 'No'}. Project admins can change this.</dd>
+    {isBase && (
+      <>
+        <dt>Admins can create projects like this one</dt>
+        <dd>{current.adminsCopyProject ? 'Yes' : 'No'}. System administrators can change this.</dd>
+      </>
+    )}
+  </dl>
+);
+
+interface DelegationFormProps extends DelegationSummaryProps {
+  readonly projectId: string;
+  readonly isSystemAdmin: boolean;
+}
+
+function DelegationForm({ projectId, current, isBase, isSystemAdmin }: DelegationFormProps) {
+  // Only edited fields are sent, so that another user's change to the other field stays.
+  const [edits, setEdits] = useState<Partial<Delegation>>({});
+  const { editorsCreateConfigs, adminsCopyProject } = { ...current, ...edits };
+  const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
+  const environments = useEnvironments(projectId);
+  const isUnchanged =
+    editorsCreateConfigs === current.editorsCreateConfigs && adminsCopyProject === current.adminsCopyProject;
+  const save = useMutation({
+    mutationFn: async () => {
+      if (!isUnchanged) await setDelegation(projectId, edits);
+      if (includesEnvironments) await changeEach(environments, ({ id }) => setDelegation(id, { editorsCreateConfigs }));
+    },
+    onSettled: () =>
+      Promise.all(
+        [['project'], ['projects'], ['schemas']].map((queryKey) => queryClient.invalidateQueries({ queryKey })),
+      ),
+    onSuccess: () => notifySuccess('Delegation updated.'),
+  });
+  return (
+    <Form onSubmit={() => save.mutate(undefined, { onSuccess: () => setEdits({}) })}>
+      <Stack maw="36rem" gap="lg">
+        <EditorsCreateConfigs
+          checked={editorsCreateConfigs}
+          onChange={({ currentTarget }) => setEdits({ ...edits, editorsCreateConfigs: currentTarget.checked })}
+        />
+        {environments.length > 0 && (
+          <div className="chosen">
+            <Checkbox
+              label="Apply to all environments"
+              description={
+                <>
+                  Nothing is inherited. This saves the choice above in{' '}
+                  <UserText>{environments.map(({ name }) => name).join(', ')}</UserText> too.
+                </>
+              }
+              checked={includesEnvironments}
+              onChange={setIncludesEnvironments}
+            />
+          </div>
+        )}
+        {isBase && isSystemAdmin && (
+          <Checkbox
+            label="Admins can create projects like this one"
+            description="A copy gets its environments, roles, protection and safeguards, but not this permission."
+            checked={adminsCopyProject}
+            onChange={({ currentTarget }) => setEdits({ ...edits, adminsCopyProject: currentTarget.checked })}
+          />
+        )}
+        {isBase && !isSystemAdmin && (
+          <p>
+            Admins {current.adminsCopyProject ? 'can' : 'cannot'} create projects like this one. Only a system
+            administrator can change that.
+          </p>
+        )}
+        {save.error && <ErrorAlert error={save.error} />}
+        <Group>
+          <ChangeButton
+            type="submit"
+            loading={save.isPending}
+            disabledReason={isUnchanged && !includesEnvironments ? 'No changes' : undefined}
+          >
+            Save
+          </ChangeButton>
+          <CurrentEnvironment projectId={projectId} />
+        </Group>
+      </Stack>
+    </Form>
+  );
+}

@@ -1,0 +1,29 @@
+import type { ApiSchemas } from '../../api/client';
+import { toGroups } from './project-groups';
+
+type Project = ApiSchemas['ProjectOverviewDto'];
+
+const aProject = (id: string, section?: Project['section'], team?: string) =>
+  ({ id, section, ...(team && { team: { id: team, name: team } }) }) as Project;
+const outline = (...projects: readonly Project[]) =>
+  toGroups(projects).map(({ title, projects: items }) => [title, ...items.map(({ id }) => id)]);
+
+it('keeps failing projects together, whatever their team, and lists a project once', () => {
+  expect(
+    outline(
+      aProject('cart', 'failing', 'shop'),
+      aProject('mail', 'failing'),
+      aProject('web', 'team', 'shop'),
+      aProject('notes', 'own'),
+      aProject('notes', 'own'),
+    ),
+  ).toEqual([
+    ['Failing', 'cart', 'mail'],
+    ['shop', 'web'],
+    ['Your other projects', 'notes'],
+  ]);
+});
+
+it('has no heading for a plain list, such as that of an older node', () => {
+  expect(outline(aProject('cart'), aProject('web'))).toEqual([[undefined, 'cart', 'web']]);
+});
