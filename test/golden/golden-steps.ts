@@ -41,6 +41,7 @@ import { changeRequestSteps, valueChangeSteps } from './golden-change-request-st
 import { chatEncryptionSteps, chatSteps, teamsSteps } from './golden-chat-steps';
 import { clusterSteps } from './golden-cluster-steps';
 import { deletionSteps } from './golden-deletion-steps';
+import { delegationSteps } from './golden-delegation-steps';
 import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
@@ -435,4 +436,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...rotationWorkSteps,
   ...teamAndCopySteps,
   ...shareSteps,
+  ...delegationSteps,
 ];

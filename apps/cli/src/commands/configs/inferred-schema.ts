@@ -6,6 +6,7 @@ import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { StoredConfig } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
+import { findAnyJsonSchemaName } from './any-json-schema';
 
 type Schema = ApiSchemas['SchemaDto'];
 
@@ -62,12 +63,12 @@ export async function withInferredSchema<Result>(
   const { api, out } = context;
   const { projectId, key, content } = config;
   const body = { name, projectId: owner.id, content: inferSchema(content), note: `Inferred from ${key}` };
-  const { id, version } = await api.change<Schema>('POST', '/v1/schemas', body).catch((error: unknown) => {
+  const { id, version } = await api.change<Schema>('POST', '/v1/schemas', body).catch(async (error: unknown) => {
     if (!(error instanceof ApiError) || (error.code !== 'forbidden' && error.code !== 'project-not-found')) throw error;
     return abortCommand(
       'failed',
-      `Nothing was changed: --infer-schema creates a schema, which needs the role admin in ${owner.name}. Ask an ` +
-        'admin to run this command.',
+      `Nothing was changed: --infer-schema creates a schema, which needs the role admin in ${owner.name}. ` +
+        (await describeAlternatives(context, projectId)),
     );
   });
   out.message(`Created schema ${name}.`);
@@ -82,6 +83,16 @@ export async function withInferredSchema<Result>(
     }
     throw error;
   }
+}
+
+/** Tells a user who cannot create schemas how the config can be created. */
+async function describeAlternatives({ api }: Context, projectId: string): Promise<string> {
+  const { permissions } = await api.get<ApiSchemas['ProjectPermissionsDto']>(`/v1/projects/${projectId}/permissions`);
+  if (!permissions.includes('config.create'))
+    return 'Ask an admin to run this command, or to let editors create configs (cg project delegate).';
+  const anyJsonName = await findAnyJsonSchemaName(api);
+  const anyJsonHint = anyJsonName === undefined ? '' : `, or with --schema ${anyJsonName} to allow any content`;
+  return `Replace it with --schema NAME to use an existing schema${anyJsonHint}.`;
 }
 
 /** A schema that the running command created for the new config `key` in the project `projectId`. */

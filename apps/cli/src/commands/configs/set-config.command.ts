@@ -39,6 +39,7 @@ import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues 
 import { findSecretFields } from '../secrets/secret-fields';
 import { withSecretFields } from '../secrets/store-secret-fields';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
+import { offerAnyJsonSchema } from './any-json-schema';
 import { chooseReading } from './choose-reading';
 import type { ConfigPath } from '../../api/config-path';
 import { parseConfigPath, withValue } from '../../api/config-path';
@@ -198,7 +199,8 @@ async function requireCreatable({ api }: Context, creation: Creation, options: O
     abortCommand(
       'failed',
       `${project.name} has no config "${key}". To create it, specify its schema with --schema NAME, or add ` +
-        `--infer-schema to create one from the content. ${await describeAvailableSchemas(api)}`,
+        `--infer-schema to create one from the content. ${await describeAvailableSchemas(api)}` +
+        (await offerAnyJsonSchema(api)),
     );
   }
 }

@@ -17,6 +17,7 @@ import {
 import type { RiskOptions } from '../shared/risky-changes';
 import { confirmRevocation } from './api-keys.command';
 import { createProjectCommand } from './create-project.command';
+import { delegateCommand } from './delegate-project.command';
 import { resolveNewName } from './project-names';
 import { showKey } from './show-key';
 
@@ -31,6 +32,7 @@ export const projectCommand = (): Command =>
     listCommand(),
     createProjectCommand(),
     renameCommand(),
+    delegateCommand(),
     newKeyCommand(),
     deleteCommand(),
     restoreCommand(),

@@ -16,6 +16,7 @@ interface Options {
   readonly role?: string;
   readonly everywhere?: true;
   readonly backup?: true;
+  readonly manage?: true;
   readonly yes?: true;
 }
 
@@ -55,6 +56,7 @@ const listCommand = (): Command =>
 const createCommand = (): Command =>
   defineCommand('create', 'Create an API token for a project and print it. It is shown only once', [
     'cg token create ci -p shop --role editor --days 30',
+    'cg token create provisioning --manage --everywhere',
     'cg token create nightly-backup --backup --days 365',
   ])
     .argument('<name>', 'Name of the token, shown in the audit log')
@@ -67,8 +69,14 @@ const createCommand = (): Command =>
         'everywhere',
       ]),
     )
+    .addOption(
+      new Option(
+        '--manage',
+        'Also let the token manage projects: roles, protections, safeguards, webhooks, API keys and copies',
+      ).conflicts(['role', 'backup']),
+    )
     .action(
-      withContext(async (context, name: string, { days, role, everywhere, backup }: Options) => {
+      withContext(async (context, name: string, { days, role, everywhere, backup, manage }: Options) => {
         const { api, out, currentProject, projectFlag } = context;
         if (backup && projectFlag !== undefined)
           abortCommand(
@@ -76,7 +84,8 @@ const createCommand = (): Command =>
             'A backup contains all projects, so a backup token cannot be limited to one. Omit --project.',
           );
         const project = everywhere || backup ? undefined : await currentProject();
-        const body = { name, expiresInDays: days, projectId: project?.id, role, scope: backup && 'backup' };
+        const scope = backup ? 'backup' : manage && 'manage';
+        const body = { name, expiresInDays: days, projectId: project?.id, role, scope };
         const created = await api.change<ApiSchemas['CreatedTokenDto']>('POST', await tokensPath(api, undefined), body);
         await showOnce(out, created, {
           secret: created.token,
@@ -84,7 +93,7 @@ const createCommand = (): Command =>
           recoveryHint: `Revoke it and create another one: cg token revoke ${created.id} --yes`,
         });
         out.message(
-          `Created an API token for ${project?.name ?? (backup ? 'backups' : 'all your projects')}. It expires at ${created.expiresAt}.`,
+          `Created ${manage ? 'a manage' : 'an API'} token for ${project?.name ?? (backup ? 'backups' : 'all your projects')}. It expires at ${created.expiresAt}.`,
         );
       }),
     );

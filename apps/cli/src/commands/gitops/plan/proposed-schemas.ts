@@ -9,6 +9,7 @@ import { abortCommand } from '../../../terminal/command-error';
 import { FormatError } from '../../../files/file-format';
 import { readConfigFile } from '../../../files/file-formats';
 import type { Project } from '../../../api/find-project';
+import { offerAnyJsonSchema } from '../../configs/any-json-schema';
 import { type CreatedSchema, deleteUnusedSchema, findSchemaOwner } from '../../configs/inferred-schema';
 import { describeBadTarget } from '../directory/local-configs';
 import type { Step } from './plan';
@@ -68,7 +69,7 @@ export async function createProposedSchemas(
   if (isDryRun && firstMissing && !(await mayCreateSchemas(api, ownerProject)))
     abortCommand(
       'failed',
-      `The apply would fail, because ${describeMissingRole(firstMissing, ownerProject.name, schemas)}`,
+      `The apply would fail, because ${await describeMissingRole(api, firstMissing, ownerProject.name, schemas)}`,
     );
   if (isDryRun && missing.length > 0 && !infersSchemas)
     abortCommand('failed', [
@@ -86,10 +87,10 @@ export async function createProposedSchemas(
     if (isDryRun) continue;
     const note = isInferred ? `Inferred from ${key}` : 'Proposed by cg import';
     const body = { name, projectId: ownerProject.id, content, note };
-    const created = await api.change<Schema>('POST', '/v1/schemas', body).catch((error: unknown) => {
+    const created = await api.change<Schema>('POST', '/v1/schemas', body).catch(async (error: unknown) => {
       if (error instanceof ApiError)
         out.message(
-          `No config was changed, because ${describeMissingRole({ name, key, path }, ownerProject.name, schemas)}`,
+          `No config was changed, because ${await describeMissingRole(api, { name, key, path }, ownerProject.name, schemas)}`,
         );
       throw error;
     });
@@ -104,13 +105,14 @@ export async function createProposedSchemas(
   return [];
 }
 
-const describeMissingRole = (
+const describeMissingRole = async (
+  api: Context['api'],
   { name, key, path }: Readonly<Record<'name' | 'key' | 'path', string>>,
   ownerName: string,
   schemas: SchemasFile,
-): string =>
+): Promise<string> =>
   `the schema ${name} cannot be created from ${path}. That needs the role admin in ${ownerName}. To use another ` +
-  `schema, add "${key}: NAME" to ${schemas.path}.`;
+  `schema, add "${key}: NAME" to ${schemas.path}.${await offerAnyJsonSchema(api)}`;
 
 /** The API has no dry run for creating a schema. */
 async function mayCreateSchemas(api: Context['api'], owner: Pick<Project, 'id'>): Promise<boolean> {

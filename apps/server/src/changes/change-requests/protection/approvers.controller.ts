@@ -6,7 +6,7 @@ import { projectsVisibleTo } from '../../changesets/visible-projects';
 import { Reads, bodyProblems } from '../../../common/http/api-docs';
 import { Ctx } from '../../../common/http/decorators';
 import type { RequestContext } from '../../../common/http/request-context';
-import { Requires } from '../../../storage/consensus/access.decorators';
+import { AllowManageTokens, Requires } from '../../../storage/consensus/access.decorators';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { projectRole } from '../../../access/roles/roles.permissions';
@@ -19,9 +19,10 @@ import { queryRequestProjects } from '../input/request-projects';
 import { highestRoles } from '../rules/write-change-request.rules';
 import { parseField } from '../input/body-fields';
 
-/** These routes reveal the members of a project, which most API tokens may not list, so they require a session. */
+/** These routes reveal the members of a project, which only manage tokens and logged-in users may list. */
 @ApiTags('Requests')
 @ApiBearerAuth()
+@AllowManageTokens()
 @Controller('v1')
 export class ApproversController {
   constructor(
