@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { accessMutants } from '../properties/access-mutants';
+import { mutants } from '../properties/protection-mutants';
 
 const root = join(__dirname, '..', '..');
 const program = ['--no-warnings', 'test/properties/run-protection-mutants.cjs'];
@@ -18,7 +20,7 @@ describe('project protection', () => {
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as MutantResult);
-    expect(lines.filter(({ fault }) => fault === undefined).map(({ name }) => name)).toEqual([null]);
-    expect(lines).toHaveLength(17);
+    expect(lines.filter(({ fault }) => fault === undefined).map(({ name }) => name)).toEqual([null, null]);
+    expect(lines).toHaveLength(2 + mutants.length + accessMutants.length);
   }, 1_800_000);
 });

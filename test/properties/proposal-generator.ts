@@ -8,6 +8,8 @@ export interface Proposal {
   readonly isSystem?: boolean;
   /** The proposer. Chosen at random if omitted. */
   readonly actor?: string;
+  /** The API token that `actor` uses. */
+  readonly tokenId?: string;
 }
 
 export type ProposalGenerator = (context: GeneratorContext) => Proposal;

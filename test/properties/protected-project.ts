@@ -15,24 +15,30 @@ import { shareConfig } from '../../apps/server/src/content/shares/commands/share
 
 const userIds = ['ann', 'ben', 'cat', 'dan'] as const;
 
+/** Returns a function that proposes and commits a command. `name` keeps the command IDs of several runners apart. */
+export function commandRunner(node: ProposingNode, name: string) {
+  let count = 0;
+  return async <Payload extends object, Result extends CommandResult>(
+    command: CommandDefinition<Payload, Result>,
+    payload: Payload,
+    userId = 'root',
+  ): Promise<void> => {
+    const isSystem = command.requires.rule === 'the-system';
+    const actor = command.requires.rule === 'anyone' ? null : userId;
+    const id = `${name} ${++count}`;
+    const attempt = { command: command as unknown as CommandDefinition, payload, isSystem, actor };
+    const proposed = node.propose({ ...attempt, commandId: id, fingerprint: id });
+    node.commit();
+    await proposed;
+  };
+}
+
 /**
  * Sets up a state that random commands rarely reach: a cluster version that supports change requests, and a protected
  * project whose members can approve. With `hasConsumer`, another protected project links one of its configs.
  */
 export async function setUpProtectedProject(node: ProposingNode, { hasConsumer = false } = {}): Promise<void> {
-  let count = 0;
-  async function run<Payload extends object, Result extends CommandResult>(
-    command: CommandDefinition<Payload, Result>,
-    payload: Payload,
-  ): Promise<void> {
-    const isSystem = command.requires.rule === 'the-system';
-    const actor = command.requires.rule === 'anyone' ? null : 'root';
-    const id = `beginning ${++count}`;
-    const attempt = { command: command as unknown as CommandDefinition, payload, isSystem, actor };
-    const proposed = node.propose({ ...attempt, commandId: id, fingerprint: id });
-    node.commit();
-    await proposed;
-  }
+  const run = commandRunner(node, 'beginning');
   const addresses = { raftAddress: '127.0.0.1:7400', apiAddress: 'http://127.0.0.1:8080' };
   const build = { version: release, clusterVersion: newestClusterVersion };
   await run(announceMember, { nodeId: 'node-0', incarnation: 'first', ...addresses, ...build });

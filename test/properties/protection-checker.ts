@@ -3,6 +3,8 @@ import { decodeEnvelope } from '../../apps/server/src/storage/consensus/envelope
 import type { Envelope } from '../../apps/server/src/storage/consensus/envelope';
 import type { AppliedEntry } from '../../apps/server/src/storage/consensus/state-machine';
 import type { RowChange } from '../../apps/server/src/storage/consensus/state/transaction';
+import type { Row, Rows } from './row-access';
+import { hasRole, isListedApprover, roleToCreate, storeChanges } from './row-access';
 
 /**
  * The legitimate reasons for a change to a protected project: an approved change request, an undo, an emergency change
@@ -10,7 +12,6 @@ import type { RowChange } from '../../apps/server/src/storage/consensus/state/tr
  */
 export type Reason = 'approved' | 'undone' | 'urgent' | 'ended' | 'rolledOut';
 
-type Row = Readonly<Record<string, unknown>>;
 type Item = Row & { readonly projectId: string; readonly key: string; readonly operation: string };
 interface Command extends Omit<Envelope, 'payload'> {
   readonly payload: Row & { readonly items?: readonly Item[] };
@@ -50,7 +51,6 @@ interface LastChange {
 
 const json = JSON.stringify;
 const joinKey = (...values: readonly unknown[]): string => values.join('\u0000');
-const ranks = ['viewer', 'editor', 'admin'];
 const valueOf = (row: Row | undefined): string => (row ? json([row['schemaId'], row['content']]) : 'none');
 const parseTime = (text: unknown): number | null => (typeof text === 'string' ? Date.parse(text) : null);
 /** Returns whether the changes include a record of an emergency. */
@@ -84,7 +84,7 @@ export class ProtectionChecker {
   /** The number of changes to protected configs, by reason. */
   readonly reasons: Record<Reason, number> = { approved: 0, undone: 0, urgent: 0, ended: 0, rolledOut: 0 };
   readonly faults: string[] = [];
-  readonly #rows = new Map<string, Map<string, Row>>();
+  readonly #rows: Rows = new Map();
   readonly #requests = new Map<string, ChangeRequest>();
   /** Maps each change request hash to the approval scope that it stood for. */
   readonly #scopeByHash = new Map<string, string>();
@@ -125,12 +125,7 @@ export class ProtectionChecker {
       this.#remember(command, change, reason);
     }
     this.#trackChangeRequest(command, changes);
-    for (const { table, key, after } of changes) {
-      const rows = this.#rows.get(table.name) ?? new Map<string, Row>();
-      this.#rows.set(table.name, rows);
-      if (after) rows.set(key, after as Row);
-      else rows.delete(key);
-    }
+    storeChanges(this.#rows, changes);
   }
 
   #checkCopy(index: number, command: Command, change: RowChange, changes: readonly RowChange[]): void {
@@ -228,10 +223,11 @@ export class ProtectionChecker {
     return !recordsEmergency(changes) && this.#lastChanges.get(change.key)?.replaced !== valueOf(after);
   }
 
-  /** Returns the projects in which the user could make all of the items' changes. */
+  /** Returns the projects in which the user could make all of the items' changes, and may approve them. */
   #changeableProjects(userId: string | null, items: readonly Item[]): readonly string[] {
     return items
       .map(({ projectId }) => projectId)
+      .filter((id) => isListedApprover(this.#rows, userId, id))
       .filter((id) =>
         this.#hasRolesFor(
           userId,
@@ -260,7 +256,7 @@ export class ProtectionChecker {
     const isAllowed = protectedChanges.every(({ before, after }) => {
       const row = (after ?? before) as Row;
       const role = String(this.#find('protections', row)?.['emergency']);
-      return role !== 'nobody' && this.#hasRole(actor, String(row['projectId']), role);
+      return role !== 'nobody' && hasRole(this.#rows, actor, String(row['projectId']), role);
     });
     return isAllowed ? 'urgent' : 'the actor may not make emergency changes';
   }
@@ -301,7 +297,8 @@ export class ProtectionChecker {
         ...next,
         ...times,
         authors,
-        items: payload.items ?? [],
+        // A change request keeps the role that its creations needed when it was opened or edited.
+        items: (payload.items ?? []).map((item) => ({ ...item, creationRole: roleToCreate(this.#rows, item) })),
         isRejected: false,
         rollout: undefined,
       });
@@ -331,30 +328,16 @@ export class ProtectionChecker {
     this.#scopeByHash.set(hash, scope);
   }
 
-  #rowsOf(table: string): readonly Row[] {
-    return [...(this.#rows.get(table)?.values() ?? [])];
-  }
-
   #find(table: string, { projectId }: Row): Row | undefined {
     return this.#rows.get(table)?.get(String(projectId));
   }
 
   #hasRolesFor(userId: string | null, items: readonly Item[]): boolean {
-    return items.every(({ projectId, key, operation, schemaId }) => {
+    return items.every(({ projectId, key, operation, schemaId, creationRole }) => {
+      if (operation === 'create') return hasRole(this.#rows, userId, projectId, String(creationRole));
       const existing = this.#rows.get('configs')?.get(joinKey(projectId, key));
       const isContentOnly = operation === 'update' && existing?.['schemaId'] === schemaId;
-      return this.#hasRole(userId, projectId, isContentOnly ? 'editor' : 'admin');
+      return hasRole(this.#rows, userId, projectId, isContentOnly ? 'editor' : 'admin');
     });
-  }
-
-  #hasRole(userId: string | null, projectId: string, needed: string): boolean {
-    const user = this.#rows.get('users')?.get(String(userId));
-    if (!user || this.#rows.get('deletions')?.has(String(userId))) return false;
-    const groups = this.#rowsOf('user_groups').filter((row) => row['userId'] === userId);
-    if (user['isAdmin'] === true || groups.some((row) => row['isAdmin'] === true)) return true;
-    const existing = [this.#rows.get('roles')?.get(joinKey(projectId, userId))];
-    for (const row of this.#rowsOf('group_roles'))
-      if (row['projectId'] === projectId && groups.some(({ group }) => group === row['group'])) existing.push(row);
-    return existing.some((row) => ranks.indexOf(String(row?.['role'])) >= ranks.indexOf(needed));
   }
 }

@@ -1,4 +1,6 @@
 import type { Mutant } from '../sim/mutants';
+import { accessMutants } from './access-mutants';
+import type * as CompanyRuns from './company-runs';
 import type * as Runs from './protected-runs';
 
 const protectionRules = 'apps/server/src/content/write-gate/enforce-protection.rules.ts';
@@ -107,7 +109,7 @@ export const mutants: readonly Mutant[] = [
   },
 ];
 
-type Load = (program: string, mutant: Mutant | null) => typeof Runs;
+type Load = (program: string, mutant: Mutant | null) => typeof Runs & typeof CompanyRuns;
 
 /** `only` selects the mutants whose name contains it. */
 export async function run(load: Load, only = ''): Promise<void> {
@@ -116,4 +118,9 @@ export async function run(load: Load, only = ''): Promise<void> {
   if (only === '') print({ name: null, ...(await load(program, null).protectedRuns(50)) });
   for (const mutant of mutants.filter(({ name }) => name.includes(only)))
     print({ name: mutant.name, ...(await load(program, mutant).protectedRuns(1_000)) });
+
+  const companyProgram = require.resolve('./company-runs');
+  if (only === '') print({ name: null, ...(await load(companyProgram, null).companyRuns(50)) });
+  for (const mutant of accessMutants.filter(({ name }) => name.includes(only)))
+    print({ name: mutant.name, ...(await load(companyProgram, mutant).companyRuns(1_000)) });
 }

@@ -98,9 +98,20 @@ export class RandomRun {
     return proposals.map((proposal, n) => this.#attempt(proposal, context, `${this.#attemptCount}.${n}`));
   }
 
-  #attempt({ command, payload, isSystem = false, actor }: Proposal, context: GeneratorContext, name: string): Attempt {
+  #attempt(
+    { command, payload, isSystem = false, actor, tokenId }: Proposal,
+    context: GeneratorContext,
+    name: string,
+  ): Attempt {
     const identity = { commandId: `command ${name}`, fingerprint: `request ${name}` };
-    const attempt = { command, payload, isSystem, ...pickCaller(command, context, isSystem, actor), ...identity };
+    const attempt = {
+      command,
+      payload,
+      isSystem,
+      tokenId,
+      ...pickCaller(command, context, isSystem, actor),
+      ...identity,
+    };
     if (!isSystem) this.#history.push({ ...attempt, proposedAtIndex: this.node.machine.position.index });
     return attempt;
   }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mutants as modelMutants } from '../model/mutants';
+import { accessMutants } from '../properties/access-mutants';
 import { mutants as protectionMutants } from '../properties/protection-mutants';
 import { mutants as databaseMutants } from '../properties/shared-database/database-mutants';
 import { fleetMutants } from './fleet/mutants';
@@ -17,6 +18,7 @@ describe.each<[string, readonly Mutant[]]>([
   ['fleet', fleetMutants],
   ['model', modelMutants],
   ['protection', protectionMutants],
+  ['access', accessMutants],
   ['shared database', databaseMutants],
 ])('%s mutants', (_kind, mutants) => {
   it('have unique names', () => {

@@ -1,0 +1,89 @@
+import 'reflect-metadata';
+import { tokens } from '../../apps/server/src/access/tokens/tokens.table';
+import { users } from '../../apps/server/src/access/users/users.table';
+import { openChangeRequest } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
+import { applyChangeset } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
+import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import { createRegistry } from '../support/node/every-feature';
+import { ProposingNode } from '../support/storage/proposing-node';
+import type { Use } from './access-checker';
+import { checkAccess } from './access-checker';
+import { frequentChangeRequestGenerators, randomChange, randomChangeRequest } from './change-request-generators';
+import { generators } from './command-generators';
+import { setUpCompany } from './company';
+import { GeneratorContext } from './generator-context';
+import { Pick } from './pick';
+import type { ProposalGenerator } from './proposal-generator';
+import { generatorFor } from './proposal-generator';
+import { ProtectionChecker } from './protection-checker';
+import { emptyTally, RandomRun } from './random-run';
+
+/** Most generators prefer system administrators. This one sends the command as any user, or with any token. */
+const byAnyone =
+  (generate: ProposalGenerator): ProposalGenerator =>
+  (context) => {
+    const proposal = generate(context);
+    const callers = [
+      ...Array.from(context.state.of(users).all(), ({ id }) => ({ actor: id })),
+      ...Array.from(context.state.of(tokens).all(), ({ id, userId }) => ({ actor: userId, tokenId: id })),
+    ];
+    return proposal.isSystem ? proposal : { ...proposal, ...context.pick.of(callers) };
+  };
+
+const aCreation = (context: GeneratorContext) =>
+  randomChange(context, { projectId: context.pick.of(['shop', 'production']), key: context.newId('config') });
+
+const creationGenerators: readonly ProposalGenerator[] = [
+  generatorFor(createConfig, (context) => aCreation(context) as never),
+  generatorFor(applyChangeset, (context) => ({
+    changesetId: context.newId('changeset'),
+    title: 'New config',
+    note: null,
+    reverts: null,
+    items: [aCreation(context)],
+  })),
+  generatorFor(openChangeRequest, (context) =>
+    randomChangeRequest(context, context.newId('request'), { items: [aCreation(context)] }),
+  ),
+];
+
+const emptyContext = new GeneratorContext(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
+const accessCommands = /^(role|group-role|team|team-role|api-key|delegation|protection)\.|\.create-like$/;
+const accessGenerators = generators.filter((generate) => accessCommands.test(generate(emptyContext).command.type));
+
+const repeat = (count: number, list: readonly ProposalGenerator[]): readonly ProposalGenerator[] =>
+  Array.from({ length: count }, () => list).flat();
+
+/** All commands, weighted towards those that change access, create a config or publish a change request. */
+const choices = [
+  ...[...generators, ...repeat(10, accessGenerators), ...repeat(20, creationGenerators)].map(byAnyone),
+  ...repeat(8, frequentChangeRequestGenerators),
+];
+const burstCount = 150;
+
+export interface CompanyResult {
+  readonly uses: Readonly<Partial<Record<Use, number>>>;
+  /** The first command that exceeded its caller's rights. The runs stop there. */
+  readonly fault: string | undefined;
+  readonly runs: number;
+}
+
+/** Runs random commands of every user and token against a company. Each run has its own seed. */
+export async function companyRuns(maxRuns: number, firstSeed = 1): Promise<CompanyResult> {
+  const uses: Partial<Record<Use, number>> = {};
+  const count = (use: Use): void => void (uses[use] = (uses[use] ?? 0) + 1);
+  for (let runs = 1; runs <= maxRuns; runs++) {
+    const pick = new Pick(firstSeed + runs);
+    const node = new ProposingNode();
+    await setUpCompany(node);
+    const list = Array.from({ length: burstCount }, () => ({ seed: pick.below(2 ** 31), size: 1 + pick.below(4) }));
+    await new RandomRun(node, emptyTally(), choices).play(list);
+    const [fault] = [
+      ...checkAccess(node.log, node.applied, count),
+      ...new ProtectionChecker().follow(node.log, node.applied),
+    ];
+    if (fault !== undefined) return { uses, fault, runs };
+  }
+  return { uses, fault: undefined, runs: maxRuns };
+}
