@@ -1,8 +1,10 @@
 import 'reflect-metadata';
+import { environmentsOf } from '../../apps/server/src/access/projects/environment.rules';
 import { tokens } from '../../apps/server/src/access/tokens/tokens.table';
 import { users } from '../../apps/server/src/access/users/users.table';
 import { openChangeRequest } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { applyChangeset } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import { createProjectLike } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
 import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { createRegistry } from '../support/node/every-feature';
@@ -48,6 +50,22 @@ const creationGenerators: readonly ProposalGenerator[] = [
   ),
 ];
 
+const anIdentity = (context: GeneratorContext) => ({
+  id: context.newId('project'),
+  apiKeyHash: context.newId('key'),
+  apiKeyHint: 'hint',
+});
+
+/** `shop` may be copied by its admins, and `dans` may not. */
+const aCopy = generatorFor(createProjectLike, (context) => {
+  const projectId = context.pick.of(['shop', 'shop', 'dans']);
+  const environments = Array.from(environmentsOf(context.state, projectId), ({ projectId: sourceId }) => ({
+    sourceId,
+    ...anIdentity(context),
+  }));
+  return { projectId, name: context.newId('name'), description: null, copy: anIdentity(context), environments };
+});
+
 const emptyContext = new GeneratorContext(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
 const accessCommands = /^(role|group-role|team|team-role|api-key|delegation|protection)\.|\.create-like$/;
 const accessGenerators = generators.filter((generate) => accessCommands.test(generate(emptyContext).command.type));
@@ -57,7 +75,9 @@ const repeat = (count: number, list: readonly ProposalGenerator[]): readonly Pro
 
 /** All commands, weighted towards those that change access, create a config or publish a change request. */
 const choices = [
-  ...[...generators, ...repeat(10, accessGenerators), ...repeat(20, creationGenerators)].map(byAnyone),
+  ...[...generators, ...repeat(10, accessGenerators), ...repeat(20, creationGenerators), ...repeat(15, [aCopy])].map(
+    byAnyone,
+  ),
   ...repeat(8, frequentChangeRequestGenerators),
 ];
 const burstCount = 150;

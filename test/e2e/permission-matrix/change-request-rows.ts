@@ -191,12 +191,12 @@ export const changeRequestRowsForApiTokens: Readonly<Record<string, Row>> = {
 };
 
 export const changeRequestRows: Readonly<Record<string, Row>> = {
-  setProtection: row(may.projectAdmins, (fixture) => inEnvironment(fixture, { approvals: 1 })),
+  setProtection: row(may.projectManagers, (fixture) => inEnvironment(fixture, { approvals: 1 })),
   liftProtection: row(may.systemAdminOfProject, (fixture) => inEnvironment(fixture), 204),
-  previewApprovers: row(may.members, ({ project }) => ({
+  previewApprovers: row(may.allowManageTokens(may.members), ({ project }) => ({
     body: { changes: [{ projectId: project.id, operation: 'update' }] },
   })),
-  getApprovers: row(may.membersOfRequest, onDiscussedRequest),
+  getApprovers: row(may.allowManageTokens(may.membersOfRequest), onDiscussedRequest),
   'deleteComment with erase': row(
     may.authorOfRequest,
     async (fixture) => ({ ...(await aComment(fixture)), query: '?erase=true' }),

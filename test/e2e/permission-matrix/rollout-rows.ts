@@ -46,7 +46,7 @@ export const rolloutRowsForApiTokens: Readonly<Record<string, Row>> = {
 const report = { app: 'a', instance: 'b', client: 'c', rollout: 'none', attempt: 1, status: 'healthy' };
 
 export const rolloutRows: Readonly<Record<string, Row>> = {
-  setSafeguards: row(may.projectAdmins, () => ({ body: { sizeGuard: true } })),
+  setSafeguards: row(may.projectManagers, () => ({ body: { sizeGuard: true } })),
   // It takes an API key, which none of the actors has.
   reportCounters: row(
     may.anybody,

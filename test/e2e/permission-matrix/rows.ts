@@ -89,13 +89,13 @@ const projects: Readonly<Record<string, Row>> = {
   getProjectPermissions: row(may.members),
   getDelegation: row(may.allowApiTokens(may.members)),
   // The other rows need a project whose editors cannot create configs.
-  setDelegation: row(may.projectAdmins, () => ({ body: { editorsCreateConfigs: false } })),
+  setDelegation: row(may.projectManagers, () => ({ body: { editorsCreateConfigs: false } })),
   listInstances: row(may.members),
   updateProject: row(may.projectAdmins, () => ({ body: { description: unique('text') } })),
-  regenerateApiKey: row(may.projectAdmins, () => ({ body: { gracePeriodSeconds: 3600 } })),
+  regenerateApiKey: row(may.projectManagers, () => ({ body: { gracePeriodSeconds: 3600 } })),
   listApiKeys: row(may.members),
-  createApiKey: row(may.projectAdmins, () => ({ body: { name: unique('key'), configs: ['orders'] } })),
-  revokeApiKey: row(may.projectAdmins, async ({ world, project }) => {
+  createApiKey: row(may.projectManagers, () => ({ body: { name: unique('key'), configs: ['orders'] } })),
+  revokeApiKey: row(may.projectManagers, async ({ world, project }) => {
     const keyName = unique('key');
     await world.anApiKey(project, keyName);
     return { parameters: { keyName } };
@@ -112,16 +112,16 @@ const projects: Readonly<Record<string, Row>> = {
     await world.asAdmin('delete', `/v1/projects/${projectId}`).expect(204);
     return { parameters: { projectId } };
   }),
-  listRoles: row(may.members),
-  grantRole: row(may.projectAdmins, async (fixture) => {
+  listRoles: row(may.allowManageTokens(may.members)),
+  grantRole: row(may.projectManagers, async (fixture) => {
     await setGuestRole(fixture, false);
     return { body: { userId: fixture.guest.userId, role: 'viewer' } };
   }),
-  changeRole: row(may.projectAdmins, ({ viewer }) => ({
+  changeRole: row(may.projectManagers, ({ viewer }) => ({
     parameters: { userId: viewer.userId },
     body: { role: 'viewer' },
   })),
-  revokeRole: row(may.projectAdmins, async (fixture) => {
+  revokeRole: row(may.projectManagers, async (fixture) => {
     await setGuestRole(fixture, true);
     return { parameters: { userId: fixture.guest.userId } };
   }),
@@ -290,7 +290,7 @@ async function aWrittenChangeset(
 
 const others: Readonly<Record<string, Row>> = {
   listAuditRecords: row(may.systemAdmin),
-  'listAuditRecords of a project': row(may.projectAdmins, ({ project }) => ({ query: `?projectId=${project.id}` })),
+  'listAuditRecords of a project': row(may.projectManagers, ({ project }) => ({ query: `?projectId=${project.id}` })),
   verifyAudit: row(may.systemAdmin),
   readSnapshot: row(may.anybody, undefined, 401),
   readConfigOrSnapshot: row(may.anybody),

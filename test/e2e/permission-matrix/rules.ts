@@ -32,14 +32,21 @@ const verdicts = (
   'system admin API token': 'forbidden',
   'backup token': 'forbidden',
   'project admin': projectAdmin,
+  'manage token': 'forbidden',
   editor,
   viewer,
   stranger,
   ...unauthenticatedVerdicts,
 });
 
+/** The manage token belongs to the project admin. */
+export const allowManageTokens = (rule: Rule): Rule => ({ ...rule, 'manage token': rule['project admin'] });
+
 /** An API token has the same access as its owner. */
-export const allowApiTokens = (rule: Rule): Rule => ({ ...rule, 'system admin API token': rule['system admin'] });
+export const allowApiTokens = (rule: Rule): Rule => ({
+  ...allowManageTokens(rule),
+  'system admin API token': rule['system admin'],
+});
 
 export const anybody = Object.fromEntries(actorNames.map((actor) => [actor, 'allowed'])) as Rule;
 export const anyUser = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'allowed');
@@ -66,6 +73,7 @@ export const editorsOfRollout = verdicts('allowed', 'allowed', 'allowed', 'forbi
 export const membersOfTeamProject = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden team');
 export const editors = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden');
 export const projectAdmins = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden');
+export const projectManagers = allowManageTokens(projectAdmins);
 /** Like `systemAdminOfProject`, but for a deleted project, which is hidden from everyone else. */
-export const onlySystemAdmin = verdicts('allowed', 'hidden', 'hidden', 'hidden', 'hidden');
+export const onlySystemAdmin = allowManageTokens(verdicts('allowed', 'hidden', 'hidden', 'hidden', 'hidden'));
 export const systemAdminOfProject = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'hidden');

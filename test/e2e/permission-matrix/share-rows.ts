@@ -10,6 +10,9 @@ async function aShare(
   side: 'owner' | 'consumer',
 ): Promise<{ readonly key: string; readonly other: TestProject }> {
   const other = await world.aProject();
+  // Another row gives the fixture's project a size guard, and an owner needs the safeguards of its consumers.
+  if (side === 'consumer')
+    await world.asAdmin('put', `/v1/projects/${other.id}/safeguards`).send({ sizeGuard: true }).expect(200);
   const [owner, consumer] = side === 'owner' ? [project, other] : [other, project];
   const { key } = await world.aConfig(owner, schema);
   await world.asAdmin('put', `/v1/projects/${owner.id}/shares/${key}/${consumer.id}`).expect(200);

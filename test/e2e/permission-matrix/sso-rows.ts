@@ -13,13 +13,13 @@ async function aGroup({ world, project }: MatrixFixture): Promise<string> {
 }
 
 export const ssoRows: Readonly<Record<string, Row>> = {
-  listGroupRoles: row(may.members),
-  grantGroupRole: row(may.projectAdmins, () => ({ body: { group: unique('group'), role: 'viewer' } })),
-  changeGroupRole: row(may.projectAdmins, async (fixture) => ({
+  listGroupRoles: row(may.allowManageTokens(may.members)),
+  grantGroupRole: row(may.projectManagers, () => ({ body: { group: unique('group'), role: 'viewer' } })),
+  changeGroupRole: row(may.projectManagers, async (fixture) => ({
     query: `?group=${await aGroup(fixture)}`,
     body: { role: 'editor' },
   })),
-  revokeGroupRole: row(may.projectAdmins, async (fixture) => ({ query: `?group=${await aGroup(fixture)}` }), 204),
+  revokeGroupRole: row(may.projectManagers, async (fixture) => ({ query: `?group=${await aGroup(fixture)}` }), 204),
   getPeople: row(may.anyUser, ({ viewer }) => ({ query: `?ids=${viewer.userId}` })),
   // Forbidden for API tokens, because the resulting session would have more permissions than the token.
   grantLogin: row(may.anyUser, () => ({ body: { code: aCode(), machine: 'laptop' } })),

@@ -23,20 +23,20 @@ async function aTeamWithRole(fixture: MatrixFixture): Promise<string> {
 const onNewTeam = async (fixture: MatrixFixture): Promise<Call> => ({ parameters: { teamId: await aTeam(fixture) } });
 
 export const teamRows: Readonly<Record<string, Row>> = {
-  listTeams: row(may.anyUser),
+  listTeams: row(may.allowManageTokens(may.anyUser)),
   createTeam: row(may.systemAdmin, () => ({ body: { name: unique('team') } })),
   getTeam: row(may.membersOfTeamProject, async (fixture) => ({ parameters: { teamId: await aTeamWithRole(fixture) } })),
   deleteTeam: row(may.systemAdmin, onNewTeam),
   addTeamMember: row(may.systemAdmin, onNewTeam),
   removeTeamMember: row(may.systemAdmin, onNewTeam),
   listTeamsOfUser: row(may.targetUserOrAdmin),
-  listTeamRoles: row(may.members),
-  grantTeamRole: row(may.projectAdmins, async (fixture) => ({
+  listTeamRoles: row(may.allowManageTokens(may.members)),
+  grantTeamRole: row(may.projectManagers, async (fixture) => ({
     body: { teamId: await aTeam(fixture), role: 'viewer' },
   })),
-  changeTeamRole: row(may.projectAdmins, async (fixture) => ({
+  changeTeamRole: row(may.projectManagers, async (fixture) => ({
     query: `?teamId=${await aTeamWithRole(fixture)}`,
     body: { role: 'editor' },
   })),
-  revokeTeamRole: row(may.projectAdmins, async (fixture) => ({ query: `?teamId=${await aTeamWithRole(fixture)}` })),
+  revokeTeamRole: row(may.projectManagers, async (fixture) => ({ query: `?teamId=${await aTeamWithRole(fixture)}` })),
 };

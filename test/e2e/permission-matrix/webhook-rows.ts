@@ -38,33 +38,34 @@ const sharedWebhookCall = async (fixture: MatrixFixture): Promise<Call> => {
 };
 
 export const webhookRows: Readonly<Record<string, Row>> = {
-  listWebhooks: row(may.projectAdmins),
-  createWebhook: row(may.projectAdmins, ({ world }) => ({
+  listWebhooks: row(may.projectManagers),
+  createWebhook: row(may.projectManagers, ({ world }) => ({
     body: { url: `${world.url}/hook`, events: ['webhook.disabled'] },
   })),
-  getWebhook: row(may.projectAdmins, sharedWebhookCall),
-  updateWebhook: row(may.projectAdmins, async (fixture) => ({
+  getWebhook: row(may.projectManagers, sharedWebhookCall),
+  updateWebhook: row(may.projectManagers, async (fixture) => ({
     ...(await sharedWebhookCall(fixture)),
     body: { description: 'new' },
   })),
   deleteWebhook: row(
-    may.projectAdmins,
+    may.projectManagers,
     async (fixture, actor) => ({
       parameters: {
-        webhookId: (await (may.projectAdmins[actor] === 'allowed' ? aWebhook(fixture) : aDelivery(fixture))).webhookId,
+        webhookId: (await (may.projectManagers[actor] === 'allowed' ? aWebhook(fixture) : aDelivery(fixture)))
+          .webhookId,
       },
     }),
     204,
   ),
-  restoreWebhook: row(may.projectAdmins, async (fixture, actor) => {
-    if (may.projectAdmins[actor] !== 'allowed') return sharedWebhookCall(fixture);
+  restoreWebhook: row(may.projectManagers, async (fixture, actor) => {
+    if (may.projectManagers[actor] !== 'allowed') return sharedWebhookCall(fixture);
     const { webhookId } = await aWebhook(fixture);
     await fixture.world.asAdmin('delete', `/v1/projects/${fixture.project.id}/webhooks/${webhookId}`).expect(204);
     return { parameters: { webhookId } };
   }),
-  rotateWebhookSecret: row(may.projectAdmins, sharedWebhookCall),
-  testWebhook: row(may.projectAdmins, sharedWebhookCall),
-  listWebhookDeliveries: row(may.projectAdmins, sharedWebhookCall),
-  getWebhookDelivery: row(may.projectAdmins, sharedWebhookCall),
-  redeliverWebhook: row(may.projectAdmins, sharedWebhookCall),
+  rotateWebhookSecret: row(may.projectManagers, sharedWebhookCall),
+  testWebhook: row(may.projectManagers, sharedWebhookCall),
+  listWebhookDeliveries: row(may.projectManagers, sharedWebhookCall),
+  getWebhookDelivery: row(may.projectManagers, sharedWebhookCall),
+  redeliverWebhook: row(may.projectManagers, sharedWebhookCall),
 };

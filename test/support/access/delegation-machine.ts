@@ -1,6 +1,7 @@
 import { createEnvironment } from '../../../apps/server/src/changes/environments/commands/create-environment.command';
 import { changeRequestsFeature } from '../../../apps/server/src/changes/change-requests/change-requests.feature';
 import { setProtection } from '../../../apps/server/src/changes/change-requests/commands/set-protection.command';
+import { teamsFeature } from '../../../apps/server/src/access/teams/teams.feature';
 import { createManageToken } from '../../../apps/server/src/access/tokens/commands/create-manage-token.command';
 import { tokensFeature } from '../../../apps/server/src/access/tokens/tokens.feature';
 import { newestClusterVersion } from '../../../apps/server/src/common/release';
@@ -10,7 +11,7 @@ import type { MachineWithLog } from '../storage/state-machine';
 
 /** The machine of `aConfigMachine`, in which p1 also has the environment `production`. */
 export function aDelegationMachine(): MachineWithLog {
-  const machine = aConfigMachine(tokensFeature, changeRequestsFeature, delegationFeature);
+  const machine = aConfigMachine(teamsFeature, tokensFeature, changeRequestsFeature, delegationFeature);
   machine.state.clusterVersion = newestClusterVersion;
   const environment = { projectId: 'p1', environmentId: 'production', name: 'production', description: null };
   machine.run(createEnvironment, { ...environment, apiKeyHash: 'hash of production', apiKeyHint: 'hint' }, root);

@@ -20,6 +20,10 @@ import { grantRole } from '../roles/commands/grant-role.command';
 import { revokeRole } from '../roles/commands/revoke-role.command';
 import { setGroupRole } from '../roles/commands/set-group-role.command';
 import { roles } from '../roles/roles.table';
+import { addTeamMember } from '../teams/commands/add-team-member.command';
+import { createTeam } from '../teams/commands/create-team.command';
+import { revokeTeamRole } from '../teams/commands/revoke-team-role.command';
+import { setTeamRole } from '../teams/commands/set-team-role.command';
 import { createManageToken } from './commands/create-manage-token.command';
 import { createToken } from './commands/create-token.command';
 import { tokenDirectory } from './token.rules';
@@ -27,6 +31,7 @@ import { tokenDirectory } from './token.rules';
 const projectId = 'production';
 const namedKey = (name: string) => ({ projectId, name, configs: null, hash: name, hint: 'hint' });
 const groupRole = { projectId, group: 'sre', role: 'viewer', when: 'new' } as const;
+const teamRole = { projectId: 'p1', teamId: 'sre', role: 'viewer', mode: 'everywhere' } as const;
 const viewer = { projectId, userId: 'viewer', ifMatch: null };
 const protection = { projectId, approvals: 1, undoHours: 24, emergency: 'admin' } as const;
 const newToken = { userId: 'root', tokenId: 'new', name: 'new', tokenHash: 'new', projectId: null, ttlMs: 3_600_000 };
@@ -35,6 +40,8 @@ function aMachine(): MachineWithLog {
   const machine = aDelegationMachine();
   machine.run(createApiKey, namedKey('old'), root);
   for (const id of ['p1', projectId]) machine.run(setGroupRole, { ...groupRole, projectId: id }, root);
+  machine.run(createTeam, { teamId: 'sre', name: 'sre' }, root);
+  machine.run(setTeamRole, teamRole, root);
   return machine;
 }
 
@@ -45,6 +52,8 @@ describe.each<[string, object, object, string]>([
   ['revoking a role in the base project', revokeRole, { ...viewer, projectId: 'p1' }, 'roles'],
   ['granting a group role', setGroupRole, { ...groupRole, group: 'new' }, 'roles'],
   ['revoking a group role in the base project', revokeGroupRole, { projectId: 'p1', group: 'sre' }, 'roles'],
+  ['changing a team role in all environments', setTeamRole, { ...teamRole, role: 'editor' }, 'roles'],
+  ['revoking a team role in the base project', revokeTeamRole, teamRole, 'roles'],
   ['creating an API key', createApiKey, namedKey('new'), 'API keys'],
   ['revoking an API key', revokeApiKey, { projectId, name: 'old' }, 'API keys'],
   [
@@ -86,6 +95,7 @@ describe('a manage token', () => {
     const token = aManageToken(machine, 'admin');
     machine.run(setDelegation, { projectId, editorsCreateConfigs: true }, root);
     machine.run(changeRole, { ...viewer, role: 'viewer' }, token);
+    machine.run(setTeamRole, teamRole, token);
     machine.run(setGroupRole, { ...groupRole, when: 'held' }, token);
     machine.run(setDelegation, { projectId, editorsCreateConfigs: true, adminsCopyProject: false }, token);
   });
@@ -95,11 +105,12 @@ describe('a manage token', () => {
     expect(machine.state.of(roles).get('p1', 'viewer')).toBeDefined();
   });
 
-  it('of a system administrator tightens a protection, but never weakens it or creates tokens', () => {
+  it('of a system administrator tightens a protection, but never weakens it, changes teams or creates tokens', () => {
     const token = aManageToken(machine, 'root');
     machine.run(setProtection, { ...protection, approvals: 2 }, token);
     expect(machine.expectRejection(setProtection, protection, token)).toBe('forbidden');
     expect(machine.expectRejection(removeProtection, { projectId }, token)).toBe('forbidden');
+    expect(machine.expectRejection(addTeamMember, { teamId: 'sre', userId: 'viewer' }, token)).toBe('forbidden');
     expect(machine.expectRejection(createManageToken, newToken, token)).toBe('forbidden');
   });
 
