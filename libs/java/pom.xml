@@ -18,11 +18,13 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <output.directory>${project.basedir}/target</output.directory>
     <!-- A fixed time makes the jar reproducible. -->
     <project.build.outputTimestamp>2000-01-01T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
   <build>
+    <directory>${output.directory}</directory>
     <!-- The default versions of Maven 3.8 predate Java 17. -->
     <plugins>
       <plugin>

@@ -8,11 +8,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A config with a parser. Its mutable fields belong to the store's update lock. */
 final class Binding<T> implements Live<T> {
-  /** The result of parsing a text. It has either a value or a failure. */
+  /** The result of parsing a text. The value is null if the text is missing or invalid. */
   record Parsed<T>(String text, T value, Throwable failure) {
     String describeFailure() {
-      return text == null
-          ? "It was deleted, and has no default."
+      if (text == null) {
+        return "It was deleted, and has no default.";
+      }
+      return failure == null
+          ? "The parser returned null."
           : "The parser threw " + Log.describe(failure);
     }
   }
@@ -137,8 +140,7 @@ final class Binding<T> implements Live<T> {
       return candidate;
     }
     try {
-      return new Parsed<>(
-          text, Objects.requireNonNull(parser.parse(text), "The parser returned null."), null);
+      return new Parsed<>(text, parser.parse(text), null);
     } catch (Throwable failure) {
       // An Error, such as a failed assertion, must not end the thread that updates all configs.
       return new Parsed<>(text, null, failure);

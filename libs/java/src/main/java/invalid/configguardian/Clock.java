@@ -7,8 +7,6 @@ import java.util.concurrent.CountDownLatch;
 interface Clock {
   /** A task that is waiting for its time. */
   interface Timer {
-    Timer NONE = () -> {};
-
     void cancel();
   }
 

@@ -29,7 +29,7 @@ final class Connection {
   private final Optional<CacheFile> cache;
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private volatile Clock.Timer startupTimer = Clock.Timer.NONE;
+  private volatile Clock.Timer startupTimer = () -> {};
 
   Connection(Settings settings, Store store, Meter meter, Clock clock, Log log) {
     this.store = store;

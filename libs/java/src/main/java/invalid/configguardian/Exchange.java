@@ -74,7 +74,7 @@ final class Exchange extends InputStream {
     // Responses arrive as events, because the future needs the common pool, which may be busy.
     CompletableFuture<?> result = client.sendAsync(request, exchange::receiveHead);
     exchange.pending = result;
-    var unused = result.exceptionally(exchange::receiveFailure);
+    var unused = result.whenComplete((response, failure) -> exchange.receiveResult(failure));
     try {
       exchange.awaitEvent(limits.headersTimeoutMs());
       return exchange;
@@ -162,9 +162,11 @@ final class Exchange extends InputStream {
     }
   }
 
-  private <T> T receiveFailure(Throwable failure) {
-    events.add(new Failure(failure instanceof CompletionException ? failure.getCause() : failure));
-    return null;
+  private void receiveResult(Throwable failure) {
+    if (failure != null) {
+      events.add(
+          new Failure(failure instanceof CompletionException ? failure.getCause() : failure));
+    }
   }
 
   private HttpResponse.BodySubscriber<Void> receiveHead(HttpResponse.ResponseInfo head) {

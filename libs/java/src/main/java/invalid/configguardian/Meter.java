@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntSupplier;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 
 /**
  * Counts the work of a service, by which the nodes judge a change. Its monitor guards all counts.
@@ -174,7 +174,8 @@ final class Meter {
     long cutoffMicros = clock.nowMicros() - MAX_OPEN_MICROS;
     List<Request> overdue;
     synchronized (this) {
-      overdue = openRequests.stream().filter(request -> request.startedAtMicros <= cutoffMicros).toList();
+      overdue =
+          openRequests.stream().filter(request -> request.startedAtMicros <= cutoffMicros).toList();
     }
     // This calls the server's code, so it must not hold the lock that every request needs.
     overdue.forEach(Request::abandon);

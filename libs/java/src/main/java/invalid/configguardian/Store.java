@@ -248,7 +248,7 @@ final class Store {
       String text = offer.candidates().get(binding.key);
       if (text != null && offer.isHeld()) {
         Binding.Parsed<?> parsed = binding.tryCandidate(text);
-        if (parsed.failure() != null) {
+        if (parsed.value() == null) {
           offer.trial().reject(binding.key + ": " + parsed.describeFailure());
         }
       }

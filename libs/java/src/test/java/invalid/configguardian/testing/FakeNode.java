@@ -114,10 +114,6 @@ public final class FakeNode implements AutoCloseable {
     return connections.size();
   }
 
-  public synchronized void sendHeartbeat() {
-    broadcast("");
-  }
-
   /** While it is silent, the node accepts requests, but never responds. */
   public void setSilent(boolean isSilent) {
     this.isSilent = isSilent;
