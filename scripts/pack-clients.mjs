@@ -12,6 +12,7 @@ const dist = join(root, 'dist');
 const downloads = join(dist, 'downloads');
 const npmFile = /(\.js|\.d\.ts|^package\.json|^README\.md|^LICENSE|^LICENSES\.txt)$/;
 const goFile = /^(?!testdata\b).*((?<!_test)\.go|^go\.mod|^README\.md)$/;
+const javaFile = /\.(java|factories|imports|json|properties)$/;
 
 export async function packClients() {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -22,10 +23,11 @@ export async function packClients() {
   const npm = await Promise.all(npmFolders.map(packNpmPackage));
   const python = packWheel(join(root, 'libs/python'), version, license);
   const go = await packGoModule(license);
+  const java = await packJavaProject(license);
 
   mkdirSync(downloads, { recursive: true });
-  for (const { file, content } of [...npm, python, go]) writeDownload(file, content);
-  writeDownload('index.html', Buffer.from(renderIndex({ version, npm, python, go })));
+  for (const { file, content } of [...npm, python, go, java]) writeDownload(file, content);
+  writeDownload('index.html', Buffer.from(renderIndex({ version, npm, python, go, java })));
   // Only the wheel has the version in its name, so a new one does not overwrite the old one.
   const oldWheels = readdirSync(downloads).filter((file) => file.endsWith('.whl') && file !== python.file);
   for (const file of oldWheels) rmSync(join(downloads, file), { force: true });
@@ -40,6 +42,17 @@ async function packNpmPackage(folder) {
 async function packGoModule(license) {
   const files = [{ path: 'LICENSE', body: license }, ...readFiles(join(root, 'libs/go'), goFile)];
   return { file: 'config-guardian-go.tgz', content: await packArchive('guardian', files) };
+}
+
+async function packJavaProject(license) {
+  const folder = join(root, 'libs/java');
+  const project = ['README.md', 'pom.xml'].map((path) => ({ path, body: readFileSync(join(folder, path)) }));
+  const sources = readFiles(join(folder, 'src/main'), javaFile).map(({ path, body }) => ({
+    path: `src/main/${path}`,
+    body,
+  }));
+  const files = [{ path: 'LICENSE', body: license }, ...project, ...sources];
+  return { file: 'config-guardian-java.tgz', content: await packArchive('config-guardian-java', files) };
 }
 
 const readFiles = (folder, pattern) =>
@@ -62,7 +75,7 @@ async function packArchive(topFolder, files) {
 
 const renderLink = ({ file }) => `<a href="${file}">${file}</a>`;
 
-const renderIndex = ({ version, npm, python, go }) => `<!doctype html>
+const renderIndex = ({ version, npm, python, go, java }) => `<!doctype html>
 <html lang="en">
 <meta name="viewport" content="width=device-width">
 <title>Config Guardian downloads</title>
@@ -77,6 +90,8 @@ ${npm.map((item) => `<li>${renderLink(item)}: ${item.description}</li>`).join('\
 <p>Download ${renderLink(python)}, and run <code>pip install ./FILE</code> or <code>uv add ./FILE</code>.</p>
 <h2>Go</h2>
 <p>Unpack ${renderLink(go)} into <code>third_party/</code>, and run <code>go mod edit -require config-guardian.invalid/guardian@v0.0.0 -replace config-guardian.invalid/guardian=./third_party/guardian</code>.</p>
+<h2>Java and Spring Boot</h2>
+<p>Unpack ${renderLink(java)}, and run <code>mvn -f config-guardian-java install</code>, or deploy it to your company's Maven repository. Then depend on <code>invalid.configguardian:config-guardian:${version}</code>.</p>
 `;
 
 function writeDownload(name, content) {

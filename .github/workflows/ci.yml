@@ -29,6 +29,11 @@ jobs:
         with:
           go-version: stable
           cache-dependency-path: libs/go/go.mod
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
       # .ci/install gets Helm and other test tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run

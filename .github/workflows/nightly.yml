@@ -52,6 +52,11 @@ jobs:
         with:
           go-version: stable
           cache-dependency-path: libs/go/go.mod
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
       # .ci/install and the interop tests get Helm, Consul and other tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - if: matrix.part == 'kubernetes'

@@ -111,6 +111,11 @@ jobs:
         with:
           node-version: '24'
           cache: npm
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
       - uses: azure/setup-helm@v4
         with:
           version: ${{ env.HELM_VERSION }}
@@ -125,10 +130,11 @@ jobs:
           # Drop the version, so that the name is the same in every release.
           npm pack && mv "config-guardian-$VERSION.tgz" config-guardian.tgz
           cp dist/downloads/*.tgz dist/downloads/*.whl .
+          tar -xzf config-guardian-java.tgz && mvn --batch-mode --quiet --file config-guardian-java package
           helm package helm/config-guardian --version "$VERSION" --app-version "$VERSION"
           # helm package uses the same file name as npm pack.
           mv "config-guardian-$VERSION.tgz" "config-guardian-chart-$VERSION.tgz"
-          gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz config-guardian-go.tgz "config_guardian-$VERSION+node-py3-none-any.whl" "config-guardian-chart-$VERSION.tgz"
+          gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz config-guardian-go.tgz config-guardian-java.tgz "config-guardian-java/target/config-guardian-$VERSION.jar" "config_guardian-$VERSION+node-py3-none-any.whl" "config-guardian-chart-$VERSION.tgz"
       - name: Test the standalone cg on both architectures and attach it to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}

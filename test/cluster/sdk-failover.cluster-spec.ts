@@ -43,7 +43,7 @@ async function expectFailover(cluster: ClusterOfProcesses, driver: Driver): Prom
   expect(calls.map(({ after }) => Number(after))).toEqual(versions);
 }
 
-for (const [sdk, tool] of Object.entries({ go: 'go', python: 'python3' }))
+for (const [sdk, tool] of Object.entries({ go: 'go', java: 'javac', python: 'python3' }))
   itUnless(withoutTools(tool), `the ${sdk} SDK keeps its values and gets each change once as leaders are killed`, () =>
     withCluster({ size: 3 }, async (cluster) => {
       const driver = new Driver(sdk);

@@ -10,6 +10,7 @@ const launchCommands: Readonly<Record<string, string>> = {
   node: `exec "${process.execPath}" -r ./test/sim/register.cjs test/conformance/drivers/node-driver.ts`,
   python: 'PYTHONPATH=libs/python exec python3 -B test/conformance/drivers/python_driver.py',
   go: `cd libs/go && go test -c -race -vet=off -o ${goDriver} >&2 && CONFORMANCE_DRIVER=1 GORACE=halt_on_error=1 exec ${goDriver}`,
+  java: 'exec test/conformance/drivers/java-driver.sh',
 };
 
 /** A driver's process. */

@@ -48,3 +48,21 @@ itUnless(withoutTools('go', 'curl'), 'the Go SDK can be tidied, verified, vendor
     go build`);
   expect(await user.run("ls third_party; find third_party -name '*_test.go'")).toBe('guardian\n');
 });
+
+itUnless(withoutTools('javac', 'mvn', 'curl'), 'the Java SDK can be deployed, and its jar needs no other', async () => {
+  const program = `
+    class Shop {
+      public static void main(String[] arguments) {
+        var config = invalid.configguardian.Guardian.fromValues(java.util.Map.of("port", "80"));
+        System.out.print(config.bind("port", Integer::valueOf).get());
+      }
+    }`;
+  writeFileSync(join(user.folder, 'Shop.java'), program);
+  // Skipping the installation keeps this build out of the developer's local repository.
+  await user.run(`
+    curl -fsS ${world.url}/downloads/config-guardian-java.tgz | tar -xz
+    mvn -B -q -f config-guardian-java deploy -Dmaven.install.skip -DaltDeploymentRepository=company::file://$PWD/company`);
+  const jar = `company/invalid/configguardian/config-guardian/${release}/config-guardian-${release}.jar`;
+  expect(await user.run(`java -cp ${jar} Shop.java`)).toBe('80');
+  expect(await user.run('ls config-guardian-java/src')).toBe('main\n');
+});

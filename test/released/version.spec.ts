@@ -16,7 +16,13 @@ const packages = [...filesIn('apps'), ...filesIn('libs')]
   .filter((path) => path.endsWith('/package.json') && 'version' in fieldsOf(path));
 const imageTag = /image: config-guardian:(.*)/g;
 const examples = filesIn('helm/examples').filter((path) => textOf(path).match(imageTag));
-const sdkFiles = ['libs/go/client.go', 'libs/python/config_guardian/_version.py', 'libs/python/pyproject.toml'];
+const sdkFiles = [
+  'libs/go/client.go',
+  'libs/java/pom.xml',
+  'libs/java/src/main/java/invalid/configguardian/Nodes.java',
+  'libs/python/config_guardian/_version.py',
+  'libs/python/pyproject.toml',
+];
 const chart = 'helm/config-guardian/Chart.yaml';
 
 describe('the version of this build', () => {

@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { release } from '../../../apps/server/src/common/release';
 
 const npmFiles = ['cli', 'client', 'nestjs', 'openfeature'].map((name) => `config-guardian-${name}.tgz`);
-const files = [...npmFiles, `config_guardian-${release}+node-py3-none-any.whl`, 'config-guardian-go.tgz'];
+const sourceArchives = ['config-guardian-go.tgz', 'config-guardian-java.tgz'];
+const files = [...npmFiles, `config_guardian-${release}+node-py3-none-any.whl`, ...sourceArchives];
 const hashOf = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
 /** Expects the node's index to link to every client package, with the same bytes as in this checkout's build. */
