@@ -43,7 +43,7 @@ function checkUniqueKeys({ machine }: MachineHistory): string[] {
         .filter(([index, columns]) => table.byUnique(index, keyOf(row, columns)) !== row)
         .map(([index]) => `${name}: not found by ${index}`),
       ...Object.entries(indexes)
-        .filter(([index, columns]) => ![...table.byIndex(index, keyOf(row, columns))].includes(row))
+        .filter(([index, columns]) => ![...table.list(index, keyOf(row, columns))].includes(row))
         .map(([index]) => `${name}: not listed by ${index}`),
     ]);
     const index = rows[0]?.modIndex ?? 0;

@@ -33,10 +33,11 @@ export function highestRole(state: StateView, projectId: string, userId: string)
   for (const { group, role } of state.of(groupRoles).list('byProject', [projectId]))
     if (!(highest && includesRole(highest.role, role)) && state.of(userGroups).get(userId, group))
       highest = { role, group };
-  // This visits the user's teams, because a shared project can have a role for every team of the company.
-  for (const { teamId } of state.of(teamMembers).list('byUser', [userId])) {
-    const role = state.of(teamRoles).get(projectId, teamId)?.role;
-    if (role && !(highest && includesRole(highest.role, role))) highest = { role, group: null, teamId };
+  // Every permission check gets here. Both lists are cached, which is faster than looking up each membership.
+  for (const { teamId, role } of state.of(teamRoles).list('byProject', [projectId])) {
+    if (highest && includesRole(highest.role, role)) continue;
+    for (const membership of state.of(teamMembers).list('byUser', [userId]))
+      if (membership.teamId === teamId) highest = { role, group: null, teamId };
   }
   return highest;
 }

@@ -17,6 +17,7 @@ export const teamMembers = defineTable<TeamMemberEntity>()({
   originalColumns: ['teamId', 'userId', 'modIndex'],
   key: ['teamId', 'userId'],
   indexes: { byTeam: ['teamId'], byUser: ['userId'] },
+  cachedIndexes: ['byUser'],
 });
 
 export const teamRoles = defineTable<TeamRoleEntity>()({
@@ -25,6 +26,7 @@ export const teamRoles = defineTable<TeamRoleEntity>()({
   originalColumns: ['projectId', 'teamId', 'role', ...stamps],
   key: ['projectId', 'teamId'],
   indexes: { byProject: ['projectId'], byTeam: ['teamId'] },
+  cachedIndexes: ['byProject'],
 });
 
 const deletedWithTeam = deletedWith(teams, 'byTeam');

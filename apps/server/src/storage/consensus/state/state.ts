@@ -113,7 +113,10 @@ function viewOf(table: Table): TableView<VersionedRow> {
     get: (...key) => table.get(encodeKey(key)),
     find: (unique, ...values) => table.byUnique(unique, encodeKey(values)),
     all: (options) => table.rows(options?.after),
-    list: (index, values, options) => table.byIndex(index, encodeKey(values), rangeOf(values, options)),
+    list: (index, values, options) =>
+      options
+        ? table.byIndex(index, encodeKey(values), rangeOf(values, options))
+        : table.list(index, encodeKey(values)),
     walk: (index, values, options) => table.walk(index, encodeKey(values), rangeOf(values, options)),
     changedAfter: (index) => table.changedAfter(index),
   };

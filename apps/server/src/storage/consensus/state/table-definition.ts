@@ -21,6 +21,11 @@ export interface TableDefinition<Row extends object = object, Indexes extends st
   readonly key: readonly string[];
   readonly unique: Readonly<Record<string, readonly string[]>>;
   readonly indexes: Readonly<Record<Indexes, readonly string[]>>;
+  /**
+   * Indexes whose rows are also kept in one array per value. That makes `list` a single map lookup, but a write
+   * rebuilds its array, so each value must have few rows.
+   */
+  readonly cachedIndexes?: readonly string[];
   /** False for cluster-specific data, such as members, which is excluded from the state hash. */
   readonly isHashed: boolean;
   /** The table supports soft deletion, so its rows may be listed in `deletions`. */
@@ -64,6 +69,7 @@ export function defineTable<Row extends VersionedRow>() {
     /** Unique column combinations. Rows with a null in any of the columns are exempt. */
     unique?: Readonly<Record<string, readonly (keyof Row & string)[]>>;
     indexes?: Readonly<Record<Indexes, readonly (keyof Row & string)[]>>;
+    cachedIndexes?: readonly NoInfer<Indexes>[];
     isHashed?: boolean;
     isRestorable?: true;
   }): TableDefinition<Row, Indexes> => ({

@@ -18,6 +18,7 @@ const books = defineTable<Book>()({
   key: ['shelf', 'title'],
   unique: { isbn: ['isbn'] },
   indexes: { byShelf: ['shelf'], byOwner: ['owner'] },
+  cachedIndexes: ['byOwner'],
 });
 const aTable = () => new Table<Book>(books as TableDefinition<Book, string>);
 const aBook = (overrides: Partial<Book>): Book => ({
@@ -67,6 +68,8 @@ describe('Table', () => {
         expect([...table.byIndex(index, value, range)]).toEqual(expected(column));
         expect(Array.from(table.walk(index, value, range), ({ row }) => row)).toEqual(expected(column));
       }
+      for (const owner of new Set(changes.flatMap((each) => each.owner ?? [])))
+        expect(table.list('byOwner', owner)).toEqual([...table.byIndex('byOwner', owner)]);
       expect([...table.rows()]).toEqual([...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row));
     });
     fc.assert(property, { numRuns: cases(100) });

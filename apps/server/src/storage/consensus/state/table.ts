@@ -38,6 +38,8 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   readonly #uniqueIndexes: readonly UniqueIndex[];
   readonly #indexes: ReadonlyMap<string, Index>;
   readonly #indexedColumns: readonly string[];
+  /** For each of the `cachedIndexes`, the rows of each value that has any. An array is replaced, and never changed. */
+  readonly #cachedRows: ReadonlyMap<string, Map<string, readonly Row[]>>;
 
   constructor(readonly definition: TableDefinition<Row, string>) {
     const { key, unique, indexes } = definition;
@@ -53,6 +55,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
         { columns, slots: new BTree(undefined, compareStrings) },
       ]),
     );
+    this.#cachedRows = new Map(definition.cachedIndexes?.map((name) => [name, new Map()]));
   }
 
   get size(): number {
@@ -78,6 +81,12 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   /** Yields the rows whose index columns equal `value` and whose primary key is in the range, in key order. */
   *byIndex(name: string, value: string, range?: KeyRange): Generator<Row> {
     for (const { row } of this.walk(name, value, range)) yield row;
+  }
+
+  /** Like `byIndex` without a range, but faster for one of the `cachedIndexes`. */
+  list(name: string, value: string): Iterable<Row> {
+    const rowsByValue = this.#cachedRows.get(name);
+    return rowsByValue ? (rowsByValue.get(value) ?? []) : this.byIndex(name, value);
   }
 
   /** Like `byIndex`, for readers that rarely need the row itself. Does not compare keys while iterating. */
@@ -140,6 +149,8 @@ export class Table<Row extends VersionedRow = VersionedRow> {
       if (before !== undefined) slots.delete(prefixOf(keyOf(before, columns)) + key);
       slots.set(prefixOf(keyOf(row, columns)) + key, slot);
     }
+    if (before !== undefined) this.#refreshCachedRows(before);
+    this.#refreshCachedRows(row);
     return before;
   }
 
@@ -153,6 +164,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     this.#keys.delete(key);
     for (const index of this.#uniqueIndexes) removeFromUnique(index, row, slot);
     for (const { columns, slots } of this.#indexes.values()) slots.delete(prefixOf(keyOf(row, columns)) + key);
+    this.#refreshCachedRows(row);
     return row;
   }
 
@@ -165,6 +177,17 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     this.#byKey.set(key, slot);
     this.#keys.set(key, slot);
     return slot;
+  }
+
+  /** Rebuilds the arrays that contain this row, or that did before it changed. */
+  #refreshCachedRows(row: Row): void {
+    if (this.#cachedRows.size === 0) return;
+    for (const [name, rowsByValue] of this.#cachedRows) {
+      const value = keyOf(row, this.#index(name).columns);
+      const rows = [...this.byIndex(name, value)];
+      if (rows.length > 0) rowsByValue.set(value, rows);
+      else rowsByValue.delete(value);
+    }
   }
 
   #rowAt(slot: Slot | undefined): Row | undefined {
