@@ -82,36 +82,29 @@ export function AddMember({ access }: { access: Access }) {
   });
   return (
     <Form onSubmit={() => add.mutate()} className="add-member">
-      <Group align="flex-end" gap="sm">
-        {kind === 'team' ? (
-          <TeamInput value={text} onChange={setText} />
-        ) : (
-          <TextInput
-            label={kind === 'group' ? 'Add a group' : 'Add a member'}
-            type={kind === 'group' ? 'text' : 'email'}
-            placeholder={kind === 'group' ? `Group name in ${provider?.name}` : 'Email address'}
-            required
-            // On a phone, the keyboard would cover the list of members.
-            autoFocus={!hasChosenKind && matchMedia('(pointer: fine)').matches}
-            autoComplete="off"
-            spellCheck={false}
-            className="grow"
-            value={text}
-            onChange={setText}
-          />
-        )}
-        <Radio.Group
-          aria-label="Kind of member"
-          value={kind}
-          onChange={(next) => setChosenKind(next as Member['kind'])}
-        >
-          <Group mb={7}>
-            <Radio value="user" label="User" />
-            <Radio value="team" label="Team" />
-            {provider && <Radio value="group" label="SSO group" />}
-          </Group>
-        </Radio.Group>
-      </Group>
+      <Radio.Group aria-label="Kind of member" value={kind} onChange={(next) => setChosenKind(next as Member['kind'])}>
+        <Group>
+          <Radio value="user" label="User" />
+          <Radio value="team" label="Team" />
+          {provider && <Radio value="group" label="SSO group" />}
+        </Group>
+      </Radio.Group>
+      {kind === 'team' ? (
+        <TeamInput value={text} onChange={setText} />
+      ) : (
+        <TextInput
+          label={kind === 'group' ? 'Add a group' : 'Add a member'}
+          type={kind === 'group' ? 'text' : 'email'}
+          placeholder={kind === 'group' ? `Group name in ${provider?.name}` : 'Email address'}
+          required
+          // On a phone, the keyboard would cover the list of members.
+          autoFocus={!hasChosenKind && matchMedia('(pointer: fine)').matches}
+          autoComplete="off"
+          spellCheck={false}
+          value={text}
+          onChange={setText}
+        />
+      )}
       {isNewUser && (
         <PasswordInput
           label="Initial password"
@@ -156,7 +149,6 @@ function TeamInput({ value, onChange }: { value: string; onChange: (name: string
       placeholder="Team name"
       required
       spellCheck={false}
-      className="grow"
       data={teams.map(({ name }) => name)}
       value={value}
       onChange={onChange}

@@ -1,7 +1,7 @@
-import { Select, Textarea, TextInput } from '@mantine/core';
+import { Textarea, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { copyableProjectsQuery, setDelegation } from '../../api/delegation';
@@ -12,6 +12,9 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { DialogForm } from '../../ui/form';
 import { notifyWarning } from '../../ui/notices';
 import { EditorsCreateConfigs } from '../delegation/editors-create-configs';
+
+// The first screen of an empty installation has this form, but nothing to copy.
+const SourceChoice = lazy(async () => ({ default: (await import('./source-choice')).SourceChoice }));
 
 type CreatedProject = ApiSchemas['CreatedProjectDto'];
 
@@ -65,18 +68,9 @@ export function NewProjectForm({ onCreated }: { onCreated: (project: CreatedProj
       <Textarea label="Description" description="Optional" autosize value={description} onChange={setDescription} />
       {sourcesError && <ErrorAlert title="Could not load the projects that you can copy" error={sourcesError} />}
       {sources.length > 0 && (
-        <Select
-          label="Set it up like"
-          description="Copies the environments, roles, protection and safeguards, but no configs or secrets."
-          placeholder={mustCopy ? 'Select a project' : 'Optional'}
-          required={mustCopy}
-          searchable
-          clearable={!mustCopy}
-          clearButtonProps={{ 'aria-label': 'Clear the project to copy' }}
-          data={sources.map((source) => ({ value: source.id, label: source.name }))}
-          value={like ?? null}
-          onChange={setChosenSourceId}
-        />
+        <Suspense>
+          <SourceChoice sources={sources} isRequired={mustCopy} value={like ?? null} onChange={setChosenSourceId} />
+        </Suspense>
       )}
       {!like && !mustCopy && <EditorsCreateConfigs checked={editorsCreateConfigs} onChange={setEditorsCreateConfigs} />}
     </DialogForm>
