@@ -89,6 +89,11 @@ const projectRoutes = {
     path: 'requests/$requestId/rollout',
     component: lazyRouteComponent(() => import('./screens/rollouts/rollout-screen'), 'RolloutScreen'),
   }),
+  sharedConfigs: createRoute({
+    getParentRoute: () => project,
+    path: 'shared-configs',
+    component: lazyRouteComponent(() => import('./screens/sharing/links-screen'), 'LinksScreen'),
+  }),
   protection: createRoute({
     getParentRoute: () => project,
     path: 'protection',
@@ -188,6 +193,11 @@ const globalRoutes = {
     getParentRoute: () => root,
     path: 'requests/rollouts',
     component: lazyRouteComponent(() => import('./screens/rollouts/rollouts-screen'), 'RolloutsScreen'),
+  }),
+  rollout: createRoute({
+    getParentRoute: () => root,
+    path: 'requests/$requestId/rollout',
+    component: lazyRouteComponent(() => import('./screens/rollouts/rollout-screen'), 'RolloutScreen'),
   }),
   schemas: createRoute({
     getParentRoute: () => root,

@@ -39,3 +39,7 @@ export const activityQuery = (filter: ActivityFilter) =>
       nextCursor,
     };
   });
+
+/** Only the owner of a shared config can reverse such a change. */
+export const changesOnlyCopies = ({ items }: Pick<Activity, 'items'>): boolean =>
+  items.length > 0 && items.every(({ source }) => source !== undefined);

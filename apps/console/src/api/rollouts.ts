@@ -78,7 +78,12 @@ export const activeRolloutsQuery = (projectId: string | undefined) =>
 
 export const rolloutsQuery = (projectId: string | undefined) => ({
   ...pagedQuery(['requests', 'rollouts', 'pages', projectId], (cursor, signal) => {
-    const query = { limit: 50, cursor, ...(projectId && { projectId, environments: 'true' as const }) };
+    const query = {
+      limit: 50,
+      cursor,
+      shared: 'true' as const,
+      ...(projectId && { projectId, environments: 'true' as const }),
+    };
     return dataOf(api.GET('/v1/rollouts', { params: { query }, signal }));
   }),
   refetchInterval: listPollIntervalMs,

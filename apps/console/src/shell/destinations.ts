@@ -45,6 +45,10 @@ const projectScreens = [
     keywords: 'self-service editors copy',
   }),
   destination('key', 'API keys', '/projects/$projectId/api-key', { scope: 'environment' }),
+  destination('link', 'Shared configs', '/projects/$projectId/shared-configs', {
+    scope: 'environment',
+    keywords: 'links shares',
+  }),
   destination('webhooks', 'Webhooks', '/projects/$projectId/webhooks', {
     scope: 'environment',
     requires: 'project.update',

@@ -19,6 +19,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { useDeferredAction } from '../../ui/use-deferred-action';
 import { targetIdsOf } from './effective-changes';
+import { LinkedConsumers } from './linked-consumers';
 import { PublishOnApproval, ScheduleFields } from './schedule-fields';
 import { usePublishForm } from './use-publish-form';
 import type { PublishActionsProps, PublishForm } from './use-publish-form';
@@ -58,6 +59,7 @@ export function PublishActions(props: PublishActionsProps) {
   return (
     <>
       {dryRun && <DryRunWarnings dryRun={dryRun} />}
+      <LinkedConsumers configs={props.rolloutKeys?.map((key) => ({ projectId, key })) ?? dryRun?.previews ?? []} />
       <RolloutFields {...props} form={form} />
       {isScheduled && (
         <ScheduleFields

@@ -9,6 +9,8 @@ export interface ProjectSecrets {
    * has had a secret. Until then it is ordinary content.
    */
   readonly resolvesReferences: boolean;
+  /** For a copy of a shared config, the name of the project whose secrets it resolves. Those are not listed. */
+  readonly owner?: string | undefined;
 }
 
 /**

@@ -5,8 +5,15 @@ import { secretsQuery } from './secrets';
 import { useProjectFamily } from '../../ui/project-family';
 import { SecretsContext } from './secrets-context';
 
+interface SecretsProviderProps {
+  readonly projectId: string;
+  /** The name of the owner, if the form shows a copy of a shared config. */
+  readonly owner?: string | undefined;
+  readonly children: ReactNode;
+}
+
 /** Provides the project's secrets to the fields of a form. */
-export function SecretsProvider({ projectId, children }: { projectId: string; children: ReactNode }) {
+export function SecretsProvider({ projectId, owner, children }: SecretsProviderProps) {
   const { data: localSecrets } = useQuery(secretsQuery(projectId));
   const family = useProjectFamily(projectId);
   const relatedProjects =
@@ -19,10 +26,11 @@ export function SecretsProvider({ projectId, children }: { projectId: string; ch
     () =>
       localSecrets && {
         projectId,
-        secrets: localSecrets,
-        resolvesReferences: localSecrets.length > 0 || relatedProjectsHaveSecrets,
+        owner,
+        secrets: owner === undefined ? localSecrets : [],
+        resolvesReferences: owner !== undefined || localSecrets.length > 0 || relatedProjectsHaveSecrets,
       },
-    [projectId, localSecrets, relatedProjectsHaveSecrets],
+    [projectId, owner, localSecrets, relatedProjectsHaveSecrets],
   );
   return <SecretsContext value={context}>{children}</SecretsContext>;
 }

@@ -1,7 +1,14 @@
 import { Button, Alert } from '@mantine/core';
 import { useQueries } from '@tanstack/react-query';
 import { useState } from 'react';
-import { type Activity, type FeedEntry, type RolloutActivity, describeActivity, isChange } from '../../api/activity';
+import {
+  type Activity,
+  type FeedEntry,
+  type RolloutActivity,
+  changesOnlyCopies,
+  describeActivity,
+  isChange,
+} from '../../api/activity';
 import { describeSuspectDistance } from '../../api/change-health';
 import { isActive } from '../../api/rollouts';
 import { projectPermissionsQuery } from '../../api/queries';
@@ -98,7 +105,7 @@ export function ActivityRows({ entries, isStale, configKey, isSingleProject, has
                 {change.undoableSecret && change.places.some(canEdit) && (
                   <UndoRotationButton secret={change.undoableSecret} size="compact-xs" />
                 )}
-                {change.places.some(canEdit) && (
+                {change.places.some(canEdit) && !changesOnlyCopies(change) && (
                   <Button size="compact-xs" variant="subtle" color="gray" onClick={() => setRollbackTarget(change)}>
                     Roll back to here
                   </Button>
@@ -200,11 +207,11 @@ function PeopleCell({ change }: { readonly change: Activity }) {
 const tones = { running: 'orange', paused: 'orange', started: 'blue', halted: 'red', finished: 'indigo' } as const;
 
 function RolloutEntry({ entry }: { readonly entry: RolloutActivity }) {
-  const { type, requestId, place, title, stage, stages, reason } = entry;
+  const { type, requestId, place, title, stage, stages, reason, owner } = entry;
   return (
     <>
       <StatusBadge tone={tones[type]}>Rollout {type}</StatusBadge>{' '}
-      <RolloutLink rollout={{ projectId: place.projectId, requestId }}>
+      <RolloutLink rollout={{ projectId: place.projectId, requestId, owner }}>
         <UserText>{title}</UserText>
       </RolloutLink>
       {type !== 'started' && type !== 'finished' && ` · stage ${stage} of ${stages.length}`}

@@ -41,6 +41,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
               <ConfigLink item={item} />{' '}
               <span className="hint">
                 <UserText>{placeLabels.get(item.projectId)}</UserText>
+                {item.source && <UserText> linked from {fullNameOf(item.source)}</UserText>}
               </span>
             </span>
             <ChangeList changes={toPreviewChanges(item.changes)} isPlainData={item.isPlainData} />

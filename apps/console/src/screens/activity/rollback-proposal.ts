@@ -57,6 +57,7 @@ export async function proposeRollback(targets: readonly RollbackTarget[]): Promi
     hasMore: false,
     batches: fitsInOne ? [items] : parts.map((part) => part.items),
     changedSecrets,
+    linkedConfigs: parts.flatMap((part) => part.linkedConfigs ?? []),
     skippedKeys: [...new Set(parts.flatMap((part) => part.skippedKeys ?? []))],
   };
 }

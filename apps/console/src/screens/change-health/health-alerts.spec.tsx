@@ -118,6 +118,22 @@ it('offers a restore instead of an undo after a wrong fix, and shows only the re
   );
 });
 
+it("offers the owner of a shared config an undo when a consumer's app is worse", async () => {
+  const app = { app: 'web', projectId: 'other', consumer: 'cart/production', sourceProjectId: 'production' };
+  const health = { state: 'worse', suspects: [1], apps: [{ ...app, state: 'worse', message }] };
+  show([suspect(1, 'production', { health })]);
+  await screen.findByRole('alert', { name: 'cart/production:web is worse after a change in shop/production' });
+  await screen.findByRole('button', { name: 'Undo this change' });
+});
+
+it('names the owner of a shared change to a consumer, and offers no restore', async () => {
+  const source = { projectId: 'owner', projectName: 'platform', environment: 'production', version: 2 };
+  const items = [{ projectId: 'production', key: 'db', operation: 'update', changes: [], source }];
+  show([suspect(1, 'production', { items, undo: null })]);
+  await screen.findByText('Ask an editor of platform/production to undo the shared change.');
+  expect(screen.queryByRole('button', { name: /Restore|Undo/ })).toBeNull();
+});
+
 it('keeps a dismissed banner hidden after a reload, but shows the next incident', async () => {
   const { user, unmount } = show([suspect(1, 'production')]);
   await user.click(await screen.findByRole('button', { name: 'Dismiss' }));

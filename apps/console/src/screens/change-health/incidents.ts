@@ -1,4 +1,4 @@
-import { stageOfEnvironment } from '@config-guardian/values';
+import { formatApp, stageOfEnvironment } from '@config-guardian/values';
 import type { Activity } from '../../api/activity';
 import { raisesAlarms } from '../../api/change-health';
 import type { ApiSchemas } from '../../api/client';
@@ -23,12 +23,15 @@ export interface Incident {
   readonly otherSuspects: readonly Activity[];
 }
 
-export const worseAppsOf = ({ health, places }: Activity): readonly WorseApp[] =>
-  places.flatMap((place) =>
-    (health?.apps ?? [])
-      .filter(({ state, projectId }) => state === 'worse' && projectId === place.projectId)
-      .map((app) => ({ ...app, id: `${place.projectId}/${app.app}`, place })),
-  );
+/** An app in a consumer of a shared config is listed where the source changed, since only that can be undone. */
+export function worseAppsOf({ health, places }: Activity): readonly WorseApp[] {
+  const worseApps = (health?.apps ?? []).filter(({ state }) => state === 'worse');
+  return worseApps.flatMap((app) => {
+    const id = `${app.projectId}/${app.app}`;
+    const place = places.find(({ projectId }) => projectId === (app.consumer ? app.sourceProjectId : app.projectId));
+    return place ? [{ ...app, id, place, app: formatApp(app), projectId: place.projectId }] : [];
+  });
+}
 
 /** The server lists the most likely suspects first, and omits the least likely. */
 const rankOf = ({ index, health }: Activity): number =>

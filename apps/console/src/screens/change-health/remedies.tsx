@@ -1,9 +1,10 @@
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQueries } from '@tanstack/react-query';
-import { type Activity, describeActivity } from '../../api/activity';
+import { type Activity, changesOnlyCopies, describeActivity } from '../../api/activity';
 import { projectPermissionsQuery } from '../../api/queries';
 import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
+import { fullNameOf } from '../../ui/environment';
 import { InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { UndoDialog } from '../drafts/undo-dialog';
@@ -19,6 +20,7 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
     access[position]?.data?.permissions.includes('config.update'),
   );
   const suspects = [change, ...otherSuspects];
+  if (suspects.every(changesOnlyCopies)) return <AskOwners suspects={suspects} />;
   if (editableIds.length === 0)
     return (
       <span>
@@ -26,19 +28,28 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
       </span>
     );
 
-  const edits = suspects.filter(({ rotation }) => !rotation);
+  const ownSuspects = suspects.filter((suspect) => !changesOnlyCopies(suspect));
+  const edits = ownSuspects.filter(({ rotation }) => !rotation);
   // An undo is exact only while its configs are unchanged, and then it restores all that a single suspect changed.
   const canUndo = change.undo?.isExact === true;
   const needsRestore = edits.some((edit) => edit !== change || !canUndo);
   return (
     <>
+      <AskOwners suspects={suspects} />
       {canUndo && <UndoButton change={change} />}
       {needsRestore && <RestoreValues suspects={edits} projectIds={editableIds} />}
-      {latestRotationsOf(suspects).map((suspect) => (
+      {latestRotationsOf(ownSuspects).map((suspect) => (
         <RotationRemedy key={suspect.index} change={suspect} projectId={apps[0].projectId} />
       ))}
     </>
   );
+}
+
+/** A consumer cannot reverse a change of a shared config. */
+function AskOwners({ suspects }: { readonly suspects: readonly Activity[] }) {
+  const sources = suspects.flatMap(({ items }) => items).flatMap(({ source }) => source ?? []);
+  const owners = [...new Set(sources.map(fullNameOf))];
+  return owners.length > 0 && <UserText>Ask an editor of {owners.join(' or ')} to undo the shared change.</UserText>;
 }
 
 /** Only the latest rotation of a secret can be undone. */

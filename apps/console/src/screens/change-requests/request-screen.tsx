@@ -6,6 +6,7 @@ import { formatCount } from '@config-guardian/values';
 import { hasCode } from '../../api/problem';
 import type { ChangeRequestDetail, ChangeRequest } from '../../api/change-requests';
 import { changeRequestQuery as requestQuery, closedStates } from '../../api/change-requests';
+import { LinkedConsumers } from '../../editing/publishing/linked-consumers';
 import { WriteWarnings } from '../../editing/publishing/write-warnings';
 import { Empty } from '../../ui/empty';
 import { TextLink } from '../../ui/links';
@@ -60,6 +61,9 @@ function BackLink() {
   );
 }
 
+const changedConfigsOf = ({ rotation, items, projectIds: [projectId = ''] }: ChangeRequestDetail) =>
+  rotation?.usedBy.map((key) => ({ projectId, key })) ?? items;
+
 function RequestView({ request }: { request: ChangeRequestDetail }) {
   const { title, items, state, isLive, note, emergency } = request;
   const isPending = !isLive && !closedStates.includes(state);
@@ -80,6 +84,7 @@ function RequestView({ request }: { request: ChangeRequestDetail }) {
       <RequestRollout request={request} />
       <RequestProblem request={request} />
       {isPending && <WriteWarnings warnings={request.warnings} projectIds={request.projectIds} />}
+      {isPending && <LinkedConsumers configs={changedConfigsOf(request)} />}
       {request.actions.includes('reopen') && <ReopenRequest request={request} />}
       <div className="request-page">
         <RequestDetails request={request} />

@@ -20,6 +20,7 @@ import { templateIn } from '../../json/secret-references';
 import { useProtection } from '../../editing/publishing/use-protection';
 import { SecretsProvider } from '../../editing/secret-inputs/secrets-provider';
 import { useAreInstancesLoaded } from '../../editing/publishing/connected-instances';
+import { fullNameOf } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
 import { TextLink, InlineLink } from '../../ui/links';
 import { Person } from '../../ui/people';
@@ -69,6 +70,7 @@ function NoSchemaNotice({ editSession, onGenerateSchema }: NoSchemaNoticeProps) 
 
 const History = lazy(() => import('./history-tab').then(({ HistoryTab }) => ({ default: HistoryTab })));
 const UsedBy = lazy(() => import('./used-by-tab').then(({ UsedByTab }) => ({ default: UsedByTab })));
+const Sharing = lazy(() => import('../sharing/sharing-tab').then(({ SharingTab }) => ({ default: SharingTab })));
 
 interface ConfigEditorProps {
   readonly current: ApiSchemas['ConfigDto'];
@@ -87,7 +89,8 @@ export function ConfigEditor(props: ConfigEditorProps) {
   // Prefetch the instances, so that the publish dialog does not have to wait for them.
   useAreInstancesLoaded(projectId);
   const [isReviewing, reviewDialog] = useDisclosure();
-  const isReadOnly = access !== undefined && !access.permissions.includes('config.update');
+  const isCopy = current.source !== undefined;
+  const isReadOnly = isCopy || (access !== undefined && !access.permissions.includes('config.update'));
   const disabledReason = useDisabledReason(editSession, state);
   const goToError = (): void => {
     if (tab === 'form' && state.root) return goToFirstError();
@@ -124,7 +127,7 @@ export function ConfigEditor(props: ConfigEditorProps) {
               onImport={(file) => importInto(editSession.document, file, current.schemaId)}
             />
           )}
-          <ConfigActions current={current} editSession={editSession} />
+          {!isCopy && <ConfigActions current={current} editSession={editSession} />}
         </>
       }
     >
@@ -140,6 +143,7 @@ export function ConfigEditor(props: ConfigEditorProps) {
           <Tabs.Tab value="json">JSON</Tabs.Tab>
           <Tabs.Tab value="history">History</Tabs.Tab>
           <Tabs.Tab value="used-by">Used by</Tabs.Tab>
+          {!isCopy && <Tabs.Tab value="sharing">Sharing</Tabs.Tab>}
         </Tabs.List>
         <Tabs.Panel value="form" onKeyDown={isReadOnly ? undefined : createUndoKeyHandler(editSession.document)}>
           <FormTab {...props} schema={bundleQuery} state={state} isReadOnly={isReadOnly} onGoToError={goToError} />
@@ -160,11 +164,14 @@ export function ConfigEditor(props: ConfigEditorProps) {
           <Tabs.Panel value="used-by">
             <UsedBy current={current} />
           </Tabs.Panel>
+          <Tabs.Panel value="sharing">
+            <Sharing current={current} />
+          </Tabs.Panel>
         </Suspense>
       </Tabs>
       <div className="below">
         <PublishedVersion current={current} editSession={editSession} />
-        {isEditorTab && (
+        {isEditorTab && !isCopy && (
           <EditBar
             {...{ current, editSession, state, isReadOnly, disabledReason, isWaiting }}
             onReview={trigger}
@@ -200,8 +207,8 @@ function FormTab({ current, editSession, state, schema, isReadOnly, onGenerateSc
     );
   if (schema.isPending) return null;
   return (
-    <SecretsProvider projectId={projectId}>
-      {schema.data && acceptsAnything(schema.data) && (
+    <SecretsProvider projectId={projectId} owner={current.source && fullNameOf(current.source)}>
+      {schema.data && acceptsAnything(schema.data) && !current.source && (
         <NoSchemaNotice editSession={editSession} onGenerateSchema={canGenerateSchema ? onGenerateSchema : undefined} />
       )}
       <AnnotatedForm current={current} publishedText={state.base.text}>
@@ -243,7 +250,7 @@ const ConfigSummary = memo(function ConfigSummary({ current }: { current: ApiSch
       <InlineLink to="/schemas/$schemaId" params={{ schemaId }}>
         <UserText>{schemaName}</UserText>
       </InlineLink>{' '}
-      {requirements.length > 0 && (
+      {requirements.length > 0 && !current.source && (
         <span className="config-protection">
           <Icon name="protection" size={14} />
           Changes need {requirements.join(' and ')}

@@ -1,3 +1,4 @@
+import { formatApp } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { activeChangeRequestsQuery, changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
@@ -12,10 +13,11 @@ import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { blockingReasonOf } from '../change-requests/request-problem';
 import { TemporaryChangeActions } from '../change-requests/temporary-change-actions';
+import { SharingNotice } from '../sharing/sharing-notice';
 
 const maxPending = 5;
 
-/** A config's pending restarts, its running temporary changes, and the pending change requests that would change it. */
+/** A config's owner or consumers, its pending restarts, its running temporary changes, and the pending change requests that would change it. */
 export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { projectId, key, until, untilBy, updatedAt } = current;
   const { data: restarts = [] } = useQuery(pendingRestartsQuery({ projectId, key, changedAt: updatedAt }));
@@ -25,11 +27,12 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
   const pending = requests.filter(({ id, isLive, state }) => !isLive && state !== 'published' && id !== rollingOut?.id);
   return (
     <div className="config-requests" role="status">
+      <SharingNotice current={current} />
       {restarts.length > 0 && (
         <div>
           <RestartLabel restarts={restarts}>
             {' '}
-            of <UserText>{restarts.map(({ app }) => app).join(', ')}</UserText>.
+            of <UserText>{restarts.map(formatApp).join(', ')}</UserText>.
           </RestartLabel>
           <span className="grow">
             This config was read only at startup, so an older value is still in use.{' '}

@@ -18,7 +18,8 @@ import { useDryRun } from '../../api/dry-run';
 import { DryRunWarnings } from '../../editing/publishing/dry-run-warnings';
 import { notifyRejection } from '../../editing/publishing/request-notices';
 import { Empty } from '../../ui/empty';
-import { TextLink } from '../../ui/links';
+import { ProjectName } from '../../ui/environment';
+import { InlineLink, TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
 import { removalLabels } from '../../ui/removed-content';
@@ -115,7 +116,7 @@ function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfig
     enabled: entryBeforeDeletion !== undefined && !removal,
   });
   const { data: access } = useQuery(projectPermissionsQuery(projectId));
-  const canRestore = !removal && lastRevision && access?.permissions.includes('config.rollback');
+  const canRestore = !removal && !deletion?.source && lastRevision && access?.permissions.includes('config.rollback');
   const dryRun = useDryRun(canRestore ? buildRestoreRequest(lastRevision).items : []);
   const restore = useMutation({
     mutationFn: recreateConfig,
@@ -129,6 +130,14 @@ function MissingConfig({ draftKey: { projectId, key }, children }: MissingConfig
             <span>
               By <Person id={deletion.createdBy} name={deletion.createdByName} />,{' '}
               <RelativeTime time={deletion.createdAt} />
+            </span>
+          )}
+          {deletion?.source && (
+            <span>
+              It was a copy of a shared config in <ProjectName {...deletion.source} />.{' '}
+              <InlineLink to="/projects/$projectId/shared-configs" params={{ projectId }}>
+                View shared configs
+              </InlineLink>
             </span>
           )}
           {removal && (

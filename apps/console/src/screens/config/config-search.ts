@@ -1,4 +1,4 @@
-const tabs = ['form', 'json', 'history', 'used-by'] as const;
+const tabs = ['form', 'json', 'history', 'used-by', 'sharing'] as const;
 export type ConfigTab = (typeof tabs)[number];
 
 /** The URL search parameters of the config screen. */

@@ -89,17 +89,20 @@ export function HistoryTab({ config: { projectId, key }, editor }: HistoryTabPro
                   {entry.version === editor?.current.version && <span className="tag">current</span>}
                   {entry.version !== editor?.current.version && entry.operation !== 'delete' && (
                     <Group gap="xs" justify="flex-end" className="version-actions">
-                      {editor && !entry.contentRemoved && access?.permissions.includes('config.update') && (
-                        <Button
-                          size="compact-sm"
-                          variant="subtle"
-                          onClick={() => setRollbackTarget(entry.version)}
-                          aria-label={`Roll back to version ${entry.version}`}
-                        >
-                          Roll back
-                        </Button>
-                      )}
-                      {access?.isAdmin && entry.contentRemoved !== 'erased' && (
+                      {editor &&
+                        !editor.current.source &&
+                        !entry.contentRemoved &&
+                        access?.permissions.includes('config.update') && (
+                          <Button
+                            size="compact-sm"
+                            variant="subtle"
+                            onClick={() => setRollbackTarget(entry.version)}
+                            aria-label={`Roll back to version ${entry.version}`}
+                          >
+                            Roll back
+                          </Button>
+                        )}
+                      {access?.isAdmin && !entry.source && entry.contentRemoved !== 'erased' && (
                         <Button
                           size="compact-sm"
                           variant="subtle"

@@ -1,4 +1,4 @@
-import { groupByInstance } from '@config-guardian/values';
+import { formatApp, groupByInstance } from '@config-guardian/values';
 import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { configsQuery, instancesQuery } from '../../api/queries';
@@ -113,7 +113,9 @@ function ProjectRows({ project, instances: { items, failingApps = [] }, current,
   });
   const config = isCurrent ? current : listed?.find(({ key }) => key === current.key);
   const unknownStatus = listed ? 'not in this environment' : isError ? 'unknown' : '…';
-  return groupByInstance(items).map((processes) => {
+  // The list of a shared config includes its consumers, whose apps can have the same names.
+  const namedItems = items.map((process) => ({ ...process, app: formatApp(process) }));
+  return groupByInstance(namedItems).map((processes) => {
     const [{ app, instance }] = processes;
     return (
       <InstanceRow
@@ -147,7 +149,9 @@ interface InstanceRowProps {
 
 function InstanceRow({ processes, environment, status, isFailing }: InstanceRowProps) {
   const [{ app, instance, connectedSince }] = processes;
-  const apiKeyNames = new Set(processes.map(({ apiKeyName }) => apiKeyName ?? 'default'));
+  const apiKeyNames = new Set(
+    processes.map(({ apiKeyName, consumer }) => apiKeyName ?? (consumer ? 'the consumer’s' : 'default')),
+  );
   const failures = processes.flatMap((process) => process.failures ?? []);
   const distinctFailures = new Map(failures.map((failure) => [`${failure.key} ${failure.kind}`, failure]));
   const lostCount = processes.filter(({ lost }) => lost).length;

@@ -28,6 +28,7 @@ import { UserText } from '../../ui/user-text';
 import { ChangedSecretsWarning } from '../config/changed-secrets-warning';
 import { canRollOut, wouldBeRejected, needsApproval } from '../promotion/config-preview';
 import { DeletionWarning } from '../promotion/deletion-warning';
+import { OmittedCopies } from '../sharing/omitted-copies';
 import { ItemList } from './item-list';
 import { SkippedConfigs } from './skipped-configs';
 import { StagedProjects } from './staged-projects';
@@ -40,7 +41,7 @@ type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 export type Proposal = ApiSchemas['ProposedChangesDto'] &
   Partial<Pick<UndoPlan, 'reverts' | 'leftAlone' | 'newOverrides'>> &
   Pick<ApiSchemas['ProposedReplacementDto'], 'warnings'> &
-  Pick<ApiSchemas['RestorationDto'], 'changedSecrets' | 'skippedKeys'> & {
+  Pick<ApiSchemas['RestorationDto'], 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'> & {
     /** For each item, the patch that a change request gets in its place, if there is one. */
     readonly patches?: readonly ChangeItem['patch'][];
     /** The items, split into changesets. By default, they form one changeset. */
@@ -92,7 +93,12 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
       {(proposal) =>
         proposal.items.length === 0 ? (
           <Stack>
-            {proposal.skippedKeys?.length ? <SkippedConfigs keys={proposal.skippedKeys} /> : <p>{emptyMessage}</p>}
+            {proposal.skippedKeys?.length ? (
+              <SkippedConfigs keys={proposal.skippedKeys} />
+            ) : (
+              !proposal.linkedConfigs?.length && <p>{emptyMessage}</p>
+            )}
+            <OmittedCopies copies={proposal.linkedConfigs} />
             <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
             <ChangedSecretsWarning names={proposal.changedSecrets} />
             <WriteWarnings warnings={proposal.warnings} />
@@ -100,6 +106,7 @@ export function PublishItems({ queryKey, fetchProposal, emptyMessage, intro, ...
         ) : (
           <Stack>
             {intro}
+            <OmittedCopies copies={proposal.linkedConfigs} />
             <LeftAloneWarning leftAlone={proposal.leftAlone ?? []} />
             {proposal.newOverrides && <NewOverridesWarning configs={proposal.newOverrides} />}
             <ChangedSecretsWarning names={proposal.changedSecrets} />

@@ -18,6 +18,7 @@ export interface ImportPlan extends ImportInput {
   /** The changes, grouped by changeset. */
   readonly batches: readonly (readonly ApiSchemas['DryRunItemDto'][])[];
   readonly writeWarnings: readonly Warning[];
+  readonly linkedConfigs: readonly ApiSchemas['LinkedConfigDto'][];
   readonly newSchemas: readonly string[];
   /** The number of configs in the file, including those that change nothing. */
   readonly configCount: number;
@@ -33,11 +34,17 @@ function parseFile(json: string) {
 
 export async function planImport(input: ImportInput): Promise<ImportPlan> {
   const { projectId, json, onConflict } = input;
-  const { changesets, schemas, warnings = [] } = await importConfigs(projectId, json, { dryRun: true, onConflict });
+  const {
+    changesets,
+    schemas,
+    warnings = [],
+    linkedConfigs = [],
+  } = await importConfigs(projectId, json, { dryRun: true, onConflict });
   return {
     ...input,
     batches: changesets.flatMap((changeset) => ('valid' in changeset ? [changeset.items] : [])),
     writeWarnings: warnings,
+    linkedConfigs,
     newSchemas: schemas,
     configCount: Object.keys(parseFile(json).configs).length,
   };

@@ -31,6 +31,7 @@ function renderPreview(...batches: ImportPlan['batches']) {
     json: '{"format":1,"configs":{"a":{"content":1},"b":{"content":2},"unchanged":{"content":3}}}',
     warnings: [],
     writeWarnings: [],
+    linkedConfigs: [],
     onConflict: 'replace',
     batches,
     newSchemas: [],

@@ -8,6 +8,7 @@ import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
 import { canRollOut, ConfigPreview, needsApproval, wouldBeRejected } from '../promotion/config-preview';
+import { OmittedCopies } from '../sharing/omitted-copies';
 import { NoteInput } from '../../ui/note-input';
 import { notifySuccess, notifyWarning } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
@@ -25,7 +26,7 @@ interface ImportPreviewProps {
 }
 
 export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
-  const { projectId, batches, newSchemas, configCount, onConflict, warnings } = plan;
+  const { projectId, batches, newSchemas, configCount, onConflict, warnings, linkedConfigs } = plan;
   const [note, setNote] = useState('');
   const [visibleCount, setVisibleCount] = useState(pageSize);
   const items = batches.flat().sort((a, b) => Number(wouldBeRejected(b)) - Number(wouldBeRejected(a)));
@@ -60,10 +61,11 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
   return (
     <Stack>
       <Text fw={600} role="status">
-        {createdCount} new, {items.length - createdCount} changed, {configCount - items.length}{' '}
+        {createdCount} new, {items.length - createdCount} changed, {configCount - items.length - linkedConfigs.length}{' '}
         {onConflict === 'skip' ? 'skipped' : 'unchanged'}
       </Text>
       <FileWarnings warnings={warnings} />
+      <OmittedCopies copies={linkedConfigs} />
       {items.slice(0, visibleCount).map((item) => (
         <ConfigPreview key={item.key} item={item} isSelected onSelect={undefined} />
       ))}

@@ -57,6 +57,9 @@ export async function fetchDifferences(scope: PromotionScope): Promise<readonly 
   return [...byKey.values()].sort((a, b) => Number(differsOnlyInOverrides(a)) - Number(differsOnlyInOverrides(b)));
 }
 
+/** A copy of a shared config is neither promoted nor overwritten. */
+export const isLinked = ({ left, right }: Difference): boolean => Boolean(left?.source ?? right?.source);
+
 /** Such a value, like the address of a database, is usually meant to differ between environments. */
 export const isOverriddenInBoth = ({ isLeftOverride, isRightOverride }: ApiSchemas['ComparedFieldDto']): boolean =>
   isLeftOverride && isRightOverride;

@@ -22,7 +22,7 @@ import { UserText } from '../../ui/user-text';
 import { ConfigDifference } from './config-difference';
 import { canRollOut, needsApproval, rejectionReasons, wouldBeRejected } from './config-preview';
 import { DeletionWarning } from './deletion-warning';
-import { selectAllConfigs } from './differences';
+import { isLinked, selectAllConfigs } from './differences';
 import type { Choices, PromotionScope, Difference } from './differences';
 import { usePromotion } from './use-promotion';
 
@@ -54,19 +54,30 @@ export function PromotionForm(props: PromotionFormProps) {
   const { list, items, dryRun, previewError, subject } = plan;
   const { previews } = dryRun;
   const { publish, buildRequest, disabledReason } = usePublishPromotion(props, plan, note);
-  const differences = list.data ?? [];
+  const differences = list.data?.filter((difference) => !isLinked(difference)) ?? [];
+  const linkedKeys = list.data?.filter(isLinked).map(({ key }) => key) ?? [];
   const rejected = previews.filter(wouldBeRejected);
-  const sourceBehind = list.data && <SourceBehind scope={scope} differences={list.data} onChooseBase={onChooseBase} />;
-  if (list.data?.length === 0)
+  const notices = list.data && (
+    <>
+      <SourceBehind scope={scope} differences={differences} onChooseBase={onChooseBase} />
+      {linkedKeys.length > 0 && (
+        <p>
+          Linked configs are not promoted, because each environment has its own link:{' '}
+          <UserText isCode>{linkedKeys.join(', ')}</UserText>
+        </p>
+      )}
+    </>
+  );
+  if (list.data && differences.length === 0)
     return (
       <>
-        {sourceBehind}
-        <p>Nothing to promote. The published values are the same.</p>
+        {notices}
+        <p>Nothing to promote.{linkedKeys.length === 0 && ' The published values are the same.'}</p>
       </>
     );
   return (
     <>
-      {sourceBehind}
+      {notices}
       <QueryView query={list}>
         {() => <Shortcuts scope={scope} differences={differences} onSelect={setChoices} />}
       </QueryView>

@@ -1,4 +1,4 @@
-import { formatCount, formatLevel, formatSample, levelOf } from '@config-guardian/values';
+import { formatApp, formatCount, formatLevel, formatSample, levelOf } from '@config-guardian/values';
 import type { MeasuredCounts } from '@config-guardian/values';
 import type { Assessment, EvidenceRow, Rollout } from '../../api/rollouts';
 import { JsonText } from '../../json/json-text';
@@ -109,8 +109,9 @@ interface AppCardProps {
 
 /** Plots the main signal, on which the server based its assessment of the app, and lists the others in a table. */
 function AppCard({ rollout, assessment, isFailingNow }: AppCardProps) {
-  const { app, code, signal, message } = assessment;
-  const rows = rollout.evidence.filter((row) => row.app === app);
+  const { code, signal, message } = assessment;
+  const app = formatApp(assessment);
+  const rows = rollout.evidence.filter((row) => formatApp(row) === app);
   const main = rows.find((row) => row.signal === signal);
   const others = rows.filter((row) => row !== main);
   const [label, defaultTone] = isFailingNow && code === 'good' ? (['Failing now', 'red'] as const) : badges[code];
@@ -158,10 +159,10 @@ export function EvidenceCards({ rollout }: { readonly rollout: Rollout }) {
       <h2 className="sr-only">Evidence</h2>
       {assessments.map((assessment) => (
         <AppCard
-          key={assessment.app}
+          key={formatApp(assessment)}
           rollout={rollout}
           assessment={assessment}
-          isFailingNow={failingApps.includes(assessment.app)}
+          isFailingNow={failingApps.includes(formatApp(assessment))}
         />
       ))}
     </div>

@@ -1,6 +1,6 @@
 import { Title } from '@mantine/core';
 import { useState } from 'react';
-import { formatCount } from '@config-guardian/values';
+import { formatApp, formatCount } from '@config-guardian/values';
 import { isActive } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
 import { revealBidiControls, UserText } from '../../ui/user-text';
@@ -55,7 +55,9 @@ const InstanceList = ({ instances, isCompact = false }: Pick<App, 'instances'> &
   </ul>
 );
 
-function AppGrid({ app: { app, total, holders, instances }, isLive }: { readonly app: App; readonly isLive: boolean }) {
+function AppGrid({ app, isLive }: { readonly app: App; readonly isLive: boolean }) {
+  const { total, holders, instances } = app;
+  const name = formatApp(app);
   const [showsNames, setShowsNames] = useState(false);
   const isLarge = instances.length > maxNamed;
   const isCompact = isLarge && !showsNames;
@@ -64,10 +66,10 @@ function AppGrid({ app: { app, total, holders, instances }, isLive }: { readonly
     .map((state) => ({ state, count: instances.filter((instance) => instance.state === state).length }))
     .filter(({ count }) => count > 0);
   return (
-    <section className="rollout-card" aria-label={`Instances of ${app}`}>
+    <section className="rollout-card" aria-label={`Instances of ${name}`}>
       <header>
         <h3>
-          <UserText>{app}</UserText>
+          <UserText>{name}</UserText>
         </h3>
         {isLive && (
           <span className="hint">
@@ -109,7 +111,7 @@ export function InstanceGrids({ rollout }: { readonly rollout: Rollout }) {
         </p>
       )}
       {apps.map((app) => (
-        <AppGrid key={app.app} app={app} isLive={isActive(rollout)} />
+        <AppGrid key={formatApp(app)} app={app} isLive={isActive(rollout)} />
       ))}
       {apps.length === 0 && <p>No connected instance takes part at the moment.</p>}
       {bystanderCount > 0 && (
@@ -120,7 +122,7 @@ export function InstanceGrids({ rollout }: { readonly rollout: Rollout }) {
             values. They switch together when the rollout finishes.
           </p>
           <InstanceList
-            instances={bystanders.map(({ app, instance }) => ({ instance: `${app}/${instance}`, state: 'value' }))}
+            instances={bystanders.map((each) => ({ instance: `${formatApp(each)}/${each.instance}`, state: 'value' }))}
           />
           {bystanderCount > bystanders.length && <p className="hint">and {bystanderCount - bystanders.length} more</p>}
         </details>

@@ -20,6 +20,9 @@ export function RolloutByline({ rollout }: { readonly rollout: RolloutSummary })
   );
 }
 
+export const RolloutProject = ({ rollout: { projectId, owner } }: { readonly rollout: RolloutSummary }) =>
+  owner === undefined ? <RequestProject projectId={projectId} /> : <UserText>{owner}</UserText>;
+
 export const RolloutRows = ({ rollouts }: { readonly rollouts: readonly RolloutSummary[] }) => (
   <ul className="request-list">
     {rollouts.map((rollout) => (
@@ -40,7 +43,7 @@ export const RolloutRows = ({ rollouts }: { readonly rollouts: readonly RolloutS
         </div>
         <div className="request-marks">
           <span>
-            <RequestProject projectId={rollout.projectId} />
+            <RolloutProject rollout={rollout} />
           </span>
         </div>
       </li>

@@ -16,7 +16,6 @@ import { TextLink, InlineLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { RolloutStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
-import { RequestProject } from '../../editing/publishing/request-project';
 import { RequestedChanges } from '../change-requests/requested-changes';
 import { rolloutEntries, Timeline } from '../change-requests/timeline';
 import '../config/config.css';
@@ -24,14 +23,14 @@ import { CheckCharts } from './check-charts';
 import { EvidenceCards } from './evidence-cards';
 import { InstanceGrids } from './instance-grids';
 import { RolloutActions } from './rollout-actions';
-import { RolloutByline } from './rollout-rows';
+import { RolloutByline, RolloutProject } from './rollout-rows';
 import { RolloutVerdict } from './rollout-verdict';
 import './rollout.css';
 import { formatDuration } from '../../editing/publishing/stages/rollout-plan';
 import { Icon } from '../../ui/icons';
 
 export function RolloutScreen() {
-  const { requestId } = useParams({ from: '/projects/$projectId/requests/$requestId/rollout' });
+  const { requestId = '' } = useParams({ strict: false });
   // Polling repeats a failed request, and the page must not look live in the meantime.
   const { data, error, refetch } = useQuery({ ...rolloutQuery(requestId), retry: false });
   if (!data && hasCode(error, 'rollout-not-found'))
@@ -45,8 +44,10 @@ export function RolloutScreen() {
 }
 
 function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; readonly refreshError: Error | null }) {
-  const { requestId, projectId, title, state, earlierReason, ignore = [] } = rollout;
-  const { data: request } = useQuery(changeRequestQuery(requestId));
+  const { requestId, projectId, title, state, earlierReason, owner, ignore = [] } = rollout;
+  // Only the members of a consumer get `owner`. They can see neither the change request nor its project.
+  const isMember = owner === undefined;
+  const { data: request } = useQuery({ ...changeRequestQuery(requestId), enabled: isMember });
   // The change request's actions and the lists depend on the rollout's state.
   useEffect(() => {
     void queryClient.invalidateQueries({ queryKey: ['request', requestId], exact: true });
@@ -59,7 +60,11 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
       title={title}
       isUserText
       back={
-        <TextLink to="/projects/$projectId/requests/rollouts" params={{ projectId }} inherit>
+        <TextLink
+          to={isMember ? '/projects/$projectId/requests/rollouts' : '/requests/rollouts'}
+          params={{ projectId }}
+          inherit
+        >
           Rollouts
         </TextLink>
       }
@@ -67,16 +72,23 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
         <div className="request-byline">
           <RolloutStatus rollout={rollout} />
           <span>
-            <RequestProject projectId={projectId} />
+            <RolloutProject rollout={rollout} />
           </span>
           <RolloutByline rollout={rollout} />
-          <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
-            View change request
-          </InlineLink>
+          {isMember && (
+            <InlineLink to="/projects/$projectId/requests/$requestId" params={{ projectId, requestId }}>
+              View change request
+            </InlineLink>
+          )}
         </div>
       }
     >
       {refreshError && <ErrorAlert title="This page is not up to date" error={refreshError} />}
+      {!isMember && (
+        <p className="hint">
+          This rollout changes a shared config. You see only your own apps, and only the owner’s editors can control it.
+        </p>
+      )}
       <RolloutVerdict rollout={rollout} />
       {!rollout.unstaged && <StageProgress rollout={rollout} />}
       {rollout.requireWork && isActive(rollout) && <p className="hint">{requiredWorkDescription}</p>}
@@ -92,7 +104,7 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
       {items.length > 0 && <RequestedChanges items={items} isPending={false} />}
       <Title order={2}>Timeline</Title>
       <Timeline entries={rolloutEntries(rollout)} />
-      <RolloutActions rollout={rollout} request={request} />
+      {isMember && <RolloutActions rollout={rollout} request={request} />}
     </Screen>
   );
 }

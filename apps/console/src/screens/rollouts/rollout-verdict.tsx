@@ -1,5 +1,5 @@
 import { Alert } from '@mantine/core';
-import { formatCount } from '@config-guardian/values';
+import { formatApp, formatCount } from '@config-guardian/values';
 import type { Assessment, Rollout } from '../../api/rollouts';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
@@ -28,7 +28,7 @@ export function RolloutVerdict({ rollout }: VerdictProps) {
 function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headline {
   /** Names the apps that have one of these assessments, if any. */
   const nameApps = (...codes: readonly Assessment['code'][]): string | undefined => {
-    const apps = assessments.filter(({ code }) => codes.includes(code)).map(({ app }) => app);
+    const apps = assessments.filter(({ code }) => codes.includes(code)).map(formatApp);
     if (apps.length === 0) return undefined;
     return apps.length > maxNamedApps ? `${apps.length} apps` : apps.join(', ');
   };

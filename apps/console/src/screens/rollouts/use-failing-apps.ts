@@ -5,8 +5,8 @@ import { projectQuery } from '../../api/queries';
 import type { Rollout } from '../../api/rollouts';
 
 /** Returns the project's apps that are failing now, which the rollout's evidence may be too old to show. */
-export function useFailingApps({ projectId }: Rollout): readonly string[] {
-  const { data: project } = useQuery(projectQuery(projectId));
+export function useFailingApps({ projectId, owner }: Rollout): readonly string[] {
+  const { data: project } = useQuery({ ...projectQuery(projectId), enabled: owner === undefined });
   const { data: connections } = useQuery({
     ...connectionsQuery(projectId, project?.parentId),
     enabled: project !== undefined,

@@ -38,6 +38,7 @@ async function fetchReplacement(replacement: Replacement) {
     batches: pages.map((page) => page.items),
     partialMatches: pages.flatMap(({ partialMatches }) => partialMatches),
     warnings: pages.flatMap(({ warnings = [] }) => warnings),
+    linkedConfigs: pages.flatMap(({ linkedConfigs = [] }) => linkedConfigs),
     hasMore: false,
   };
 }
@@ -119,6 +120,10 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
             Replaces text inside strings, and numbers that match exactly. Keys, field names and secrets are not changed.
           </p>
         )}
+        <p className="hint">
+          If many projects need the same value, keep it in one config, and share that on its Sharing tab. You then
+          change it once, and a rollout tries it in all of them.
+        </p>
       </Stack>
     </Modal>
   );

@@ -84,11 +84,17 @@ const FieldName = ({ field }: { readonly field: ValueField }) => (
   </span>
 );
 
+function describeOwners({ cells }: ValueRow): string | false {
+  const owners = new Set(cells.flatMap(({ source }) => source?.projectName ?? []));
+  return owners.size > 0 && `linked from ${[...owners].join(', ')}`;
+}
+
 const summarize = (row: ValueRow, countsFields: boolean): string =>
   [
     countsFields && formatCount(row.fieldCount, 'field'),
     row.differingCount > 0 &&
       (isSingleValue(row) ? 'differs' : `${row.differingCount} ${row.differingCount === 1 ? 'differs' : 'differ'}`),
+    describeOwners(row),
     row.schemaDiffers && 'schemas differ',
     row.isTooLarge && 'too large: select fewer environments',
   ]

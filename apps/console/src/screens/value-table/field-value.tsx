@@ -33,6 +33,7 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
   if (!value || !version) return null;
   const { kind, preview, isTruncated } = value;
   const label = labelOf(cell);
+  const canEdit = column.canEdit && !row.cells[position]?.source;
   const config = { projectId: column.id, key: row.key };
   const save = (json: string): void =>
     enqueue(async () => (await import('./field-edits')).editField(config, version, field.pointer, json));
@@ -44,7 +45,7 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
         className="cell-switch"
         aria-label={label}
         aria-checked={preview === 'true'}
-        disabled={!column.canEdit}
+        disabled={!canEdit}
         onClick={() => save(String(preview !== 'true'))}
       >
         {preview === 'true' ? 'on' : 'off'}
@@ -63,7 +64,7 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
         {text}
       </Link>
     );
-  if (!column.canEdit) return <span {...props}>{text}</span>;
+  if (!canEdit) return <span {...props}>{text}</span>;
   return (
     <>
       <button

@@ -32,7 +32,8 @@ export function CodeField({ value, takesFocus, ...props }: CodeFieldProps) {
   const [secretToCreate, setSecretToCreate] = useState<string>();
   const isWholeConfig = path.length === 0;
   const problems = useMemo(() => {
-    const secretNames = projectSecrets?.secrets.map(({ name }) => name);
+    const secretNames =
+      projectSecrets?.owner === undefined ? projectSecrets?.secrets.map(({ name }) => name) : undefined;
     return isTemplate ? findTemplateProblems(toEditorText(text), secretNames) : [];
   }, [text, isTemplate, projectSecrets]);
   useEffect(() => {

@@ -5,6 +5,7 @@ import { referenceTo } from '../../../json/secret-references';
 import '../../secret-inputs/secrets.css';
 import type { ProjectSecrets } from '../../secret-inputs/secrets-context';
 import { Icon } from '../../../ui/icons';
+import { UserText } from '../../../ui/user-text';
 import { FieldFrame } from '../fields/field-frame';
 import type { FieldProps } from '../fields/field-props';
 import { useErrorsIn, useForm } from '../form-context';
@@ -19,7 +20,7 @@ interface SecretFieldProps extends FieldProps {
 }
 
 /** A secret reference. Shows the secret's name, never its value. */
-export function SecretField({ projectSecrets: { projectId, secrets }, name, ...props }: SecretFieldProps) {
+export function SecretField({ projectSecrets: { projectId, secrets, owner }, name, ...props }: SecretFieldProps) {
   const { path } = props;
   const { edit, isReadOnly, justAdded } = useForm();
   const control = useFocusWhenAdded<HTMLSelectElement>(props);
@@ -59,7 +60,12 @@ export function SecretField({ projectSecrets: { projectId, secrets }, name, ...p
               {existing ? 'Rotate' : 'Create secret'}
             </button>
           )}
-          {!existing && !hasError && (
+          {owner !== undefined && (
+            <span className="hint">
+              in <UserText>{owner}</UserText>
+            </span>
+          )}
+          {owner === undefined && !existing && !hasError && (
             <span role="alert" className="below-input error">
               This secret does not exist here. Secrets are set per environment.
             </span>

@@ -2,11 +2,14 @@ import type { ReactNode } from 'react';
 import type { RolloutSummary } from '../../../api/rollouts';
 import { InlineLink } from '../../../ui/links';
 
-export type RolloutRef = Pick<RolloutSummary, 'projectId' | 'requestId'>;
+export type RolloutRef = Pick<RolloutSummary, 'projectId' | 'requestId' | 'owner'>;
 
-/** The router options that lead to a rollout's page. */
-export const toRollout = ({ projectId, requestId }: RolloutRef) =>
-  ({ to: '/projects/$projectId/requests/$requestId/rollout', params: { projectId, requestId } }) as const;
+/** The router options that lead to a rollout's page. The members of a consumer cannot open the owner's project. */
+export const toRollout = ({ projectId, requestId, owner }: RolloutRef) =>
+  ({
+    to: owner === undefined ? '/projects/$projectId/requests/$requestId/rollout' : '/requests/$requestId/rollout',
+    params: { projectId, requestId },
+  }) as const;
 
 export const RolloutLink = ({ rollout, children }: { readonly rollout: RolloutRef; readonly children: ReactNode }) => (
   <InlineLink {...toRollout(rollout)}>{children}</InlineLink>
