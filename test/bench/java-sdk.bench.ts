@@ -17,7 +17,7 @@ const subjects: Readonly<Record<string, string>> = {
   readApolloNumber: 'Apollo, getLongProperty',
   readApolloString: 'Apollo, getProperty',
   countRequest: 'guardian, count a request',
-  countRequestOnEightThreads: 'the same, on each of 8 threads',
+  countRequestOnAllCores: 'the same, on all cores together',
 };
 
 interface Result {

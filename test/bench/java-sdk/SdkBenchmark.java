@@ -102,8 +102,8 @@ public class SdkBenchmark {
   }
 
   @Benchmark
-  @Threads(8)
-  public void countRequestOnEightThreads(Ours ours) {
+  @Threads(Threads.MAX)
+  public void countRequestOnAllCores(Ours ours) {
     ours.client.beginRequest("Mozilla/5.0").end(200);
   }
 }
