@@ -39,6 +39,7 @@ const guides = [
     'docs/clients/agent.md',
     'docs/admin/users-and-roles.md',
     'docs/admin/api-tokens.md',
+    'docs/admin/company.md',
   ].map((path) => ({ path, before: cliLogin })),
 ];
 
@@ -56,6 +57,7 @@ describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the manual, followed 
     symlinkSync(join(root, 'node_modules', '@openfeature'), join(modules, '@openfeature'));
     for (const name of ['client', 'openfeature'])
       cpSync(join(root, 'dist', 'libs', name), join(modules, '@config-guardian', name), { recursive: true });
+    cpSync(join(root, 'examples/company'), join(directory, 'examples/company'), { recursive: true });
     node = await NodeProcess.onTestServer(join(directory, 'data'), {
       LOG_LEVEL: 'trace',
       // The receiver in docs/guides/webhooks.md runs on this machine.

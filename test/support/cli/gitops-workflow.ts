@@ -3,7 +3,10 @@ import { parse } from 'yaml';
 import type { CommandLine, CommandOutput } from './command-line';
 
 interface Workflow {
-  readonly jobs: Record<'show' | 'apply', { readonly steps: readonly { readonly run?: string }[] }>;
+  readonly jobs: Record<
+    'show' | 'apply' | 'staging' | 'production',
+    { readonly steps: readonly { readonly run?: string }[] }
+  >;
 }
 
 /** Mock of `gh`: prints a new comment, remembers its URL, and returns the commit of the last successful run. */

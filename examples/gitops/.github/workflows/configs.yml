@@ -5,6 +5,7 @@ on:
   push:
     branches: [main]
     paths: ['configs/**']
+  workflow_dispatch:
 permissions:
   contents: read
 env:
@@ -67,3 +68,23 @@ jobs:
           git fetch --quiet origin "$base" || true
           base=$(git merge-base "$base" HEAD || echo "$base")
           cg apply configs --prune --strict --infer-schema --base "$base" ${ROLL_OUT:+--stages} --note "Commit $GITHUB_SHA"
+  # Delete the next two jobs if the project has no environments.
+  staging:
+    needs: apply
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    concurrency: staging
+    steps:
+      - run: npm install --global --allow-remote=root "$CG_URL/downloads/config-guardian-cli.tgz"
+      - name: Promote the merge to staging
+        run: cg promote staging --strict --note "Commit $GITHUB_SHA"
+  production:
+    # Start the workflow by hand once you have tested staging.
+    if: github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    concurrency: production
+    steps:
+      - run: npm install --global --allow-remote=root "$CG_URL/downloads/config-guardian-cli.tgz"
+      - name: Request the promotion of staging to production
+        run: cg promote production --from staging --strict --publish-on-approval --note "Requested by $GITHUB_ACTOR"

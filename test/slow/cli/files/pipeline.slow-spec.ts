@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { runWorkflowJob } from '../../../support/cli/gitops-workflow';
+import { eventually } from '../../../support/common/eventually';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { TestProject, World } from '../../../support/node/world';
 import { unique } from '../../../support/node/world';
@@ -254,6 +255,32 @@ describe('apply --base, in a pipeline', () => {
     expect(await show()).toEqual({ code: 0, out: 'edited\n', err: '' });
     expect(shell.read('comment.md').length).toBeLessThan(65_536);
     expect(shell.read('summary')).toMatch(/\/member-1999 1 → 2\n/);
+  });
+
+  it('promotes a merge to staging with the workflow, and to protected production after an approval', async () => {
+    for (const name of ['staging', 'production']) {
+      await shell.cg('env', 'create', name);
+      await shell.cg('promote', name);
+    }
+    await shell.cg('protect', `${project.name}/production`);
+    const owner = await world.aMember(project, 'editor');
+    await shell.cg('role', 'give', owner.email, 'editor', '--all-environments');
+    const request = { name: 'merges', projectId: project.id, role: 'editor' };
+    const { body } = await world.as(owner, 'post', `/v1/users/${owner.userId}/tokens`).send(request).expect(201);
+    const variables = { CG_TOKEN: body.token, FIRST_COMMIT: await commit(), GITHUB_ACTOR: 'ada' };
+    const portIn = async (environment: string): Promise<string> =>
+      (await shell.cg('get', 'web#/port', '-p', `${project.name}/${environment}`)).out.trim();
+
+    shell.write('configs/web.json', '{"port": 2}');
+    await commit();
+    expect(await runWorkflowJob(shell, 'apply', variables)).toMatchObject({ code: 0 });
+    expect(await runWorkflowJob(shell, 'staging', variables)).toMatchObject({ code: 0 });
+    const requested = await runWorkflowJob(shell, 'production', variables);
+    expect([requested.code, await portIn('staging'), await portIn('production')]).toEqual([0, '2', '1']);
+
+    const [, requestId = ''] = /cg approve (\w+)/.exec(requested.err) ?? [];
+    expect(await shell.cg('approve', requestId, '--yes')).toMatchObject({ code: 0 });
+    await eventually(async (seen) => seen(await portIn('production')) === '2');
   });
 
   it('loses no merge if the first run of the workflow fails, or if earlier runs are no longer listed', async () => {

@@ -1,0 +1,72 @@
+#!/usr/bin/env bash
+# Sets up teams, people and services from two lists. Run it as a logged-in system administrator, and again whenever a
+# list grows. It only adds: remove people with `cg team remove`, and services with `cg project delete`.
+# Usage: set-up.sh [DIRECTORY], where the directory has people.txt and services.txt.
+set -efuo pipefail
+directory=${1:-$(dirname "$0")}
+template=service-template
+platform_team=platform
+
+# New API keys and passwords are written to ./credentials, which only you can read.
+umask 077
+mkdir -p credentials
+
+# Prints a list without its comments, empty lines, byte order mark and carriage returns, or fails on a malformed line.
+read_list() {
+  awk '
+    { sub(/^\357\273\277/, ""); sub(/\r$/, ""); sub(/#.*/, "") }
+    NF == 2 { print $1, $2 }
+    NF != 0 && NF != 2 { printf "%s:%d: expected a team and one name, separated by a space\n", FILENAME, FNR > "/dev/stderr"; exit 2 }
+  ' "$1"
+}
+people=$(LC_ALL=C read_list "$directory/people.txt")
+services=$(LC_ALL=C read_list "$directory/services.txt")
+teams=$(printf '%s\n' "$platform_team" "$people" "$services" | awk 'NF { print $1 }' | sort -u)
+
+create_teams() {
+  local team email
+  for team in $teams; do cg team create "$team" --if-missing; done
+  while read -r team email; do
+    [ -n "$team" ] || continue
+    local password_file=credentials/$email.password
+    [ -s "$password_file" ] || node -p 'crypto.randomBytes(18).toString("base64url")' > "$password_file"
+    cg user create "$email" --password-stdin --if-missing < "$password_file"
+    cg team add "$team" "$email"
+  done <<< "$people"
+}
+
+# The guard rails that every service starts with. The template holds no configs, so its API keys are discarded.
+create_template() {
+  cg project create "$template" --if-missing
+  cg env create development -p "$template" --if-missing
+  cg project delegate "$template" --editors-create-configs --all-environments
+  cg env create staging --like development -p "$template" --if-missing
+  cg env create production --like development -p "$template" --if-missing
+  cg protect "$template/production" --secrets
+  cg safeguards "$template/production" --stages --size-guard
+  cg role give "team:$platform_team" admin -p "$template" --all-environments
+}
+
+# Each team gets a copy of the template, from which its members can start services.
+create_team_templates() {
+  local team
+  for team in $teams; do
+    cg project create "$team-template" --like "$template" --if-missing
+    cg role give "team:$team" admin -p "$team-template" --all-environments
+    cg project delegate "$team-template" --admins-copy-project
+  done
+}
+
+create_services() {
+  local team service
+  while read -r team service; do
+    [ -n "$team" ] || continue
+    cg project create "$service" --like "$team-template" --if-missing >> credentials/api-keys.txt
+  done <<< "$services"
+}
+
+create_teams > /dev/null
+create_template > /dev/null
+create_team_templates > /dev/null
+create_services
+echo "The company is set up. The API keys and first passwords of what was created are in ./credentials."
