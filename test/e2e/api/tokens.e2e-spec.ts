@@ -94,6 +94,7 @@ describe('an API token', () => {
       group: null,
       isAdmin: false,
       permissions: ['project.read', 'config.read', 'config.validate', 'config.update'],
+      mayCopy: false,
     });
     expectProblem(await world.as(apiToken, 'get', `/v1/projects/${other.id}/configs`), 404, 'project-not-found');
     const admin = await anApiToken({ projectId: shop.id });

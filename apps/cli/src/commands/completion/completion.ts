@@ -57,7 +57,7 @@ const sources: readonly (readonly [CandidateSource, readonly string[]])[] = [
   ],
   [
     ({ api }) => api.list<Candidate>('/v1/projects'),
-    ['project rename', 'project new-key', 'project delete', 'protect', 'safeguards'],
+    ['project rename', 'project delegate', 'project new-key', 'project delete', 'protect', 'safeguards'],
   ],
   [requests, ['approve', 'reject', 'publish', 'withdraw', 'requests show', 'requests update', 'requests expire']],
   [startableRequests, ['rollout start']],
