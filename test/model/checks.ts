@@ -33,7 +33,9 @@ function adoptListOrder(config: Config, tags: readonly string[]): void {
       ...filterCells(write.after, (cell) => !isTag(cell)),
       ...Object.fromEntries(cells.map((cell) => [cell, true])),
     };
-    config.versions[write.version]!.content = after;
+    const version = config.versions[write.version]!;
+    const copied = config.copies.flatMap(({ versions }) => versions.filter(({ origin }) => origin === version));
+    for (const each of [version, ...copied]) each.content = after;
     Object.assign(write, { after });
     Object.assign(config.writes.find(({ version }) => version === write.version + 1) ?? {}, { before: after });
     if (!keepsList) return;
@@ -45,29 +47,36 @@ function checkReads({ reads }: NodeView, project: Project): void {
   if (project.isDeleted) return;
   for (const config of project.configs) {
     const read = reads.get(project)!.find(({ key }) => key === config.key);
-    if (read) adoptListOrder(config, read.content.tags);
+    if (read) adoptListOrder(config.source ?? config, read.content.tags);
     const { key, version, content } = config;
-    expectEqual(config.name, read, content && { key, version, content: toDocument(content, project.resolve) });
+    expectEqual(config.name, read, content && { key, version, content: toDocument(content, config.resolve) });
   }
 }
 
-async function checkSchemaAndExpiry(scenario: Scenario, config: Config): Promise<void> {
+interface ConfigView {
+  readonly schemaId: string;
+  readonly until?: string;
+  readonly source?: { readonly projectId: string; readonly version: number };
+}
+
+async function checkMetadata(scenario: Scenario, config: Config): Promise<void> {
   const { content, owned } = config;
   if (!content) return;
-  const { schemaId, until } = await scenario.call<{ schemaId: string; until?: string }>(
-    'cat',
-    'GET',
-    scenario.pathOf(config),
-  );
+  const { schemaId, until, source } = await scenario.call<ConfigView>('cat', 'GET', scenario.pathOf(config));
   expectEqual(`The schema of ${config.name}`, schemaId, scenario.schemas.get(content['schema'])!.id);
   const expiries = owned.map(({ request }) => new Date(request.until!).toISOString()).sort();
   expectEqual(`The next expiry of ${config.name}`, until, expiries[0]);
+  expectEqual(
+    `The source of ${config.name}`,
+    source && [source.projectId, source.version],
+    config.source && [scenario.idOf(config.source.project), config.source.version],
+  );
 }
 
 async function checkOverrides(scenario: Scenario, config: Config): Promise<void> {
   const { content, base, baseVersion } = config;
   if (!content || !base) return;
-  const promoted = base.versions[baseVersion]!.content;
+  const promoted = config.source ? content : base.versions[baseVersion]!.content;
   const overrides = await scenario.call<{ pointer: string }[]>('cat', 'GET', `${scenario.pathOf(config)}/overrides`);
   expectEqual(
     `The list of overrides of ${config.name}`,
@@ -197,11 +206,13 @@ export class Comparison {
       ? configs
       : configs.filter((config) =>
           entries.some(({ writes, projects }) =>
-            writes.length > 0 ? writes.some((write) => write.config === config) : projects.includes(config.project),
+            writes.length > 0
+              ? writes.some((write) => write.config === config || write.config === config.source)
+              : projects.includes(config.project),
           ),
         );
     await Promise.all([
-      ...written.flatMap((config) => [checkSchemaAndExpiry(scenario, config), checkOverrides(scenario, config)]),
+      ...written.flatMap((config) => [checkMetadata(scenario, config), checkOverrides(scenario, config)]),
       this.#checkActivity(isFinal),
     ]);
     await scenario.instances.check();

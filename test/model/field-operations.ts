@@ -9,8 +9,8 @@ import type { Config } from './model';
 import { patchItem } from './request-model';
 import { openRequest } from './request-operations';
 
-function isOverride({ base, baseVersion, content }: Config, path: string): boolean {
-  const promoted = base ? base.versions[baseVersion]!.content : content;
+function isOverride({ base, baseVersion, content, source }: Config, path: string): boolean {
+  const promoted = base && !source ? base.versions[baseVersion]!.content : content;
   return !promoted || changedPaths(promoted, content!).includes(path);
 }
 
@@ -19,7 +19,11 @@ const expectedFields = (source: Config, target: Config) =>
     .filter((path) => path !== 'schema')
     .map((pointer) => ({
       pointer,
-      isOlder: source.base !== undefined && source.baseVersion < target.baseVersion && !isOverride(source, pointer),
+      isOlder:
+        source.base !== undefined &&
+        !source.source &&
+        source.baseVersion < target.baseVersion &&
+        !isOverride(source, pointer),
       isLeftOverride: isOverride(target, pointer),
       isRightOverride: isOverride(source, pointer),
       isTemporary: source.owned.some(({ originals }) =>

@@ -31,7 +31,9 @@ export const slotAfter = (time: number, slots: number): number => (Math.floor(ti
 
 /** Prefers the config that was written last, because bugs hide where changes meet. */
 export function aConfig(scenario: Scenario): Config {
-  const last = scenario.model.changes.at(-1)?.writes[0]?.config;
+  const written = scenario.model.changes.at(-1)?.writes[0]?.config;
+  // Every write of a copy is refused, so the focus would never move on.
+  const last = written?.source && scenario.random.happens(0.7) ? written.source : written;
   return last && !last.project.isDeleted && scenario.random.happens(scenario.focus)
     ? last
     : choose(scenario, scenario.model.configs);

@@ -4,7 +4,7 @@ import { eventually } from '../support/common/eventually';
 import { RolloutHolder } from '../support/delivery/rollout-holder';
 import type { OfferedRollout } from '../support/delivery/rollout-holder';
 import { toDocument } from './content';
-import type { Config, Project } from './model';
+import type { Config, Project, Write } from './model';
 import type { Rollout } from './rollout-model';
 import { Rotation } from './rotation-model';
 import type { Scenario } from './scenario';
@@ -14,6 +14,8 @@ const offerTimeoutMs = 60_000;
 /** One healthy instance for each config, which watches only that key. */
 export class Instances {
   readonly #holders = new Map<Config, RolloutHolder>();
+  /** The configs that each attempt reached at its start, and their instances then. An attempt has its own `writes`. */
+  readonly #audiences = new WeakMap<readonly Write[], ReadonlyMap<Config, RolloutHolder | undefined>>();
 
   constructor(private readonly scenario: Scenario) {}
 
@@ -35,7 +37,9 @@ export class Instances {
   }
 
   async reject({ writes }: Rollout): Promise<void> {
-    const holder = writes.map(({ config }) => this.#holders.get(config)!).find(({ held }) => held);
+    // An instance of a consumer comes first, if there is one.
+    const configs = [...writes.flatMap(({ config }) => config.copies), ...writes.map(({ config }) => config)];
+    const holder = configs.map((config) => this.#holders.get(config)).find((each) => each?.held);
     ok(holder, 'No instance holds the candidates');
     const status = await holder.reject('The value is wrong.');
     ok(status === 204, `The rejection returned ${status}`);
@@ -45,7 +49,8 @@ export class Instances {
   /** Waits until each stream offers what the model expects. */
   async check(): Promise<void> {
     for (const [config, holder] of this.#holders) {
-      const { name, key, project, rollout, candidate } = config;
+      const { name, key } = config;
+      const { project, rollout, candidate } = config.source ?? config;
       const rotation = rollout instanceof Rotation ? rollout : undefined;
       const request = rollout instanceof Rotation ? undefined : rollout?.request;
       const ids = request ? this.scenario.requests.get(request) : rotation?.ids;
@@ -56,21 +61,41 @@ export class Instances {
           field === 'tags' && request?.options.reverts ? (value as string[]).sort() : value,
         );
       const offering = (items: unknown): unknown => comparable(ids ? [{ id: ids.id, candidates: items }] : []);
-      const expected = offering(candidates);
-      // An instance may be a control only while another one holds the candidates.
-      const isControl = (): boolean =>
-        !holder.held && rollout?.writes.some((write) => this.#holders.get(write.config)?.held) === true;
+      const offers = { holder: offering(candidates), control: offering([]), none: [] };
       await eventually(
-        `the stream of ${name} offers ${JSON.stringify(expected)}`,
-        (seen) =>
-          isDeepStrictEqual(
-            seen(comparable(holder.offered.map(({ id, candidates }) => ({ id, candidates })))),
-            isControl() ? offering([]) : expected,
-          ),
+        `the stream of ${name} offers ${JSON.stringify(offers.holder)}`,
+        (seen) => {
+          const actual = seen(comparable(holder.offered.map(({ id, candidates }) => ({ id, candidates }))));
+          return this.#allowedRolesOf(config).some((role) => isDeepStrictEqual(actual, offers[role]));
+        },
         offerTimeoutMs,
       );
       requireNoOfferAfterEnd(name, holder);
     }
+  }
+
+  #allowedRolesOf(config: Config): readonly ('holder' | 'control' | 'none')[] {
+    const { rollout } = config.source ?? config;
+    if (!rollout) return ['none'];
+    const audience = this.#audienceOf(rollout.writes);
+    const isUnlinked = (member: Config): boolean => (member.source ?? member).rollout !== rollout;
+    // A consumer leaves a rollout as a whole.
+    const members = [...audience.keys()];
+    if (members.some((member) => member.project === config.project && isUnlinked(member))) return ['none'];
+    const hasReconnected = (member: Config): boolean => audience.get(member) !== this.#holders.get(member);
+    if (hasReconnected(config)) return ['holder', 'control', 'none'];
+    // An instance may be a control only while another one holds the candidates, or has left with them.
+    const mayHold = (member: Config): boolean =>
+      isUnlinked(member) || hasReconnected(member) || Boolean(audience.get(member)?.held);
+    return members.some((member) => member !== config && mayHold(member)) ? ['holder', 'control'] : ['holder'];
+  }
+
+  #audienceOf(writes: readonly Write[]): ReadonlyMap<Config, RolloutHolder | undefined> {
+    const configs = writes.flatMap(({ config }) => [config, ...config.copies]);
+    const audience =
+      this.#audiences.get(writes) ?? new Map(configs.map((config) => [config, this.#holders.get(config)]));
+    this.#audiences.set(writes, audience);
+    return audience;
   }
 }
 

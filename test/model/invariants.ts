@@ -59,7 +59,8 @@ export class ProtectionInvariant {
       const [before, after] = [this.#reads.get(config), view.reads.get(project)?.find((read) => read.key === key)];
       const isFirst = !this.#reads.has(config);
       this.#reads.set(config, after);
-      if (isFirst || isDeepStrictEqual(before, after)) continue;
+      // `requireCopiesEqualSources` ties a copy to a source that is protected too.
+      if (isFirst || config.source || isDeepStrictEqual(before, after)) continue;
       // Required stages open an undo window too, which protection then keeps.
       if (!project.isProtected && project.requiresStages) this.#undoableSince.set(config, now);
       if (!project.isProtected) continue;
@@ -154,6 +155,21 @@ export class RolloutInvariant {
       ok(isFinished || isUnstaged, `The change request ${id} was published, but its rollout did not finish`);
     }
     this.#previous = this.view.requests;
+  }
+}
+
+/** A consumer's own API key reads exactly what the owner's does, with secrets resolved, and under as much protection. */
+export function requireCopiesEqualSources({ model }: Scenario, { reads }: NodeView): void {
+  const contentOf = ({ project, key }: Config): string | undefined =>
+    JSON.stringify(reads.get(project)?.find((read) => read.key === key)?.content);
+  for (const copy of model.configs) {
+    if (!copy.source) continue;
+    const [copied, original] = [contentOf(copy), contentOf(copy.source)];
+    ok(copied && copied === original, `${copy.name} serves ${copied}, but its source serves ${original}`);
+    ok(
+      copy.source.project.isProtected || !copy.project.isProtected,
+      `${copy.name} is protected, but its source is not`,
+    );
   }
 }
 

@@ -5,6 +5,8 @@ const firstSeed = 1;
 const stepCount = 75;
 /** Seed 56 promotes after a secret rotation. Together, these seeds must reach all of `retentionSteps`. */
 const retentionSeeds = [21, 56, 63, 70];
+/** It also has retention. */
+const linkSeed = 1_064;
 const retentionSteps = [
   /^prune \[version/m,
   /erase versions .* -> 200/,
@@ -35,6 +37,12 @@ describe('a node', () => {
     const steps: string[] = [];
     expect(await runSequence(node, 11, steps)).toBeUndefined();
     expect(steps.join('\n')).toMatch(/with secrets.* -> 200[^]*approve rotation .* -> 200/);
+  }, 500_000);
+
+  it('agrees with it when configs are linked, and each copy equals its source', async () => {
+    const steps: string[] = [];
+    expect(await runSequence(node, linkSeed, steps)).toBeUndefined();
+    expect(steps.join('\n')).toMatch(/: link .* -> 200[^]*erase versions .* -> 200/);
   }, 500_000);
 
   it('gives the same results after pruning and erasure, or reports that a version is gone', async () => {

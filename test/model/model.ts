@@ -13,6 +13,7 @@ import {
   withPaths,
 } from './content';
 import type { Cells, MaybeContent } from './content';
+import type { Share } from './link-model';
 import type { ChangeRequest } from './request-model';
 import type { Rollout } from './rollout-model';
 import type { Rotation } from './rotation-model';
@@ -69,6 +70,11 @@ export class Project {
     readonly base?: Project,
   ) {}
 
+  /** The configs other than copies. Only these use the project's secrets. */
+  get ownConfigs(): Config[] {
+    return this.configs.filter(({ source }) => !source);
+  }
+
   /** Required stages bring the default rules for undo and emergencies with them. */
   get undoRules(): { readonly windowMs: number; readonly since: number } | undefined {
     if (this.isProtected) return { windowMs: undoWindowMs, since: this.protectedAt };
@@ -81,6 +87,8 @@ export interface Version {
   content: MaybeContent;
   /** The version of the base project's config that was promoted last. */
   readonly baseVersion: number;
+  /** In a copy, the version of the source that it has. */
+  readonly origin?: Version | undefined;
   /** Set once the node no longer has the content. */
   removed?: 'pruned' | 'erased';
   /** A deletion has no content to remove, but once it is pruned, an environment cannot be based on it again. */
@@ -96,6 +104,8 @@ export interface Owned {
   readonly promotedVersion?: number;
 }
 
+export const isCreation = ({ originals }: Owned): boolean => '' in originals && !originals[''];
+
 export class Config {
   /** Indexed by version. Version 0 is the config before it was created. */
   readonly versions: Version[] = [{ at: 0, content: undefined, baseVersion: 0 }];
@@ -103,6 +113,14 @@ export class Config {
   owned: readonly Owned[] = [];
   /** The latest rollout that included it. */
   lastRollout: Rollout | Rotation | undefined;
+  /** Set while it is a copy. */
+  source: Config | undefined;
+  /** By the consumer's config with the same key. */
+  readonly shares = new Map<Config, Share>();
+  /** The versions that an emergency change of its source, or an emergency unlink, has added. */
+  readonly emergencyVersions: number[] = [];
+  /** A copy has the secrets of its source. */
+  readonly resolve = (name: string): string | undefined => (this.source ?? this).project.resolve(name);
 
   constructor(
     readonly project: Project,
@@ -144,6 +162,23 @@ export class Config {
   }
   get base(): Config | undefined {
     return this.project.base?.configs.find(({ key }) => key === this.key);
+  }
+
+  /** Includes those in deleted projects. */
+  get copies(): Config[] {
+    return [...this.shares.keys()].filter(({ source }) => source === this);
+  }
+
+  /** Takes the source's latest version, or deletes a copy that has lost its source. No rule of its own project applies. */
+  follow(at: number, { isRotation = false, isEmergency = false } = {}): void {
+    const { content: before, baseVersion: baseBefore } = this;
+    const origin = this.source?.versions.at(-1);
+    const after = origin?.content;
+    this.versions.push({ at, content: after, baseVersion: 0, origin });
+    if (isRotation) return;
+    if (isEmergency) this.emergencyVersions.push(this.version);
+    const previous = { before, permanentBefore: before, baseBefore, taken: [] };
+    this.writes.push({ config: this, after, at, version: this.version, baseVersion: 0, undoableForMs: 0, ...previous });
   }
 
   versionAt(time: number): Version {
@@ -261,6 +296,14 @@ export const hasEffect = (write: Write): boolean =>
 export const needsAdmin = ({ config: { content }, after, isRollback }: Write): boolean =>
   isRollback === true || content?.['schema'] !== after?.['schema'];
 
+/** The projects in which a change of the configs shows. */
+const projectsReachedBy = (configs: readonly Config[]): Project[] =>
+  configs.flatMap((config) => [config, ...config.copies]).map(({ project }) => project);
+
+/** Whether any instance reads the configs or their copies, and so can take part in their rollout. */
+export const hasParticipants = (configs: readonly Config[]): boolean =>
+  projectsReachedBy(configs).some(({ hasInstances }) => hasInstances);
+
 export class Model {
   readonly base = new Project('shop');
   readonly allProjects = [this.base, new Project('staging', this.base), new Project('production', this.base)];
@@ -280,7 +323,7 @@ export class Model {
   get projects(): Project[] {
     return this.allProjects.filter(({ isDeleted }) => !isDeleted);
   }
-  /** The activity entries other than secret rotations. */
+  /** The activity entries other than secret rotations, links and their removals. */
   get changes(): Change[] {
     return this.activity.filter(({ writes }) => writes.length > 0);
   }
@@ -298,6 +341,8 @@ export class Model {
 
   validate(writes: readonly Write[], by: Person | undefined): void {
     if (by && roles[by] !== 'admin' && writes.some(needsAdmin)) refuse('needs the admin role');
+    if (writes.some(({ config }) => config.source)) refuse('only its source writes a copy');
+    if (writes.some(({ config, after }) => !after && config.copies.length > 0)) refuse('a linked source must stay');
     if (writes.some(({ config, after }) => !this.isValid(config, after))) refuse('invalid content');
     const blocksExpiry = (write: Write): boolean =>
       write.config.content?.['schema'] !== write.after?.['schema'] &&
@@ -348,6 +393,8 @@ export class Model {
     const { by, isEmergency } = intent;
     this.validate(proposed, by);
     const writes = proposed.filter(hasEffect);
+    if (writes.some(({ config, restores }) => config.copies.length > 0 && restores?.some(isCreation)))
+      refuse('an expiry would delete a linked source');
     if (by && !isEmergency && !intent.finishes) for (const write of writes) this.#requireAllowed(write, intent);
     // A changeset with a reason is an emergency as a whole, even if it would not need approval.
     const isFlagged =
@@ -366,7 +413,7 @@ export class Model {
       isFlagged,
       writeCounts,
       writes: written,
-      projects: writes.map(({ config }) => config.project),
+      projects: projectsReachedBy(writes.map(({ config }) => config)),
     };
     this.activity.push(change);
     intent.undoes?.change.request?.endIfUndone();
@@ -410,6 +457,8 @@ export class Model {
       undoableForMs: isUndoable && undoRules ? undoRules.windowMs : 0,
     };
     config.writes.push(written);
+    for (const copy of config.copies) copy.follow(this.now, { isEmergency });
+    if (!after) config.shares.clear();
     return written;
   }
 
@@ -420,13 +469,14 @@ export class Model {
     if (keeps && previous)
       project.keptSecrets.set(name, { value: previous, at: this.now, wasProtected: project.protectsSecrets });
     project.secrets.set(name, value);
-    const users = project.configs.filter(({ content }) => content?.['/password'] === name);
+    const users = project.ownConfigs.filter(({ content }) => content?.['/password'] === name);
     for (const { content, baseVersion, versions } of users) versions.push({ at: this.now, content, baseVersion });
-    if (users.length > 0) this.activity.push({ writes: [], projects: [project] });
+    for (const copy of users.flatMap(({ copies }) => copies)) copy.follow(this.now, { isRotation: true });
+    if (users.length > 0) this.activity.push({ writes: [], projects: projectsReachedBy(users) });
   }
 
   deleteSecret(project: Project, name: string): void {
-    const contents = project.configs.flatMap(({ contentsInUse, content, owned }) => [
+    const contents = project.ownConfigs.flatMap(({ contentsInUse, content, owned }) => [
       ...contentsInUse,
       ...owned.map(({ originals }) => withCells(content, originals)),
     ]);

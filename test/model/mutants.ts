@@ -6,13 +6,14 @@ const gate = 'apps/server/src/content/write-gate/enforce-protection.rules.ts';
 const ownership = 'apps/server/src/content/write-gate/value-ownership.rules.ts';
 const scheduler = 'apps/server/src/changes/change-requests/publishing/change-request-scheduler.ts';
 const retention = 'apps/server/src/changes/retention/retention.rules.ts';
+const configRules = 'apps/server/src/content/configs/config.rules.ts';
 
 interface ModelMutant extends Mutant {
   /** The search starts at this seed, which has detected the mutant before. */
   readonly seed: number;
 }
 
-/** Mutants of the undo planner, the write policy, the scheduler, rollouts and retention. The model test must detect each one. */
+/** Mutants of the undo planner, the write policy, the scheduler, rollouts, retention and links. The model test must detect each one. */
 export const mutants: readonly ModelMutant[] = [
   {
     name: 'undoes values that were written later',
@@ -111,5 +112,40 @@ export const mutants: readonly ModelMutant[] = [
     find: 'if (base) found.push(',
     replace: 'if (base) Array.of(',
     seed: 63,
+  },
+  {
+    name: "resolves a copy with the consumer's secrets",
+    file: 'apps/server/src/content/secret-values/secret.rules.ts',
+    find: '=> sourceProjectId ?? projectId;',
+    replace: '=> projectId ?? sourceProjectId;',
+    seed: 228,
+  },
+  {
+    name: 'writes only the first copy of a source',
+    file: configRules,
+    find: 'const copies = allCopiesOf(state, source);',
+    replace: 'const copies = allCopiesOf(state, source).slice(0, 1);',
+    seed: 95,
+  },
+  {
+    name: 'promotes a copy as an ordinary config',
+    file: 'apps/server/src/changes/environments/promotion-plan.ts',
+    find: '...copiesIn(state, fromId),',
+    replace: '',
+    seed: 190,
+  },
+  {
+    name: 'lifts the protection of a source whose copy is protected',
+    file: 'apps/server/src/changes/change-requests/commands/remove-protection.command.ts',
+    find: 'requireProtectedLinks(state, projectId);',
+    replace: 'void requireProtectedLinks;',
+    seed: 152,
+  },
+  {
+    name: 'erases a version, but not its copy',
+    file: 'apps/server/src/changes/retention/commands/erase-copies.command.ts',
+    find: 'payload.copiedVersions ?? []',
+    replace: '(payload.copiedVersions ?? []).slice(1)',
+    seed: 1_064,
   },
 ];

@@ -1,6 +1,6 @@
 // Every way to write. To add one, give the model its rule and add an entry to `operations`.
 import { expectEqual } from './checks';
-import { changedPaths, toDocument } from './content';
+import { changedPaths, hasSameValues, toDocument } from './content';
 import {
   aConfig,
   aContent,
@@ -17,6 +17,8 @@ import {
   wantsStages,
 } from './generators';
 import type { Operation } from './generators';
+import { configure } from './link-model';
+import { prepareLink } from './link-operations';
 import { hasEffect, minuteMs, refuse, secretNames, undoWindowMs } from './model';
 import type { Config, Intent, Project, Write } from './model';
 import { hasAmbiguousList, planInclusion, planPromotion, planReplacement, planUndo, planUndoOfWrite } from './plans';
@@ -27,7 +29,11 @@ import { setRetention } from './retention-operations';
 import { boundedSchema, people } from './scenario';
 import type { Scenario } from './scenario';
 
-interface Proposal {
+interface Plan {
+  readonly linkedConfigs?: readonly { projectId: string; key: string }[];
+}
+
+interface Proposal extends Plan {
   readonly items: readonly { projectId: string; key: string }[];
   readonly reverts?: number;
   readonly leftAlone?: readonly { projectId: string; key: string }[];
@@ -42,6 +48,11 @@ function namesOf(scenario: Scenario, items: Proposal['items'] = []): string[] {
 
 function expectPlan(scenario: Scenario, description: string, { items }: Proposal, writes: readonly Write[]): void {
   expectEqual(`The plan to ${description}`, namesOf(scenario, items), writes.map(({ config }) => config.name).sort());
+}
+
+function expectOmitted(scenario: Scenario, description: string, plan: Plan, copies: readonly Config[]): void {
+  const expected = copies.map(({ name }) => name).sort();
+  expectEqual(`The list of copies that "${description}" omits`, namesOf(scenario, plan.linkedConfigs), expected);
 }
 
 /** Chooses a value that differs between an environment and the base project, which is usually an override. */
@@ -80,6 +91,13 @@ async function replaceHost(scenario: Scenario, [find, replace]: string[], projec
   const projectIds = projects.map((project) => scenario.idOf(project));
   const proposal = await scenario.call<Proposal>('ann', 'POST', '/v1/replacements', { find, replace, projectIds });
   const description = `replace ${find} in ${projects.map(({ name }) => name).join(', ')}`;
+  const matches = projects.flatMap(({ configs }) => configs).filter(({ content }) => content?.['/host'] === find);
+  expectOmitted(
+    scenario,
+    description,
+    proposal,
+    matches.filter(({ source }) => source),
+  );
   await applyProposal(scenario, description, proposal, planReplacement(projects, '/host', find, replace));
 }
 
@@ -92,7 +110,7 @@ function toggleProtection(scenario: Scenario, project: Project): Promise<unknown
     `${project.isProtected ? 'unprotect' : 'protect'} ${project.name}`,
     project.isProtected ? ['root', 'DELETE', path] : ['root', 'PUT', path, settings],
     () =>
-      Object.assign(project, {
+      configure(scenario.model, project, {
         isProtected: !project.isProtected,
         protectedAt: scenario.model.now,
         protectsSecrets: false,
@@ -262,11 +280,13 @@ export const operations: Readonly<Record<string, Operation>> = {
       const change = chooseRecent(scenario, scenario.model.changes.slice(0, -1));
       if (!change) return;
       const { at } = change.writes[0]!;
-      const writes = project.configs.map((config) => {
+      const copies = project.configs.filter((config) => config.source ?? config.versionAt(at).origin);
+      const ownConfigs = project.configs.filter((config) => !copies.includes(config));
+      const writes = ownConfigs.map((config) => {
         const { content, baseVersion } = config.versionAt(at);
         return { config, after: content, baseVersion };
       });
-      const mayBeGone = project.configs.some((config) => isRestoreGone(config, config.versionAt(at)));
+      const mayBeGone = ownConfigs.some((config) => isRestoreGone(config, config.versionAt(at)));
       const description = `roll back ${project.name} to the time of change ${scenario.model.changes.indexOf(change)}`;
       const path = `${scenario.pathOf(project)}/restorations`;
       const proposal = await scenario.propose<Proposal>(
@@ -275,7 +295,13 @@ export const operations: Readonly<Record<string, Operation>> = {
         { at: new Date(at).toISOString() },
         mayBeGone,
       );
-      if (proposal) await applyProposal(scenario, description, proposal, writes.filter(hasEffect), mayBeGone);
+      if (!proposal) return;
+      const differing = copies.filter((config) => {
+        const { content, removed } = config.versionAt(at);
+        return removed ?? !hasSameValues(content, config.content);
+      });
+      expectOmitted(scenario, description, proposal, differing);
+      await applyProposal(scenario, description, proposal, writes.filter(hasEffect), mayBeGone);
     },
   },
 
@@ -287,7 +313,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       if (!target) return;
       const included = sibling && random.happens(0.4) ? anOverride(scenario, sibling) : undefined;
       const from = included || random.happens(0.2) ? sibling : undefined;
-      const { writes, skipped } = planPromotion(target, from);
+      const { writes, skipped, linked } = planPromotion(target, from);
       const plan = (): Write[] => {
         if (!included) return writes;
         const config = target.configs.find(({ key }) => key === included.config.key)!;
@@ -306,12 +332,14 @@ export const operations: Readonly<Record<string, Operation>> = {
         await openRequest(scenario, intent.by, description, plan, { promotion }, options);
         return;
       }
-      const result = await scenario.perform<{ skipped: { key: string }[] }>(
+      const result = await scenario.perform<Plan & { skipped: { key: string }[] }>(
         description,
         [intent.by, 'POST', `${scenario.pathOf(target)}/promotions`, { ...source, ...fields }],
         () => model.commit(plan(), intent),
       );
-      if (result) expectEqual('The list of skipped configs', result.skipped.map(({ key }) => key).sort(), skipped);
+      if (!result) return;
+      expectEqual('The list of skipped configs', result.skipped.map(({ key }) => key).sort(), skipped);
+      expectOmitted(scenario, description, result, linked);
     },
   },
 
@@ -338,7 +366,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       const path = `${scenario.pathOf(config.project)}/import?onConflict=replace${intent.isEmergency ? '&emergency=Outage' : ''}`;
       // An import leaves out unchanged configs, so it may have no changeset to authorize.
       await scenario.perform(`import ${describeItems([item])}`, [intent.by, 'POST', path, file], () =>
-        scenario.model.commit([item].filter(hasEffect), intent),
+        scenario.model.commit(config.source ? [] : [item].filter(hasEffect), intent),
       );
     },
   },
@@ -391,6 +419,7 @@ export const operations: Readonly<Record<string, Operation>> = {
         project.isDeleted ? ['root', 'POST', `${path}/restore`, {}] : ['root', 'DELETE', path],
         () => {
           if (project.isProtected) refuse('protected');
+          if (project.configs.some(({ copies }) => copies.length > 0)) refuse('its configs are linked');
           project.isDeleted = !project.isDeleted;
           if (project.isDeleted) for (const request of scenario.model.requests) request.noteDeletion(project);
           for (const rotation of project.rotations) rotation.halt();
@@ -430,4 +459,5 @@ export async function prepare(scenario: Scenario): Promise<void> {
     if (random.happens(0.4)) await toggleProtection(scenario, project);
     if (scenario.hasRetention) await setRetention(scenario, project);
   }
+  if (scenario.hasLinks) await prepareLink(scenario);
 }

@@ -98,14 +98,22 @@ export function planUndoOfWrite(
 }
 
 /** Promotes the newest versions of the base project, or the ones that the environment `from` has. */
-export function planPromotion(target: Project, from: Project | undefined): { writes: Write[]; skipped: string[] } {
+export function planPromotion(
+  target: Project,
+  from: Project | undefined,
+): { writes: Write[]; skipped: string[]; linked: Config[] } {
   const writes: Write[] = [];
   const skipped: string[] = [];
+  const linked: Config[] = [];
   for (const config of target.configs) {
     const base = config.base!;
     const source = from?.configs.find(({ key }) => key === config.key) ?? base;
     const baseVersion = from ? source.baseVersion : (base.writes.at(-1)?.version ?? 0);
     const [old, promoted] = [config.baseVersion, baseVersion].map((version) => base.versions[version]!.content);
+    if (source.source || config.source) {
+      if (source.source || (from ? baseVersion > 0 : promoted)) linked.push(config.source ? config : source);
+      continue;
+    }
     if (baseVersion === 0 || baseVersion === config.baseVersion) continue;
     // A config that is deleted and was never promoted is not part of the promotion, even if it will return.
     if (!promoted && config.baseVersion === 0) continue;
@@ -116,12 +124,13 @@ export function planPromotion(target: Project, from: Project | undefined): { wri
       if (!after === !promoted && (after ?? config.content)) writes.push({ config, after, baseVersion });
     }
   }
-  return { writes, skipped };
+  return { writes, skipped, linked };
 }
 
 /** Moves an override of `source` into the base project, and promotes the result to `target`. */
 export function planInclusion(source: Config, path: string, target: Config): Write[] {
   const base = source.base!;
+  if ([base, source, target].some((config) => config.source)) refuse('a copy has no overrides');
   if (source.owned.length > 0 || base.owned.length > 0) refuse('holds a temporary value');
   if (source.baseVersion < base.writes.at(-1)!.version) refuse('the source is behind');
   const promoted = withPaths(base.content!, source.content!, [path]);
@@ -137,7 +146,7 @@ export function planInclusion(source: Config, path: string, target: Config): Wri
 
 /** An environment that is up to date stays so if its base is replaced too. Base projects must come first. */
 export function planReplacement(projects: readonly Project[], cell: string, find: Value, replace: Value): Write[] {
-  const matches = projects.flatMap(({ configs }) => configs).filter(({ content }) => content?.[cell] === find);
+  const matches = projects.flatMap(({ ownConfigs }) => ownConfigs).filter(({ content }) => content?.[cell] === find);
   return matches.map((config) => {
     const { base, baseVersion, content } = config;
     const follows = base && matches.includes(base) && baseVersion >= base.writes.at(-1)!.version;

@@ -1,7 +1,7 @@
 // Change requests and the scheduler in the reference model.
 import { changedCells, isSame, isTag, pick, tagsOf, withCells, withTagsByAge } from './content';
 import type { Cells, MaybeContent } from './content';
-import { minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
+import { hasParticipants, minuteMs, needsAdmin, Refusal, refuse, roleOf } from './model';
 import type { Change, Config, Intent, Model, Person, Project, Reviewer, Write } from './model';
 import { hasAmbiguousList, hasDeletedProject, planUndo, rebase } from './plans';
 import { isBlockedByErasure, isUndoGone } from './retention-model';
@@ -367,7 +367,7 @@ export class ChangeRequest {
     const { writes, undoes, isDue } = this.#planPublication(by);
     this.model.validate(writes, this.author);
     if (!undoes && !isDue && writes.some(({ config }) => config.rollout)) refuse('in another rollout');
-    const { hasInstances } = this.projects[0]!;
+    const hasInstances = hasParticipants(writes.map(({ config }) => config));
     if (!hasInstances && !allowsUnstaged) refuse('no participants');
     this.stage = 'pending';
     this.rollout = new Rollout(this.model, this, writes, undoes);

@@ -82,6 +82,9 @@ export function versionsPossiblyInUse(model: Model): Set<Version> {
     ...versionsInUse(model).keys(),
     // An undo window outlasts the protection that opened it.
     ...lastWrites.filter(({ at, undoableForMs }) => now < at + undoableForMs).flatMap(versionsAround),
+    ...configs.flatMap((config) =>
+      config.emergencyVersions.flatMap((version) => contentsOf(config, version - 1, version)),
+    ),
     ...emergencyWrites.filter(isScheduled).flatMap(versionsAround),
     ...requests
       .flatMap(({ isEditable, options }) => (isEditable && options.reverts?.writes) || [])

@@ -5,7 +5,7 @@ import { toDocument, withTagsByAge } from './content';
 import { aConfig, choose, chooseRecent, clockTime } from './generators';
 import type { Operation } from './generators';
 import { refuse } from './model';
-import type { Config, Project, Version } from './model';
+import type { Config, Model, Project, Version } from './model';
 import type { Page } from './node-view';
 import { erase, isPastRetention, pruneDeletions, versionsInUse, versionsPossiblyInUse } from './retention-model';
 import type { Scenario } from './scenario';
@@ -62,6 +62,17 @@ export function setRetention(scenario: Scenario, project: Project): Promise<unkn
   );
 }
 
+/** Lists the unused versions that have been copied, which a random choice would rarely hit. */
+function findErasableOrigins(model: Model): { config: Config; versions: Version[] }[] {
+  const inUse = versionsInUse(model);
+  const origins = new Set(model.configs.flatMap(({ versions }) => versions.map(({ origin }) => origin)));
+  const isErasable = (version: Version): boolean =>
+    origins.has(version) && !inUse.has(version) && version.removed !== 'erased';
+  return model.configs
+    .map((config) => ({ config, versions: config.versions.filter(isErasable) }))
+    .filter(({ versions }) => versions.length > 0);
+}
+
 export const retentionOperations: Readonly<Record<string, Operation>> = {
   retention: { weight: 2, run: (scenario) => setRetention(scenario, aConfig(scenario).project) },
 
@@ -94,8 +105,10 @@ export const retentionOperations: Readonly<Record<string, Operation>> = {
     weight: 8,
     async run(scenario) {
       const { model } = scenario;
-      const config = aConfig(scenario);
-      const candidates = config.versions.filter(({ content, removed }) => content && removed !== 'erased');
+      const copied = scenario.hasLinks ? scenario.random.pick(findErasableOrigins(model)) : undefined;
+      const config = copied?.config ?? aConfig(scenario);
+      const candidates =
+        copied?.versions ?? config.versions.filter(({ content, removed }) => content && removed !== 'erased');
       if (candidates.length === 0) return;
       const chosen = [choose(scenario, candidates)];
       if (scenario.random.happens(0.4)) chosen.push(chooseRecent(scenario, candidates)!);
@@ -105,11 +118,25 @@ export const retentionOperations: Readonly<Record<string, Operation>> = {
         ['root', 'POST', `${scenario.pathOf(config)}/erasures`, { versions }],
         (status) => {
           const inUse = status === 409 ? versionsPossiblyInUse(model) : versionsInUse(model);
-          if (chosen.some((version) => inUse.has(version))) refuse('in use');
-          erase(config, versions);
+          const isChosen = (version: Version): boolean =>
+            chosen.some((each) => each === version || each === version.origin);
+          // This includes former copies.
+          const reached = model.allProjects
+            .flatMap(({ configs }) => configs)
+            .filter((each) => each.versions.some(isChosen));
+          if (reached.some((each) => each.versions.some((version) => isChosen(version) && inUse.has(version))))
+            refuse('in use');
+          for (const each of reached)
+            erase(
+              each,
+              each.versions.flatMap((version, number) => (isChosen(version) ? number : [])),
+            );
         },
       );
-      await checkHistory(scenario, config);
+      const copies = model.configs.filter((other) =>
+        other.versions.some(({ origin }) => origin && chosen.includes(origin)),
+      );
+      for (const each of [config, ...copies]) await checkHistory(scenario, each);
     },
   },
 

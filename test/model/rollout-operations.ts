@@ -1,6 +1,7 @@
 // The operations on rollouts and safeguards. Other operations can have stages too, and meet running rollouts.
 import { aConfig, anIntent, choose, describeItems, someItems, someOptions, stages } from './generators';
 import type { Operation } from './generators';
+import { configure } from './link-model';
 import { refuse } from './model';
 import { isStageable } from './request-model';
 import { onRequest, openRequest } from './request-operations';
@@ -83,7 +84,7 @@ export const rolloutOperations: Readonly<Record<string, Operation>> = {
         [by, 'PUT', `${scenario.pathOf(project)}/safeguards`, requiresStages ? { stages } : {}],
         () => {
           if (!requiresStages && by !== 'root') refuse('only a system administrator weakens safeguards');
-          Object.assign(project, { requiresStages, safeguardedAt: model.now });
+          configure(model, project, { requiresStages, safeguardedAt: model.now });
         },
       );
     },

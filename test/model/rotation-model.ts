@@ -1,5 +1,5 @@
 // Change requests that rotate a secret, in the reference model.
-import { refuse, roleOf, roles, Refusal } from './model';
+import { hasParticipants, refuse, roleOf, roles, Refusal } from './model';
 import type { Write, Reviewer, Config, Intent, Model, Project, Person } from './model';
 
 export interface RotationOptions {
@@ -57,7 +57,7 @@ export class Rotation {
     return this.#isApproved ? 'approved' : 'open';
   }
   get #users(): readonly Config[] {
-    return this.project.configs.filter(({ content }) => content?.['/password'] === this.secret);
+    return this.project.ownConfigs.filter(({ content }) => content?.['/password'] === this.secret);
   }
 
   #requireFittingStages(): void {
@@ -106,7 +106,7 @@ export class Rotation {
     this.#requireFittingStages();
     if (!this.options.hasStages) return this.#publish();
     if (this.#users.some(({ rollout }) => rollout)) refuse('in a rollout');
-    if (!this.project.hasInstances) refuse('no participants');
+    if (!hasParticipants(this.#users)) refuse('no participants');
     this.writes = this.#users.map((config) => ({ config, after: config.content }));
     // A config of an earlier attempt may no longer use the secret.
     for (const config of this.project.configs) if (config.lastRollout === this) config.lastRollout = undefined;

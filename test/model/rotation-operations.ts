@@ -1,6 +1,7 @@
 // The operations on rotations, and on the protection's `secrets` and `approvers`.
 import { aConfig, choose, chooseRecent, stages, anIntent } from './generators';
 import type { Operation } from './generators';
+import { configure } from './link-model';
 import { secretNames, undoWindowMs, minuteMs, refuse } from './model';
 import { Rotation, isAllowedEmergency } from './rotation-model';
 import type { Scenario, RequestIds } from './scenario';
@@ -61,7 +62,7 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
           const clearsList = approvers.length === 0 && project.approvers.length > 0;
           const isWeaker = (project.protectsSecrets && !secrets) || clearsList || !approvers.every(project.letsReview);
           if (isWeaker && by !== 'root') refuse('only a system administrator weakens a protection');
-          Object.assign(project, { isProtected: true, protectedAt: model.now, protectsSecrets: secrets, approvers });
+          configure(model, project, { isProtected: true, protectedAt: model.now, protectsSecrets: secrets, approvers });
         },
       );
     },

@@ -2,7 +2,8 @@ import { Comparison } from './checks';
 import { promoteFields } from './field-operations';
 import { slotAfter, stepMs } from './generators';
 import type { Operation } from './generators';
-import { PermanenceInvariant, ProtectionInvariant, RolloutInvariant } from './invariants';
+import { PermanenceInvariant, ProtectionInvariant, requireCopiesEqualSources, RolloutInvariant } from './invariants';
+import { linkOperations, removeLinks } from './link-operations';
 import type { ControlledNode } from './node';
 import { NodeView } from './node-view';
 import { operations, prepare, rareOperations } from './operations';
@@ -22,6 +23,7 @@ const chooseMix = ({
   hasRetention,
   hasFieldPromotions,
   hasRotations,
+  hasLinks,
 }: Scenario): Operation[] =>
   Object.values({
     ...operations,
@@ -30,6 +32,7 @@ const chooseMix = ({
     ...(hasRareOperations && rareOperations),
     ...(hasRetention && retentionOperations),
     ...(hasFieldPromotions && { promoteFields }),
+    ...(hasLinks && linkOperations),
   }).flatMap((operation) => Array.from({ length: operation.weight * random.pick([1, 1, 1, 4])! }, () => operation));
 
 /**
@@ -60,6 +63,7 @@ export async function runSequence(
       await view.refresh(options);
       protection.check();
       rollouts.check();
+      requireCopiesEqualSources(scenario, view);
       await comparison.check(options);
       permanence.check();
       requireUsedVersionsKept(scenario);
@@ -88,6 +92,7 @@ export async function runSequence(
       reason,
     ].join('\n');
   } finally {
+    await removeLinks(scenario);
     await scenario.tearDown();
   }
 }

@@ -2,8 +2,8 @@ import { Random } from '../sim/random';
 import { adminEmail, unique } from '../support/node/world';
 import { toDocument, toPatch } from './content';
 import { Instances } from './instances';
-import { Model, Refusal, reviewerRoles, roleOf, roles } from './model';
-import type { Change, Config, Person, Project, Reviewer } from './model';
+import { Model, Project, Refusal, reviewerRoles, roleOf, roles } from './model';
+import type { Change, Config, Person, Reviewer } from './model';
 import type { ControlledNode, Response } from './node';
 import type { ChangeRequest, Item } from './request-model';
 
@@ -52,6 +52,8 @@ export class Scenario {
   readonly hasFieldPromotions: boolean;
   /** Every eleventh sequence also has rollouts, rotations, protected secrets and listed approvers. */
   readonly hasRotations: boolean;
+  /** Every nineteenth sequence also has a second project, and shares and links configs. */
+  readonly hasLinks: boolean;
   readonly referTo = (secret: string): object =>
     secret === this.model.templatedSecret ? { $template: `{{secret ${secret}}}` } : { $secret: secret };
   readonly instances = new Instances(this);
@@ -74,6 +76,8 @@ export class Scenario {
     this.hasRareOperations = seed % 5 === 0;
     this.hasRetention = seed % 7 === 0;
     this.hasFieldPromotions = seed % 17 === 0;
+    this.hasLinks = seed % 19 === 0;
+    if (this.hasLinks) this.model.allProjects.push(new Project('checkout'));
     this.focus = this.random.pick([0.5, 0.95])!;
     this.scheduledShare = this.random.pick([0.1, 0.35, 0.8])!;
   }
@@ -86,7 +90,7 @@ export class Scenario {
     for (const project of model.allProjects) {
       const [path, name] = project.base
         ? [`${this.pathOf(project.base)}/environments`, project.name]
-        : ['/v1/projects', unique('shop')];
+        : ['/v1/projects', unique(project.name)];
       this.projects.set(project, await this.call('root', 'POST', path, { name }));
       for (const [secret, value] of project.secrets)
         await this.call('root', 'PUT', `${this.pathOf(project)}/secrets/${secret}`, { value });
@@ -117,7 +121,8 @@ export class Scenario {
   async tearDown(): Promise<void> {
     for (const project of this.model.projects)
       if (project.isProtected) await this.send('root', 'DELETE', `${this.pathOf(project)}/protection`);
-    await this.call('root', 'DELETE', `${this.pathOf(this.model.base)}?include=environments`);
+    for (const project of this.model.projects.filter(({ base }) => !base))
+      await this.call('root', 'DELETE', `${this.pathOf(project)}?include=environments`);
     for (const project of this.model.allProjects) await this.instances.disconnect(project);
   }
 
