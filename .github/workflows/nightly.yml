@@ -29,6 +29,7 @@ jobs:
             interop,
             languages,
             services,
+            spring,
             sdks,
             generated,
             kubernetes,

@@ -23,7 +23,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the examples for other lang
     rmSync(directory, { recursive: true, force: true });
   });
 
-  for (const [name, tool] of Object.entries({ go: 'go', python: 'python3', spring: 'mvn' }))
+  for (const [name, tool] of Object.entries({ go: 'go', python: 'python3', spring: 'mvn', 'spring-agent': 'mvn' }))
     itUnless(withoutTools(tool), `examples/${name} works as its README shows`, () =>
       expectExampleToWork(reader, directory, name),
     );

@@ -32,7 +32,7 @@ function springServices({ boot, cloud }: SpringVersion): readonly Service[] {
     `jar tf target/greeter.jar | grep spring-boot-${boot}.jar`,
   ];
   const build = (): Promise<string> =>
-    install('spring-example', steps.join('; '), join(process.cwd(), 'examples/spring'));
+    install('spring-example', steps.join('; '), join(process.cwd(), 'examples/spring-agent'));
   const script = `
     cp api.key orders.key; ln -sf "$BUILD/target/greeter.jar" orders.jar
     export SERVER_PORT=3000 AGENT_URL=http://127.0.0.1:8016 JAVA_TOOL_OPTIONS=-Xmx256m

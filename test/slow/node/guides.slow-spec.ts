@@ -105,8 +105,8 @@ describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the manual, followed 
       expectExampleToWork(reader, directory, name),
     );
 
-  itUnless(withoutTools('checkstyle'), 'examples/spring and the client story pass Checkstyle', async () => {
-    const step = shellStep(`checkstyle -c /google_checks.xml '${root}/examples/spring/src' '${clientStories}'\n`);
+  itUnless(withoutTools('checkstyle'), 'the Spring examples and the client story pass Checkstyle', async () => {
+    const step = shellStep(`checkstyle -c /google_checks.xml '${root}'/examples/spring*/src '${clientStories}'\n`);
     expect(await reader.run([step])).toEqual(['Starting audit...\nAudit done.\n']);
   });
 

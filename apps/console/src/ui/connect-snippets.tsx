@@ -14,6 +14,8 @@ interface Snippet {
 /** pip ignores a remote node without TLS unless its host is trusted. */
 const pipFlags = nodeUrl.startsWith('http:') ? ` --trusted-host '${new URL(nodeUrl).host}'` : '';
 
+const javaSdkVersion = '0.8.0'; // x-release-please-version
+
 /** `key` is a shell word: the API key itself, or a variable. */
 const snippetsFor = (key: string): readonly Snippet[] => [
   {
@@ -95,6 +97,16 @@ func main() {
 CG_URL=${nodeUrl} CG_API_KEY=${key} ./service`,
   },
   {
+    client: 'Java',
+    instructions: `For Spring Boot, install the starter, and add the dependency \`invalid.configguardian:config-guardian:${javaSdkVersion}\`. Put the code in \`application.properties\`. The configs \`application\` and \`my-service\` become live properties.`,
+    install: `curl -fsS ${nodeUrl}/downloads/config-guardian-java.tgz | tar -xz
+mvn -q -f config-guardian-java install`,
+    code: `spring.application.name=my-service
+spring.config.import=guardian:
+cg.cache-file=cache/configs.json`,
+    command: `CG_URL=${nodeUrl} CG_API_KEY=${key} mvn spring-boot:run`,
+  },
+  {
     client: 'Agent',
     instructions:
       'For other languages. Install `cg` and start its agent, which serves live configs at `http://127.0.0.1:8016/configs`. Add `--write KEY=FILE` to keep a file up to date.',
@@ -105,9 +117,9 @@ cg agent --url ${nodeUrl} --api-key-file api.key \\
   --app my-service --cache-dir cache --listen 127.0.0.1:8016`,
   },
   {
-    client: 'Spring',
+    client: 'Spring Cloud',
     instructions:
-      'Add `spring-cloud-starter-config`, and put this in `application.properties`. Spring reads the configs `application` and `my-service`.',
+      'To read at startup without the starter, add `spring-cloud-starter-config`, and put this in `application.properties`. Spring reads the configs `application` and `my-service`.',
     code: `spring.application.name=my-service
 spring.config.import=configserver:${nodeUrl}/spring
 spring.cloud.config.username=my-service

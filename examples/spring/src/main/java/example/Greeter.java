@@ -1,40 +1,37 @@
 package example;
 
+import invalid.configguardian.Live;
 import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
-import org.springframework.context.event.EventListener;
+import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves a greeting from the config that the agent provides. */
+/** Serves a greeting from live properties. */
 @SpringBootApplication
+@ConfigurationPropertiesScan
 @RestController
 public class Greeter {
-  private final Greeting greeting;
+  private final Live<Greeting> greeting;
 
-  Greeter(Greeting greeting) {
+  Greeter(Live<Greeting> greeting) {
     this.greeting = greeting;
   }
 
+  /** Starts the service. */
   public static void main(String[] args) {
     SpringApplication.run(Greeter.class, args);
   }
 
-  /** Spring binds the bean on first use. Using it here makes an invalid value fail the refresh. */
-  @EventListener(RefreshScopeRefreshedEvent.class)
-  void bindGreeting() {
-    greeting.getText();
-  }
-
   @GetMapping(path = "/", produces = "text/plain")
   ResponseEntity<String> greet() throws InterruptedException {
-    Thread.sleep(greeting.getDelayMs());
-    if (ThreadLocalRandom.current().nextInt(100) < greeting.getFailPercent()) {
+    Greeting current = greeting.get();
+    Thread.sleep(current.delayMs());
+    if (ThreadLocalRandom.current().nextInt(100) < current.failPercent()) {
       return ResponseEntity.internalServerError().body("Failed\n");
     }
-    return ResponseEntity.ok(greeting.getText() + "\n");
+    return ResponseEntity.ok(current.text() + "\n");
   }
 }

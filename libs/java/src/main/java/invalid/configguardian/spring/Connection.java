@@ -1,0 +1,82 @@
+package invalid.configguardian.spring;
+
+import invalid.configguardian.Guardian;
+import invalid.configguardian.Integration.Snapshot;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** One application's client and committed values. Its property sources carry it to the context. */
+final class Connection {
+  private final Guardian guardian;
+  private final Snapshot initialSnapshot;
+  private final PropertyValues initialValues;
+  private final PropertyReads reads = new PropertyReads();
+  private final Map<String, GuardianPropertySource> sources = new ConcurrentSkipListMap<>();
+  private final AtomicBoolean isClaimed = new AtomicBoolean();
+  private volatile PropertyValues values;
+
+  Connection(Guardian guardian) {
+    this.guardian = guardian;
+    initialSnapshot = guardian.integration().snapshot();
+    initialValues = new PropertyValues(initialSnapshot.texts());
+    values = initialValues;
+    reads.onRead(ConfigSelection.EXPAND_DEFAULT_PROFILE, false);
+  }
+
+  /** A nested application can inherit the sources of another, whose connection it must not take. */
+  static Optional<Connection> claimFrom(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
+        .filter(GuardianPropertySource.class::isInstance)
+        .map(source -> (Connection) source.getSource())
+        .filter(connection -> connection.isClaimed.compareAndSet(false, true))
+        .findFirst();
+  }
+
+  /** Creates the sources for those of the configs that have none yet. */
+  List<GuardianPropertySource> addSources(List<ConfigSelection.Source> configs) {
+    List<GuardianPropertySource> added =
+        configs.stream()
+            .filter(config -> !sources.containsKey(config.key()))
+            .map(config -> new GuardianPropertySource(config, this, this::values, reads))
+            .toList();
+    added.forEach(source -> sources.put(source.key(), source));
+    return added;
+  }
+
+  Collection<GuardianPropertySource> sources() {
+    return sources.values();
+  }
+
+  Collection<String> keys() {
+    return sources.keySet();
+  }
+
+  Guardian guardian() {
+    return guardian;
+  }
+
+  PropertyReads reads() {
+    return reads;
+  }
+
+  Snapshot initialSnapshot() {
+    return initialSnapshot;
+  }
+
+  PropertyValues initialValues() {
+    return initialValues;
+  }
+
+  PropertyValues values() {
+    return values;
+  }
+
+  void commit(PropertyValues next) {
+    values = next;
+  }
+}

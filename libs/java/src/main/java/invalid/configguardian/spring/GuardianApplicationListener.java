@@ -1,0 +1,44 @@
+package invalid.configguardian.spring;
+
+import java.util.Optional;
+import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.event.ApplicationFailedEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** Hands the connection to the new context, or ends it without a goodbye if the start fails. */
+final class GuardianApplicationListener
+    implements ApplicationListener<SpringApplicationEvent>, Ordered {
+  private ConfigurableEnvironment environment;
+  private Optional<Connection> connection = Optional.empty();
+
+  /** Runs before the configs are loaded, because any later listener can fail the start. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  @Override
+  public void onApplicationEvent(SpringApplicationEvent event) {
+    // A parent context's listeners also get the events of its children.
+    if (!event.getSpringApplication().getListeners().contains(this)) {
+      return;
+    }
+    if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
+      environment = prepared.getEnvironment();
+      connection = Optional.empty();
+    } else if (event instanceof ApplicationContextInitializedEvent initialized) {
+      ConfigurableApplicationContext context = initialized.getApplicationContext();
+      connection = Connection.claimFrom(context.getEnvironment());
+      connection.ifPresent(claimed -> new GuardianLifecycle(context, claimed).install());
+    } else if (event instanceof ApplicationFailedEvent && environment != null) {
+      connection
+          .or(() -> Connection.claimFrom(environment))
+          .ifPresent(claimed -> claimed.guardian().abort());
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package invalid.configguardian.spring;
+
+import invalid.configguardian.Guardian;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
+import org.springframework.boot.logging.LoggerGroups;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+
+/** Ties a connection to its application context, from before the first bean until the goodbye. */
+final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, SmartLifecycle {
+  private final ConfigurableApplicationContext context;
+  private final Connection connection;
+  private final StartupPeriod startup = new StartupPeriod();
+  private final BindingCollector collector;
+  private final RefreshScopedBeans refreshScoped;
+  private volatile ConfigUsage usage;
+  private volatile boolean isReady;
+  private volatile boolean isClosing;
+
+  GuardianLifecycle(ConfigurableApplicationContext context, Connection connection) {
+    this.context = context;
+    this.connection = connection;
+    collector = new BindingCollector(context.getBeanFactory(), connection.reads(), startup);
+    refreshScoped = new RefreshScopedBeans(context.getBeanFactory());
+  }
+
+  /** This is no auto-configuration, so that it also works in Spring Boot's test slices. */
+  void install() {
+    ConfigurableListableBeanFactory beanFactory = context.getBeanFactory();
+    beanFactory.registerSingleton("configGuardian", connection.guardian());
+    beanFactory.registerSingleton("configGuardianLifecycle", this);
+    beanFactory.addBeanPostProcessor(collector);
+    LiveResolver.install(beanFactory, collector);
+    context.addApplicationListener(this);
+    connection.reads().setScopedReader(refreshScoped::currentReader);
+    // So far, only the logging system has read the levels, and LogLevels updates it.
+    connection.reads().kept().removeIf(name -> PropertyNames.isAtOrBelow(name, LogLevels.PREFIX));
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    // The events of child contexts arrive here too.
+    if (event instanceof ApplicationStartedEvent started) {
+      if (started.getApplicationContext() == context) {
+        followChanges();
+      }
+    } else if (event instanceof ApplicationReadyEvent ready) {
+      isReady |= ready.getApplicationContext() == context;
+    } else if (event instanceof ContextClosedEvent closed) {
+      isClosing |= closed.getApplicationContext() == context;
+    }
+  }
+
+  private void followChanges() {
+    startup.markStarted();
+    connection.reads().markStarted();
+    Optional<LogLevels> logLevels = logLevels();
+    // Refresh-scoped beans come last, because they may read the others as they are created.
+    Supplier<List<PropertyBinding>> bindings =
+        () -> {
+          List<PropertyBinding> all = collector.bindings();
+          logLevels.ifPresent(all::add);
+          all.add(refreshScoped);
+          return all;
+        };
+    usage = new ConfigUsage(connection, bindings);
+    ChangeApplier applier = new ChangeApplier(context, connection, bindings, usage);
+    connection.guardian().integration().attach(connection.initialSnapshot(), applier);
+  }
+
+  private Optional<LogLevels> logLevels() {
+    String systemName = LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME;
+    String groupsName = LoggingApplicationListener.LOGGER_GROUPS_BEAN_NAME;
+    if (!context.containsBean(systemName) || !context.containsBean(groupsName)) {
+      return Optional.empty();
+    }
+    try (Trial initial = new Trial(context, connection.values())) {
+      LoggingSystem system = context.getBean(systemName, LoggingSystem.class);
+      return Optional.of(
+          new LogLevels(system, context.getBean(groupsName, LoggerGroups.class), initial));
+    }
+  }
+
+  Connection connection() {
+    return connection;
+  }
+
+  /** Is empty until the application has started. */
+  Optional<ConfigUsage> usage() {
+    return Optional.ofNullable(usage);
+  }
+
+  /** Stops last, so that the goodbye includes the requests that a graceful shutdown finishes. */
+  @Override
+  public int getPhase() {
+    return Integer.MIN_VALUE;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return true;
+  }
+
+  @Override
+  public void start() {}
+
+  /** A context can be stopped and started again, so only closing it ends the connection. */
+  @Override
+  public void stop() {
+    Guardian guardian = connection.guardian();
+    if (isClosing && isReady) {
+      guardian.close();
+    } else if (isClosing) {
+      guardian.abort();
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package invalid.configguardian.spring;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Attributes each read of a property to its reader. Unless the starter can update that reader, it
+ * must assume that the reader keeps the value until a restart.
+ */
+@SuppressWarnings("ThreadLocalUsage") // Each application has its own, and removes its entries.
+final class PropertyReads implements GuardianPropertySource.ReadListener {
+  /** Receives the reads of the current thread while it creates a bean. */
+  private static final class Creation {
+    final String beanName;
+    final BooleanSupplier isInProgress;
+    final PropertyNames reader;
+    final List<String> expectedReads = new ArrayList<>();
+
+    Creation(String beanName, BooleanSupplier isInProgress, PropertyNames reader) {
+      this.beanName = beanName;
+      this.isInProgress = isInProgress;
+      this.reader = reader;
+    }
+  }
+
+  private final PropertyNames kept = new PropertyNames();
+  private final ThreadLocal<Deque<Creation>> creations = new ThreadLocal<>();
+  private final AtomicInteger creationCount = new AtomicInteger();
+  private final ThreadLocal<List<String>> captured = new ThreadLocal<>();
+  private volatile Supplier<PropertyNames> scopedReader = () -> null;
+  private volatile boolean hasStarted;
+
+  /** The properties that need a restart. */
+  PropertyNames kept() {
+    return kept;
+  }
+
+  /** Takes a function that returns the reader for a scoped bean in creation, or else null. */
+  void setScopedReader(Supplier<PropertyNames> reader) {
+    scopedReader = reader;
+  }
+
+  void markStarted() {
+    hasStarted = true;
+  }
+
+  @Override
+  public void onRead(String name, boolean exists) {
+    List<String> capture = captured.get();
+    if (capture != null) {
+      capture.add(name);
+      return;
+    }
+    Creation creation = currentCreation();
+    if (creation != null && creation.expectedReads.remove(name)) {
+      return;
+    }
+    PropertyNames reader = creation == null ? scopedReader.get() : creation.reader;
+    if (reader != null) {
+      reader.add(name);
+    } else if (!kept.has(name) && !isInspection(exists)) {
+      kept.add(name);
+    }
+  }
+
+  /** Walking the stack is too slow for the thousands of missing names that a startup looks up. */
+  private boolean isInspection(boolean exists) {
+    return (exists || hasStarted) && Callers.isInspector();
+  }
+
+  /** Records that the bean in creation, if any, may keep values that it got from another bean. */
+  void onCopy(Predicate<String> copiedNames) {
+    Creation creation = currentCreation();
+    PropertyNames reader = creation == null ? scopedReader.get() : creation.reader;
+    if (reader != null) {
+      reader.include(copiedNames);
+    }
+  }
+
+  /** Returns the names that the action reads, without attributing them to anyone. */
+  List<String> capture(Runnable action) {
+    List<String> names = new ArrayList<>();
+    captured.set(names);
+    try {
+      action.run();
+      return names;
+    } finally {
+      captured.remove();
+    }
+  }
+
+  /** Ignores one read of each of the names by the bean in creation. */
+  void expect(String beanName, List<String> names) {
+    Creation creation = currentCreation();
+    if (creation != null && creation.beanName.equals(beanName)) {
+      creation.expectedReads.addAll(names);
+    }
+  }
+
+  /** Whether any thread is creating a singleton. It is fast enough for every use of a value. */
+  boolean isAnyBeanInCreation() {
+    return creationCount.get() > 0;
+  }
+
+  void beginCreation(String beanName, BooleanSupplier isInProgress, PropertyNames reader) {
+    if (creations.get() == null) {
+      creations.set(new ArrayDeque<>());
+    }
+    creations.get().push(new Creation(beanName, isInProgress, reader));
+    creationCount.incrementAndGet();
+  }
+
+  void endCreation(String beanName) {
+    Creation creation = currentCreation();
+    if (creation != null && creation.beanName.equals(beanName)) {
+      pop();
+    }
+  }
+
+  /** Spring does not announce a failed creation, so such entries are dropped here. */
+  private Creation currentCreation() {
+    for (Deque<Creation> stack = creations.get(); stack != null; stack = creations.get()) {
+      if (stack.element().isInProgress.getAsBoolean()) {
+        return stack.element();
+      }
+      pop();
+    }
+    return null;
+  }
+
+  private void pop() {
+    creations.get().pop();
+    creationCount.decrementAndGet();
+    if (creations.get().isEmpty()) {
+      creations.remove();
+    }
+  }
+}

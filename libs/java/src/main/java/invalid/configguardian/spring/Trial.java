@@ -1,0 +1,126 @@
+package invalid.configguardian.spring;
+
+import java.util.function.Supplier;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
+import org.springframework.boot.context.properties.ConstructorBound;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.PropertySources;
+
+/** A copy of the application's environment with new values, which the application cannot see. */
+final class Trial implements AutoCloseable {
+  private final ConfigurableApplicationContext application;
+  private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
+  private GenericApplicationContext scratch;
+  private PropertyNames reader;
+
+  Trial(ConfigurableApplicationContext application, PropertyValues values) {
+    this.application = application;
+    environment.setConversionService(application.getEnvironment().getConversionService());
+    copy(sourcesOf(application), values);
+    ConfigurationPropertySources.attach(environment);
+  }
+
+  /** Chooses as Spring Boot does: a placeholder configurer can add properties of its own. */
+  private static PropertySources sourcesOf(ConfigurableApplicationContext application) {
+    var configurers =
+        application.getBeansOfType(PropertySourcesPlaceholderConfigurer.class, false, false);
+    return configurers.size() == 1
+        ? configurers.values().iterator().next().getAppliedPropertySources()
+        : application.getEnvironment().getPropertySources();
+  }
+
+  private void copy(PropertySources sources, PropertyValues values) {
+    MutablePropertySources copies = environment.getPropertySources();
+    for (PropertySource<?> source : sources) {
+      if (source.getSource() instanceof ConfigurableEnvironment nested) {
+        copy(nested.getPropertySources(), values);
+      } else if (source instanceof GuardianPropertySource config) {
+        copies.addLast(config.with(values, this::onRead));
+      } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
+        copies.addLast(source);
+      }
+    }
+  }
+
+  private void onRead(String name, boolean exists) {
+    if (reader != null) {
+      reader.add(name);
+    }
+  }
+
+  ConfigurableEnvironment environment() {
+    return environment;
+  }
+
+  /** Runs the action, and adds the names that it looks up to the reader. */
+  <T> T recording(PropertyNames names, Supplier<T> action) {
+    reader = names;
+    try {
+      return action.get();
+    } finally {
+      reader = null;
+    }
+  }
+
+  /** Whether a source with a higher precedence, such as a variable, hides the changed property. */
+  boolean isHidden(PropertyChange change) {
+    ConfigurationPropertyName name = ConfigurationPropertyName.adapt(change.name(), '.');
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+      if (source.getUnderlyingSource() instanceof GuardianPropertySource config
+          && config.key().equals(change.key())) {
+        return false;
+      }
+      if (source.getConfigurationProperty(name) != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Binds and validates a new instance. No other post-processor or callback runs on it. */
+  Object bind(String beanName, PropertiesClass properties) {
+    GenericApplicationContext context = scratchContext();
+    if (properties.isConstructorBound()) {
+      return ConstructorBound.from(context, beanName, properties.type());
+    }
+    return context
+        .getBean(
+            ConfigurationPropertiesBindingPostProcessor.BEAN_NAME,
+            ConfigurationPropertiesBindingPostProcessor.class)
+        .postProcessBeforeInitialization(BeanUtils.instantiateClass(properties.type()), beanName);
+  }
+
+  /** With only a parent bean factory, it finds the application's converters but sends no events. */
+  private GenericApplicationContext scratchContext() {
+    if (scratch == null) {
+      ConfigurableListableBeanFactory parent = application.getBeanFactory();
+      scratch = new GenericApplicationContext();
+      scratch.setEnvironment(environment);
+      scratch.setClassLoader(application.getClassLoader());
+      scratch.getBeanFactory().setParentBeanFactory(parent);
+      scratch.getBeanFactory().setConversionService(parent.getConversionService());
+      scratch.getBeanFactory().addPropertyEditorRegistrar(parent::copyRegisteredEditorsTo);
+      ConfigurationPropertiesBindingPostProcessor.register(scratch);
+      scratch.refresh();
+    }
+    return scratch;
+  }
+
+  @Override
+  public void close() {
+    if (scratch != null) {
+      scratch.close();
+    }
+  }
+}

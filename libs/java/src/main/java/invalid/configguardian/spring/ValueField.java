@@ -1,0 +1,60 @@
+package invalid.configguardian.spring;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import org.springframework.beans.factory.config.BeanExpressionContext;
+import org.springframework.beans.factory.config.BeanExpressionResolver;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.util.ReflectionUtils;
+
+/** A field with {@code @Value}. */
+final class ValueField implements PropertyBinding {
+  private final ConfigurableListableBeanFactory beanFactory;
+  private final Object bean;
+  private final Field field;
+  private final String expression;
+  private final PropertyNames names = new PropertyNames();
+
+  ValueField(
+      ConfigurableListableBeanFactory beanFactory,
+      Object bean,
+      Field field,
+      String expression,
+      List<String> readNames) {
+    this.beanFactory = beanFactory;
+    this.bean = bean;
+    this.field = field;
+    this.expression = expression;
+    readNames.forEach(names::add);
+    ReflectionUtils.makeAccessible(field);
+  }
+
+  @Override
+  public String description() {
+    return field.getDeclaringClass().getSimpleName() + "." + field.getName();
+  }
+
+  @Override
+  public boolean dependsOn(String name) {
+    return names.covers(name);
+  }
+
+  @Override
+  public Runnable prepare(Trial trial) {
+    String text =
+        trial.recording(names, () -> trial.environment().resolveRequiredPlaceholders(expression));
+    Object value =
+        beanFactory
+            .getTypeConverter()
+            .convertIfNecessary(evaluate(text), field.getType(), new TypeDescriptor(field));
+    return () -> ReflectionUtils.setField(field, bean, value);
+  }
+
+  private Object evaluate(String text) {
+    BeanExpressionResolver resolver = beanFactory.getBeanExpressionResolver();
+    return resolver == null
+        ? text
+        : resolver.evaluate(text, new BeanExpressionContext(beanFactory, null));
+  }
+}

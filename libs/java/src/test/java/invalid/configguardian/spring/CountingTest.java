@@ -1,0 +1,131 @@
+package invalid.configguardian.spring;
+
+import static invalid.configguardian.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.test.web.client.match.MockRestRequestMatchers.anything;
+import static org.springframework.test.web.client.response.MockRestResponseCreators.withException;
+import static org.springframework.test.web.client.response.MockRestResponseCreators.withStatus;
+
+import invalid.configguardian.Guardian;
+import invalid.configguardian.internal.Json;
+import invalid.configguardian.testing.FakeNode;
+import io.micrometer.observation.ObservationRegistry;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.reactive.HttpHandler;
+import org.springframework.mock.env.MockEnvironment;
+import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
+import org.springframework.mock.http.server.reactive.MockServerHttpResponse;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.web.client.MockRestServiceServer;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestTemplate;
+import reactor.core.publisher.Mono;
+
+class CountingTest {
+  private final FakeNode node = new FakeNode(Map.of("shop", "{}"));
+  private Guardian guardian;
+  private RequestCounter counter;
+
+  @BeforeEach
+  void connect() {
+    guardian = Guardian.connect(it -> it.urls(node.url()).apiKey(FakeNode.API_KEY).app("shop"));
+    counter = new RequestCounter(guardian, new MockEnvironment());
+    node.offer(Map.of("shop", "{\"a\": 1}"));
+    eventually(() -> assertThat(node.reports("health")).isNotEmpty());
+  }
+
+  @AfterEach
+  void close() {
+    guardian.close();
+    node.close();
+  }
+
+  private void assertCounts(String signal, int all, int bad) {
+    Json expected = Json.parse("{\"all\": %d, \"bad\": %d}".formatted(all, bad));
+    eventually(() -> assertThat(reported("counters", "since", signal)).isEqualTo(expected));
+  }
+
+  private Json reported(String... path) {
+    Json value = node.lastReport("health");
+    for (String field : path) {
+      value = value instanceof Json.Obj object ? object.fields().get(field) : null;
+    }
+    return value;
+  }
+
+  private MockHttpServletRequest serve(String path, FilterChain chain)
+      throws IOException, ServletException {
+    MockHttpServletRequest request = new MockHttpServletRequest("GET", path);
+    request.setAsyncSupported(true);
+    new CountingFilter(counter).doFilter(request, new MockHttpServletResponse(), chain);
+    return request;
+  }
+
+  @Test
+  void countsServletResponsesExceptThoseOfActuator() throws Exception {
+    IOException failure = new IOException();
+    serve("/actuator/health/liveness", (request, response) -> {});
+    serve("/actuator/metrics", (request, response) -> {});
+    serve("/actuators", (request, response) -> {});
+    serve("/", (request, response) -> ((HttpServletResponse) response).sendError(404));
+    serve("/", (request, response) -> request.startAsync(request, response))
+        .getAsyncContext()
+        .complete();
+    assertThatThrownBy(
+            () ->
+                serve(
+                    "/",
+                    (request, response) -> {
+                      throw failure;
+                    }))
+        .isSameAs(failure);
+
+    assertCounts("responses", 4, 1);
+    assertCounts("refusals", 3, 1);
+  }
+
+  @Test
+  void countsACanceledReactiveResponseAsGoodOnlyIfItHasBegun() {
+    serveAndCancel((request, response) -> Mono.empty());
+    serveAndCancel((request, response) -> response.setComplete().then(Mono.never()));
+    serveAndCancel((request, response) -> Mono.never());
+    serveAndCancel((request, response) -> Mono.error(new IllegalStateException()));
+
+    assertCounts("responses", 4, 2);
+  }
+
+  private void serveAndCancel(HttpHandler handler) {
+    new CountingHttpHandler(handler, counter)
+        .handle(MockServerHttpRequest.get("/").build(), new MockServerHttpResponse())
+        .onErrorComplete()
+        .subscribe()
+        .dispose();
+  }
+
+  @Test
+  void countsOutgoingCallsByTheirStatus() {
+    ObservationRegistry registry = ObservationRegistry.create();
+    registry.observationConfig().observationHandler(new CallCounter(guardian));
+    RestTemplate client = new RestTemplate();
+    client.setObservationRegistry(registry);
+    MockRestServiceServer server = MockRestServiceServer.createServer(client);
+    server.expect(anything()).andRespond(withStatus(HttpStatus.NOT_FOUND));
+    server.expect(anything()).andRespond(withStatus(HttpStatus.UNAUTHORIZED));
+    server.expect(anything()).andRespond(withException(new IOException()));
+    for (int call = 0; call < 3; call++) {
+      assertThatThrownBy(() -> client.delete("/orders")).isInstanceOf(RestClientException.class);
+    }
+
+    assertCounts("calls", 3, 2);
+  }
+}

@@ -1,0 +1,283 @@
+package invalid.configguardian.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import invalid.configguardian.Integration.Use;
+import invalid.configguardian.Live;
+import jakarta.annotation.PostConstruct;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+
+class PendingRestartsTest {
+  static class Sized {
+    private int size;
+
+    public int getSize() {
+      return size;
+    }
+
+    public void setSize(int size) {
+      this.size = size;
+    }
+  }
+
+  @ConfigurationProperties("injected")
+  record Injected(int size, List<String> hosts) {}
+
+  @ConfigurationProperties("injected.nested")
+  record Nested(int size) {}
+
+  @ConfigurationProperties("copied-record")
+  record CopiedRecord(int size) {}
+
+  @ConfigurationProperties("listened")
+  record Listened(int size) {}
+
+  @ConfigurationProperties("copied-bean")
+  static class CopiedBean extends Sized {}
+
+  @ConfigurationProperties("modified")
+  static class Modified extends Sized {}
+
+  @ConfigurationProperties("final-method")
+  static class FinalMethod extends Sized {
+    final int twice() {
+      return 2 * getSize();
+    }
+  }
+
+  @ConfigurationProperties("callback")
+  static class Callback extends Sized {
+    static final AtomicInteger CALLS = new AtomicInteger();
+
+    @PostConstruct
+    void initialize() {
+      CALLS.incrementAndGet();
+    }
+  }
+
+  @ConfigurationProperties("global")
+  static class Global {
+    static int size;
+
+    public void setSize(int value) {
+      size = value;
+    }
+  }
+
+  static class Service {
+    final Live<Nested> nested;
+    final Live<CopiedRecord> copiedRecord;
+    final CopiedBean copiedBean;
+    final List<Object> copies;
+
+    @Value("${twice.size:0}")
+    int twice;
+
+    @Value("#{${expression.size:0} + 1}")
+    int expression;
+
+    Service(
+        Injected injected,
+        Live<Injected> alsoLive,
+        Live<Nested> nested,
+        Live<CopiedRecord> copiedRecord,
+        Live<Listened> listened,
+        CopiedBean copiedBean,
+        Modified modified,
+        Environment environment,
+        @Value("${parameter.size:0}") int parameter,
+        @Value("${twice.size:0}") int twice) {
+      this.nested = nested;
+      this.copiedRecord = copiedRecord;
+      this.copiedBean = copiedBean;
+      copies =
+          List.of(
+              injected,
+              alsoLive,
+              copiedRecord.get().size(),
+              listened.get().size(),
+              copiedBean.getSize(),
+              environment.getProperty("environment.size", "0"),
+              parameter,
+              twice);
+      listened.onChange((before, after) -> {});
+      modified.setSize(42);
+    }
+  }
+
+  static class Initialized {
+    @Value("${initialized.size:0}")
+    int size;
+
+    @PostConstruct
+    void connect() {}
+  }
+
+  static class Holder {
+    @Value("${holder.size:0}")
+    private int size;
+
+    int getSize() {
+      return size;
+    }
+  }
+
+  @AutoConfigurationPackage
+  @EnableConfigurationProperties({
+    Injected.class,
+    Nested.class,
+    CopiedRecord.class,
+    Listened.class,
+    CopiedBean.class,
+    Modified.class,
+    FinalMethod.class,
+    Callback.class,
+    Global.class,
+    TaskExecutionProperties.class
+  })
+  @Import({Service.class, Initialized.class, Holder.class})
+  static class Application {
+    @Bean
+    @ConfigurationProperties("pool")
+    Sized pool() {
+      return new Sized();
+    }
+
+    @Bean
+    @ConditionalOnProperty("condition.size")
+    Object conditional() {
+      return new Object();
+    }
+
+    @Bean
+    @Lazy
+    StringBuilder lazy(@Value("${lazy.size:0}") String size) {
+      return new StringBuilder(size);
+    }
+  }
+
+  private static TestApplication app;
+
+  @BeforeAll
+  static void start() {
+    app = TestApplication.start(Application.class, "{}");
+  }
+
+  @AfterAll
+  static void stop() {
+    app.close();
+  }
+
+  @AfterEach
+  void undo() {
+    app.set("{}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "injected.size",
+        "injected.hosts[0]",
+        "copiedRecord.size",
+        "copied-bean.size",
+        "modified.size",
+        "final-method.size",
+        "callback.size",
+        "global.size",
+        "pool.size",
+        "parameter.size",
+        "twice.size",
+        "expression.size",
+        "initialized.size",
+        "holder.size",
+        "environment.size",
+        "condition.size",
+        "spring.task.execution.pool.core-size",
+        "spring.profiles.group.prod"
+      })
+  void isPendingUntilAnUndoIfTheOldValueMayBeInUse(String name) {
+    app.set("{'listened.size': 1, '" + name + "': 7}");
+    readLiveValues();
+    assertThat(app.use()).isEqualTo(Use.PENDING);
+
+    app.set("{'listened.size': 1}");
+    readLiveValues();
+    assertThat(app.use()).isNotEqualTo(Use.PENDING);
+  }
+
+  /** Later reads must not hide the copy that a constructor made. */
+  private static void readLiveValues() {
+    Service service = app.bean(Service.class);
+    assertThat(service.copiedRecord.get().size() + service.copiedBean.getSize()).isNotNegative();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"listened.size", "injected.nested.size"})
+  void isLiveBesidePropertiesThatNeedARestart(String name) {
+    app.set("{'" + name + "': 7}");
+
+    assertThat(app.bean(Service.class).nested.get()).isNotNull();
+    assertThat(app.use()).isEqualTo(Use.LIVE);
+  }
+
+  @Test
+  void followsTheValueThatALazyBeanWasCreatedWith() {
+    app.set("application", "{'lazy.size': 7}");
+    assertThat(app.use("application")).isEqualTo(Use.UNREAD);
+
+    assertThat(app.bean(StringBuilder.class)).hasToString("7");
+    app.set("application", "{}");
+    assertThat(app.use("application")).isEqualTo(Use.PENDING);
+  }
+
+  @Test
+  void leavesBeansAloneThatACopyWouldDamage() {
+    app.set("{'callback.size': 7, 'global.size': 7, 'modified.size': 7, 'final-method.size': 7}");
+
+    assertThat(Callback.CALLS).hasValue(1);
+    assertThat(Global.size).isZero();
+    assertThat(app.bean(Modified.class).getSize()).isEqualTo(42);
+    assertThat(app.bean(FinalMethod.class)).isExactlyInstanceOf(FinalMethod.class);
+  }
+
+  @Test
+  void rejectsAValueThatWouldFailTheNextStart() {
+    app.set("{'spring.task.execution.pool.core-size': 'many', 'injected.nested.size': 7}");
+
+    assertThat(app.bean(Service.class).nested.get().size()).isZero();
+  }
+
+  @Test
+  void appliesNothingWhileALibraryWrapsTheSources() {
+    MutablePropertySources sources = app.context().getEnvironment().getPropertySources();
+    PropertySource<?> original = sources.get("guardian:shop");
+    sources.replace("guardian:shop", new MapPropertySource("guardian:shop", Map.of()));
+    app.set("{'injected.nested.size': 7}");
+
+    assertThat(app.bean(Service.class).nested.get().size()).isZero();
+    assertThat(app.use()).isEqualTo(Use.PENDING);
+    app.set("{}");
+    sources.replace("guardian:shop", original);
+  }
+}

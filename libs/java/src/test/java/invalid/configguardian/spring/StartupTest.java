@@ -1,0 +1,115 @@
+package invalid.configguardian.spring;
+
+import static invalid.configguardian.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import invalid.configguardian.Guardian;
+import invalid.configguardian.Live;
+import invalid.configguardian.testing.FakeNode;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+@ExtendWith(OutputCaptureExtension.class)
+class StartupTest {
+  @ConfigurationProperties("db")
+  record Database(int port) {}
+
+  @EnableConfigurationProperties(Database.class)
+  static class Application {
+    final Live<Database> database;
+    final int retries;
+
+    Application(Live<Database> database, @Value("${retries:0}") int retries) {
+      this.database = database;
+      this.retries = retries;
+    }
+  }
+
+  record Unregistered(Live<Database> database) {}
+
+  @Test
+  void startsWithLocalPropertiesIfTheImportIsOptional() {
+    String[] arguments = {"--spring.config.import=optional:guardian:", "--cg.url=", "--db.port=5"};
+    try (ConfigurableApplicationContext context =
+        TestApplication.application(Application.class).run(arguments)) {
+      assertThat(context.getBean(Application.class).database.get().port()).isEqualTo(5);
+      assertThat(context.getBean(Guardian.class)).isNotNull();
+    }
+  }
+
+  @Test
+  void failsWithoutAUrlIfTheImportIsRequired() {
+    assertThatThrownBy(
+            () ->
+                TestApplication.application(Application.class)
+                    .run("--spring.config.import=guardian:", "--cg.url="))
+        .hasMessageContaining("CG_URL");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db.port, db.port: NumberFormatException",
+    "retries, ${retries:0} is not a valid int"
+  })
+  void reportsAnInvalidPropertyWithoutItsValue(String name, String reason, CapturedOutput output) {
+    assertThatThrownBy(() -> TestApplication.start(Application.class, "{'" + name + "': 'sesame'}"))
+        .isInstanceOf(RuntimeException.class);
+
+    assertThat(output.getAll()).contains(reason).doesNotContain("sesame");
+  }
+
+  private static String[] argumentsFor(FakeNode node) {
+    return new String[] {
+      "--spring.config.import=guardian:" + node.url(),
+      "--spring.application.name=shop",
+      "--spring.profiles.active=eu",
+      "--cg.api-key=" + FakeNode.API_KEY
+    };
+  }
+
+  @Test
+  void startsWithACandidateAndSaysGoodbyeWhenTheContextCloses() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{\"db.port\": 1}"))) {
+      node.offer(Map.of("shop-eu", "{\"db.port\": 2}"));
+      try (ConfigurableApplicationContext context =
+          TestApplication.application(Application.class).run(argumentsFor(node))) {
+        Live<Database> database = context.getBean(Application.class).database;
+        assertThat(database.get().port()).isEqualTo(2);
+
+        context.stop();
+        context.start();
+        node.withdraw();
+        eventually(() -> assertThat(database.get().port()).isEqualTo(1));
+      }
+      assertThat(node.lastReport("applied").toString()).contains("\"leaving\":true");
+    }
+  }
+
+  @Test
+  void disconnectsWithoutAGoodbyeIfTheStartFails() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{\"db.port\": \"x\"}"))) {
+      assertThatThrownBy(
+              () -> TestApplication.application(Application.class).run(argumentsFor(node)))
+          .isInstanceOf(RuntimeException.class);
+
+      eventually(() -> assertThat(node.openConnectionCount()).isZero());
+      assertThat(node.reports("applied").toString()).doesNotContain("leaving");
+    }
+  }
+
+  @Test
+  void explainsALiveWithoutAPropertiesBean() {
+    assertThatThrownBy(() -> TestApplication.start(Unregistered.class, "{}"))
+        .hasStackTraceContaining("@EnableConfigurationProperties");
+  }
+}
