@@ -66,6 +66,7 @@ import { suspensionSteps } from './golden-suspension-steps';
 import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
 import { shareSteps } from './golden-share-steps';
+import { sharedRolloutSteps } from './golden-shared-rollout-steps';
 
 const user = (userId: string, email = `${userId}@example.com`, isAdmin = false) => ({
   userId,
@@ -437,4 +438,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...teamAndCopySteps,
   ...shareSteps,
   ...delegationSteps,
+  ...sharedRolloutSteps,
 ];

@@ -96,6 +96,14 @@ it("shows the source's change in the consumer's history, where only its author c
     source: { projectId: platform.id, version: 2 },
   });
   expect((await inShop('get', `configs/pool?at=${linked.updatedAt}`)).body.source).toMatchObject({ version: 1 });
+  const byAuthor = `/v1/activity?actorId=${platformAdmin.userId}`;
+  expect((await itemsOf(world.as(shopAdmin, 'get', `${byAuthor}&projectId=${shop.id}`)))[0]).toMatchObject({
+    index: changed.modIndex,
+    items: [{ projectId: shop.id, key: 'pool' }],
+  });
+  expect(await itemsOf(world.asAdmin('get', `${byAuthor}&index=${changed.modIndex}`))).toMatchObject([
+    { items: [{ projectId: platform.id }] },
+  ]);
 
   const undoPath = `/v1/activity/${changed.modIndex}/undo`;
   expectProblem(await world.as(shopAdmin, 'post', undoPath), 409, 'config-linked');

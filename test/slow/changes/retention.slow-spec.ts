@@ -13,6 +13,7 @@ import { ChangeRequests } from '../../support/changes/change-requests';
 import { queryOnce, temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { aMigratedDatabase, openedDataSource } from '../../support/storage/persisted-node';
 import { expectProblem } from '../../support/http/problem';
+import { aConsumer } from '../../support/delivery/linked-projects';
 import { longStages, Rollouts } from '../../support/delivery/rollouts';
 import { downloadBackup, tablesContaining } from '../../support/storage/stored-values';
 import { replace, ValueChanges } from '../../support/changes/value-changes';
@@ -456,6 +457,23 @@ describe.each(sample)('retention with CONSENSUS=%s', (engine) => {
     } finally {
       await restored.close();
     }
+  });
+
+  it('reports the source of an erased copy, and a copy whose source is pruned', async () => {
+    const password = unique('leaked-in-links');
+    const key = menu.path.split('/').at(-1) ?? '';
+    const consumer = await aConsumer(world, menu.project, key);
+    await write({ password, n: 2 }, { password, n: 3 }, { n: 4 });
+    await prune(2);
+    const copyErasure = post(`/v1/projects/${consumer.id}/configs/${key}/erasures`, { versions: [3], dryRun: true });
+    const responses = [await copyErasure.expect(200), await erase([3]).expect(200)];
+    expect(responses.map(({ body }) => body.remainingCopies)).toMatchObject([
+      [
+        { projectId: consumer.id, version: 2 },
+        { projectId: menu.project.id, version: 3 },
+      ],
+      [{ projectId: consumer.id, version: 2 }],
+    ]);
   });
 
   it('erases a shared version in current and former consumers, and restores their links from a backup', async () => {

@@ -58,10 +58,16 @@ const limitToNearest = (index: string): string => `ORDER BY abs(${index} - (
     SELECT min(mod_index) FROM config_revisions WHERE project_id = $1 AND key = $2 AND version = ANY ($3)
   )) LIMIT ${maxRowsPerTable}`;
 
+/** A linked copy is erased with its source, so it is reported only if that is pruned and not among the erased versions. */
+const isCoveredBySource = `EXISTS (
+    SELECT FROM config_revisions AS source
+    WHERE searched.source_project_id = $1 AND source.project_id = $1 AND source.key = $2
+      AND source.version = searched.source_version AND (source.content IS NOT NULL OR source.version = ANY ($3)))`;
+
 const versionsSql = `SELECT project_id AS "projectId", version, ${matchColumn('content')} FROM (
-    SELECT project_id, version, content FROM config_revisions
+    SELECT project_id, version, content FROM config_revisions AS searched
     WHERE project_id = ANY ($4) AND key = $2 AND content IS NOT NULL AND NOT (project_id = $1 AND version = ANY ($3))
-      AND source_project_id IS DISTINCT FROM $1 -- The linked copies of a version are erased with it.
+      AND NOT ${isCoveredBySource}
     ${limitToNearest('mod_index')}
   ) AS revision`;
 

@@ -7,13 +7,20 @@ import {
   openChangeRequest,
   openChangeRequestV2,
 } from '../../changes/change-requests/commands/open-change-request.command';
+import { openRotation } from '../../changes/change-requests/commands/open-rotation.command';
 import { restoreProjectV2 } from '../../changes/change-requests/commands/restore-project.command';
 import type { ChangeRequestInput } from '../../changes/change-requests/rules/write-change-request.rules';
+import type { ApplyChangeset } from '../../changes/changesets/changeset-payload';
 import type { ChangesetItem } from '../../changes/changesets/changeset.rules';
 import { applyChangeset, expireChanges } from '../../changes/changesets/commands/apply-changeset.command';
 import { eraseVersionsAndCopies } from '../../changes/retention/commands/erase-copies.command';
-import { finishRollout } from '../../delivery/rollouts/commands/conduct-rollout.command';
+import { finishRollout, updateRollout } from '../../delivery/rollouts/commands/conduct-rollout.command';
+import { startRotation } from '../../delivery/rollouts/commands/roll-out-rotation.command';
 import { startRollout } from '../../delivery/rollouts/commands/start-rollout.command';
+import { hasLostLinks } from '../../delivery/rollouts/rule/consumers.rules';
+import { newApp } from '../../delivery/rollouts/rule/cuts.rules';
+import { appsOf } from '../../delivery/rollouts/rule/progress.rules';
+import type { AppProgress } from '../../delivery/rollouts/rule/progress.rules';
 import { deleteConfig } from '../configs/commands/delete-config.command';
 import { rollbackConfig } from '../configs/commands/rollback-config.command';
 import { updateConfig } from '../configs/commands/update-config.command';
@@ -24,6 +31,8 @@ import { impactVisibilityFor } from '../configs/schema-changes/impact-visibility
 import { configTombstones } from '../configs/tables/configs.table';
 import { hasHadSharedSecrets } from '../secret-values/secret.rules';
 import { deleteSecret } from '../secrets/commands/delete-secret.command';
+import type { RolloutEntity } from '../write-gate/tables/rollout.entity';
+import { rollouts } from '../write-gate/tables/rollouts.table';
 import { shareConfig } from './commands/share-config.command';
 import { unlinkConfig } from './commands/unlink-config.command';
 import { unshareConfig } from './commands/unshare-config.command';
@@ -46,6 +55,18 @@ function changeTemporarily(...items: readonly ChangesetItem[]): void {
   shares.machine.run(openChangeRequest, aRequest(items, inTheFuture), root);
   shares.machine.run(applyChangeset, { ...shares.changeset(...items), changesetId: 'request', request: 'now' }, root);
 }
+
+const stages = '[{"percent":100,"seconds":1}]';
+
+/** Starts the rollout of the change request `request`, and returns the changeset that finishes it. */
+function startRolloutOf(item: ChangesetItem, apps: readonly AppProgress[] = []): ApplyChangeset {
+  shares.machine.run(openChangeRequestV2, { ...aRequest([item]), stages }, root);
+  const changeset = { ...shares.changeset(item), changesetId: 'request' };
+  shares.machine.run(startRollout, { ...changeset, request: 'now', apps }, root);
+  return changeset;
+}
+
+const currentRollout = (): RolloutEntity => shares.machine.state.of(rollouts).get('request')!;
 
 /** Returns the project and the keys of each notification that listeners get from now on. */
 function recordNotifications(): readonly string[] {
@@ -249,15 +270,30 @@ describe('linking', () => {
     const third = shares.addProject('p3');
     shares.shareAndLink(third);
     shares.share();
-    const items = [shares.update(owner, '2')];
-    shares.machine.run(openChangeRequestV2, { ...aRequest(items), stages: '[{"percent":100,"seconds":1}]' }, root);
-    const changeset = { ...shares.changeset(...items), changesetId: 'request' };
-    shares.machine.run(startRollout, { ...changeset, request: 'now', apps: [] }, root);
+    const changeset = startRolloutOf(shares.update(owner, '2'));
     const judged = { requestId: 'request', modIndex: shares.machine.index };
     expect(shares.link()).toMatch(/^rollout-running/);
     shares.machine.run(finishRollout, { ...changeset, judged });
     expect(shares.config(third)).toMatchObject({ content: '2', updatedBy: 'root' });
     expect(shares.link()).toBe('applied');
+  });
+
+  it("waits for the rollout of the source's secret", () => {
+    shares.putSecret(owner, 'token', 'shared');
+    shares.try(updateConfig, shares.update(owner, withSecret));
+    shares.share();
+    const rotation = { projectId: owner, name: 'token', sealed: 'a~next', note: null, keepPrevious: false };
+    shares.machine.run(openRotation, { ...rotation, requestId: 'request', stages }, root);
+    const start = { requestId: 'request', isDue: false, checkedIndex: shares.machine.index, apps: [] };
+    shares.machine.run(startRotation, start, root);
+    expect(shares.link()).toMatch(/^rollout-running/);
+  });
+
+  it("waits for a rollout of the consumer's own config", () => {
+    shares.share();
+    shares.create(consumer, key, '1');
+    startRolloutOf(shares.update(consumer, '2'));
+    expect(shares.link({ isSameValue: true })).toMatch(/^rollout-running/);
   });
 
   it('needs a permanent config: one that was created temporarily cannot be shared', () => {
@@ -266,6 +302,27 @@ describe('linking', () => {
     expect(shares.share(consumer, 'trial')).toMatch(/^link-conflict/);
     expect(shares.share(consumer, key)).toBe('applied');
   });
+});
+
+it('a rollout continues without a consumer that is deleted, and still writes its copy', () => {
+  const third = shares.addProject('p3');
+  shares.shareAndLink().shareAndLink(third);
+  const apps = ['web', 'p2:web', 'p3:web'].map(newApp);
+  const changeset = startRolloutOf(shares.update(owner, '2'), apps);
+  const judged = () => ({ requestId: 'request', modIndex: currentRollout().modIndex });
+  const { state } = shares.machine;
+  expect(hasLostLinks(state, currentRollout())).toBe(false);
+
+  expect(shares.try(deleteProjectV3, { projectId: consumer, ifMatch: null })).toBe('applied');
+  expect(hasLostLinks(state, currentRollout())).toBe(true);
+  shares.machine.run(updateRollout, { ...judged(), apps, step: 'note' });
+  expect(hasLostLinks(state, currentRollout())).toBe(false);
+  expect(currentRollout().state).toBe('running');
+  expect(appsOf(currentRollout()).map(({ app }) => app)).toEqual(['web', 'p3:web']);
+
+  shares.machine.run(finishRollout, { ...changeset, judged: judged() });
+  expect(shares.try(restoreProjectV2, { projectId: consumer })).toBe('applied');
+  expect([consumer, third].map((projectId) => served(projectId))).toEqual(['2', '2']);
 });
 
 describe('one log entry', () => {

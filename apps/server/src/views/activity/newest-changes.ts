@@ -40,6 +40,14 @@ const newestRolloutsByActorSql = `SELECT project.id AS "projectId", newest.index
       ORDER BY index DESC LIMIT $4
   ) AS newest`;
 
+/** The audit record of a copy's change names the owner's project, so the consumer's own records lack it. */
+const newestCopiesByActorSql = `SELECT min(project.id) AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
+    SELECT mod_index FROM config_revisions
+      WHERE project_id = project.id AND source_project_id IS NOT NULL AND mod_index > $2 AND mod_index < $3 AND created_by = $5
+      GROUP BY mod_index ORDER BY mod_index DESC LIMIT $4
+  ) AS newest
+  GROUP BY newest.mod_index ORDER BY newest.mod_index DESC LIMIT $4`;
+
 const revisionsOfKeySql = `SELECT mod_index FROM config_revisions
   WHERE project_id = project.id AND key = $5 AND mod_index > $2 AND mod_index < $3 AND ($6::text IS NULL OR created_by = $6)`;
 
@@ -89,7 +97,10 @@ export async function findNewestChanges(
   if (actorId !== undefined) {
     const direct = await find(newestByActorSql, projectIds, limit, actorId);
     const rolledOut = await find(newestRolloutsByActorSql, projectIds, limit, actorId);
-    return [...direct, ...rolledOut].sort((a, b) => b.index - a.index).slice(0, limit);
+    const copied = await find(newestCopiesByActorSql, projectIds, limit, actorId);
+    // A change that is found both in its source and in a copy keeps the location of the source.
+    const byIndex = new Map([...copied, ...direct, ...rolledOut].map((location) => [location.index, location]));
+    return [...byIndex.values()].sort((a, b) => b.index - a.index).slice(0, limit);
   }
   let candidateIds = projectIds;
   if (projectIds.length > limit) {
