@@ -1,6 +1,9 @@
 import { chmodSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { JsonText, jsonText } from '@config-guardian/values';
+import { maxEnvironments } from '../../apps/server/src/access/projects/environment.rules';
+import { maxTeamRoles } from '../../apps/server/src/access/teams/commands/set-team-role.command';
+import { maxCopiedRoles } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
 import {
   maxCopiedBytesPerEntry,
   maxCopiesPerEntry,
@@ -152,6 +155,33 @@ const sharedWrites =
     };
   };
 
+/**
+ * Copies a project with the most environments and roles. Team roles cost the most, because each one rebuilds the cached
+ * list of its project.
+ */
+const largestProjectCopy: Case = async ({ client, projectId }) => {
+  const path = `/v1/projects/${projectId}`;
+  const addEnvironments = async (prefix: string, count: number): Promise<void> => {
+    for (let n = 0; n < count; n++) {
+      const { id } = await client.ok('POST', `${path}/environments`, { name: `${prefix}-${n}` });
+      await client.ok('PUT', `/v1/projects/${id}/protection`, { approvals: 1 });
+    }
+  };
+  // An environment gets the roles that its base project has when it is created.
+  const countWithRoles = Math.floor(maxCopiedRoles / maxTeamRoles) - 1;
+  await addEnvironments('without-roles', maxEnvironments - countWithRoles);
+  for (let n = 0; n < maxTeamRoles; n++) {
+    const { id: teamId } = await client.ok('POST', '/v1/teams', { name: `team-${n}` });
+    await client.ok('POST', `${path}/team-roles`, { teamId, role: 'editor' });
+  }
+  await addEnvironments('with-roles', countWithRoles);
+  return async () => {
+    const body = { name: 'copy', like: projectId };
+    const { environments } = await client.ok<{ environments: unknown[] }>('POST', '/v1/projects', body);
+    return `1 project, ${environments.length} environments`;
+  };
+};
+
 const cases: Readonly<Record<string, Case>> = {
   '10 addresses, as a baseline': addresses(10),
   '4,000 addresses': addresses(4_000),
@@ -179,6 +209,7 @@ const cases: Readonly<Record<string, Case>> = {
   'a secret in 16 configs of 1 MB': rotations(16, 1_000_000, 2),
   '200 copies of 84 kB': sharedWrites(maxCopiesPerEntry),
   '16 copies of 1 MB': sharedWrites(16),
+  'a project like one with 2,000 roles': largestProjectCopy,
   'undo of 3 times 64,000 addresses': undoBelowTemporaryChanges(3, 64_000),
 };
 

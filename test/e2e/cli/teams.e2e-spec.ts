@@ -63,3 +63,17 @@ it('sets up teams and a template twice, and lets a developer start a protected s
   expect(await shell.cg('team', 'remove', developers, developer.email)).toMatchObject({ code: 0 });
   expect(await cgAs(developer, 'project', 'list')).toMatchObject({ code: 0, out: '' });
 });
+
+it('never claims that a user has lost a role that they keep through a team', async () => {
+  const [project, team, { email }] = [(await world.aProject()).name, unique('dev'), await world.aUser()];
+  await shell.cg('team', 'create', team);
+  await shell.cg('team', 'add', team, email);
+  await shell.cg('role', 'give', `team:${team}`, 'admin', '-p', project);
+
+  const taken = await shell.cg('role', 'take', email, '-p', project);
+  const given = await shell.cg('role', 'give', email, 'viewer', '-p', project);
+  expect({ taken, given }).toMatchObject({
+    taken: { code: 2, err: like(new RegExp(`has no direct role .* through these teams: ${team}\\.`)) },
+    given: { code: 0, err: like(new RegExp(`is still admin of ${project} through the team ${team}\\.`)) },
+  });
+});

@@ -68,7 +68,9 @@ const giveCommand = (): Command =>
               ? await api.change<Role>('PATCH', `${rolesPath(target)}/${previous.userId}`, { role })
               : await api.change<Role>('POST', rolesPath(target), { email, role });
             out.message(`${email} is now ${role} of ${label}${previous ? ` (was ${previous.role})` : ''}.`);
-            const higher = previous && higherRoleOf(previous);
+            // Only the member list reports higher roles, and it omits users without a direct role.
+            const member = previous ?? (await fetchRole(api, target, email));
+            const higher = member && higherRoleOf(member);
             if (higher && roleNames.indexOf(higher.role) > roleNames.indexOf(granted.role))
               out.message(`${email} is still ${higher.role} of ${label} through ${higher.source}.`);
             return granted;
@@ -131,13 +133,13 @@ const takeCommand = (): Command =>
         const { api, out, currentProject } = context;
         const project = await currentProject();
         const current = await findRole(api, project, email);
-        if (!current)
-          return abortCommand(
-            'failed',
-            `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`,
-          );
+        const teamNames = (await listTeamRoles(api, project)).map((row) => row.teamName).join(', ');
+        const teamNotice = teamNames && `${email} keeps any role that they have through these teams: ${teamNames}.`;
+        if (!current) {
+          const advice = teamNotice || 'Run `cg role list` to see its members.';
+          return abortCommand('failed', `${email} has no direct role in ${project.name}. ${advice}`);
+        }
         const environmentRoles = await listEnvironmentRoles(api, project, email);
-        const teamRoles = await listTeamRoles(api, project);
         await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
         const roles = environmentRoles.flatMap(({ name, role }) =>
           role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },
@@ -157,10 +159,7 @@ const takeCommand = (): Command =>
               : '') +
             ` To undo this, run: ${undoCommands}`,
         );
-        if (teamRoles.length > 0)
-          out.message(
-            `${email} keeps any role that they have through these teams: ${teamRoles.map((row) => row.teamName).join(', ')}.`,
-          );
+        if (teamNotice) out.message(teamNotice);
       }),
     );
 
