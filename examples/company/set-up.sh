@@ -23,14 +23,20 @@ people=$(LC_ALL=C read_list "$directory/people.txt")
 services=$(LC_ALL=C read_list "$directory/services.txt")
 teams=$(printf '%s\n' "$platform_team" "$people" "$services" | awk 'NF { print $1 }' | sort -u)
 
+# The file is written first, so that an interrupted run loses no password. A person can be listed in several teams.
+create_user() {
+  local password_file=credentials/$1.password
+  [ -s "$password_file" ] || node -p 'crypto.randomBytes(18).toString("base64url")' > "$password_file"
+  cg user create "$1" --password-stdin --if-missing < "$password_file"
+}
+
 create_teams() {
-  local team email
+  local team email users
+  users=$(cg user list -o json)
   for team in $teams; do cg team create "$team" --if-missing; done
   while read -r team email; do
     [ -n "$team" ] || continue
-    local password_file=credentials/$email.password
-    [ -s "$password_file" ] || node -p 'crypto.randomBytes(18).toString("base64url")' > "$password_file"
-    cg user create "$email" --password-stdin --if-missing < "$password_file"
+    grep -qiF "\"$email\"" <<< "$users" || create_user "$email"
     cg team add "$team" "$email"
   done <<< "$people"
 }

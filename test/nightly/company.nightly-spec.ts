@@ -1,4 +1,5 @@
-import { resolve } from 'node:path';
+import { existsSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { anyJsonSchemaId } from '@config-guardian/values';
 import { CommandLine } from '../support/cli/command-line';
 import { logIn } from '../support/node/remote-world';
@@ -61,7 +62,7 @@ describe('the company of examples/company, and the jobs in docs/admin/company.md
     return (await listProjects()).find((project) => project.name === name && project.parentName === parentName)?.id;
   }
 
-  it('is set up in 74 calls, and a second run keeps every project and credential', async () => {
+  it('is set up in 74 calls, and a second run changes no project and writes no credential', async () => {
     expect(await countWrites(runScript)).toBe(74);
     const projects = await listProjects();
     const templateCount = 6;
@@ -72,17 +73,20 @@ describe('the company of examples/company, and the jobs in docs/admin/company.md
     const apiKeys = shell.read('credentials/api-keys.txt');
     expect(apiKeys.match(/cfg_/g)).toHaveLength(25 * 4);
 
+    const handedOver = join(shell.folder, 'credentials/ada@acme.example.password');
+    rmSync(handedOver);
     await runScript();
     expect([await listProjects(), shell.read('credentials/api-keys.txt')]).toEqual([projects, apiKeys]);
+    expect(existsSync(handedOver)).toBe(false);
   }, 900_000);
 
   it('gives a new colleague the services of a team in two calls', async () => {
     const [email, password] = ['new@acme.example', 'correct horse battery'];
-    const join = async (): Promise<void> => {
+    const addColleague = async (): Promise<void> => {
       await shell.with({}, password, 'user', 'create', email, '--password-stdin');
       await shell.cg('team', 'add', 'payments', email);
     };
-    expect(await countWrites(join)).toBe(2);
+    expect(await countWrites(addColleague)).toBe(2);
     const { body } = await world.as(await logIn(world.url, email, password), 'get', '/v1/projects').expect(200);
     expect(body.items).toHaveLength(5 + 1);
   });

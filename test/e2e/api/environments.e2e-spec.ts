@@ -95,6 +95,7 @@ describe('an environment', () => {
       projectId: newEnvironment.id,
       projectName: 'own',
       parentId: project.id,
+      parentName: project.name,
       role: 'admin',
     });
     await world.as(member, 'patch', `/v1/projects/${newEnvironment.id}`).send({ name: 'other' }).expect(200);

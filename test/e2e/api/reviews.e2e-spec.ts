@@ -147,7 +147,7 @@ describe('approvers', () => {
     ]);
     await moveTo(shop, production);
     expect(await approversFor(author)).toEqual(projects);
-    expect(await approversFor(operator)).toEqual([projects[1]]);
+    expect(await approversFor(operator)).toEqual([{ ...projects[1], group: 0 }]);
     for (const session of [reviewer, operator]) await requests.decide(id, 'approve', session);
     expect(await approversFor(author)).toMatchObject([{ projectId: shop.id, missing: 1, members: [] }]);
     await withdraw();
