@@ -45,7 +45,9 @@ final class GuardianConfigDataResolver
     settings = new ConnectionSettings(context.getBinder());
     String urls = location.getNonPrefixedValue(PREFIX);
     connection = new Connection(settings.connect(urls, location.isOptional(), log));
-    return resourcesFor(settings.profiles().orElse(ConfigSelection.DEFAULT_PROFILES), List.of());
+    List<String> requested = settings.profiles().orElse(ConfigSelection.DEFAULT_PROFILES);
+    // Spring Cloud Config's client takes the whole list for one name when it ranks the sources.
+    return resourcesFor(requested, List.of(String.join(",", requested)));
   }
 
   @Override

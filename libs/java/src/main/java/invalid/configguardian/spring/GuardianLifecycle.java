@@ -39,6 +39,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     ConfigurableListableBeanFactory beanFactory = context.getBeanFactory();
     beanFactory.registerSingleton("configGuardian", connection.guardian());
     beanFactory.registerSingleton("configGuardianLifecycle", this);
+    beanFactory.registerSingleton("configGuardianProxyGuard", new ProxyGuard(collector));
     beanFactory.addBeanPostProcessor(collector);
     LiveResolver.install(beanFactory, collector);
     context.addApplicationListener(this);

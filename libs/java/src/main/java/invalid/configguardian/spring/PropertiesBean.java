@@ -66,6 +66,10 @@ final class PropertiesBean implements PropertyBinding {
     return proxy;
   }
 
+  boolean hasProxy() {
+    return proxyReads != null;
+  }
+
   /** A new instance would lose what the application has set, so the current one stays. */
   void markModified() {
     isModified = true;
