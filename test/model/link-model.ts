@@ -55,6 +55,8 @@ export function link(model: Model, source: Config, target: Config, by: Person): 
   if (target.source === source) return;
   if (target.source || target.shares.size > 0) refuse('no chains');
   if (target.owned.length > 0) refuse('holds a temporary change');
+  const pendingItems = model.requests.flatMap(({ stage, items }) => (stage === 'pending' ? items : []));
+  if (pendingItems.some(({ config }) => config === target)) refuse('has a pending change request');
   requirePermanent(source);
   if (source.rollout || target.rollout) refuse('in a rollout');
   const { project } = target;

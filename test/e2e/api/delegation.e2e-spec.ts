@@ -114,3 +114,13 @@ it('the audit log names no other project to a manage token that is limited to on
   expect(text).toContain('Both');
   expect(text).not.toContain(base.id);
 });
+
+it('offers only admins to end a temporary creation early, because that deletes the config', async () => {
+  const items = [
+    { projectId: production.id, key: 'trial', operation: 'create', schemaId: anyJsonSchemaId, content: 1 },
+  ];
+  const until = new Date(Date.now() + 3_600_000).toISOString();
+  const { body } = await post('/v1/requests', { title: 'Trial', items, until });
+  expect(body).toMatchObject({ state: 'published', actions: [] });
+  expect((await world.asAdmin('get', `/v1/requests/${body.id}`)).body.actions).toEqual(['expire']);
+});

@@ -2,6 +2,7 @@ import type { Test } from 'supertest';
 import { eventually } from '../../support/common/eventually';
 import { EventStream } from '../../support/delivery/event-stream';
 import { Rollouts } from '../../support/delivery/rollouts';
+import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 import { expectProblem } from '../../support/http/problem';
 import type { Session, TestProject, TestSchema, World } from '../../support/node/world';
 import { sharedWorld } from '../../support/runner/shared-node';
@@ -52,8 +53,16 @@ it("serves a linked config with the owner's secret under the consumer's API key,
   expect(first.text).toContain('"password":"shared"');
   const stream = await EventStream.open(`${world.url}/v1/watch`, { headers: { 'X-API-Key': shop.apiKey } });
   const waitFor = (text: string) => stream.until(text, () => JSON.stringify(stream.events).includes(text));
+  const receiver = await WebhookReceiver.start();
   try {
+    const { body: webhook } = await world
+      .asAdmin('post', pathOf(shop, 'webhooks'))
+      .send({ url: receiver.url })
+      .expect(201);
     await inPlatform('put', 'secrets/token').send({ value: 'rotated' }).expect(200);
+    const { event } = await receiver.waitFor('the rotation', () => true);
+    expect(event).toMatchObject({ type: 'config.changed', data: { changes: [{ key: 'kafka', version: 2 }] } });
+    await world.asAdmin('delete', pathOf(shop, `webhooks/${webhook.id}`)).expect(204);
     await waitFor('"password":"rotated"');
     const second = await read('/v1/read/kafka').set('If-None-Match', String(first.headers['etag'])).expect(200);
     expect(second.text).toContain('"password":"rotated"');
@@ -66,14 +75,15 @@ it("serves a linked config with the owner's secret under the consumer's API key,
     await waitFor('"deleted"');
   } finally {
     stream.close();
+    await receiver.stop();
   }
   expectProblem(await read('/v1/read/kafka'), 404, 'config-not-found');
-  const summaries = (await itemsOf(world.as(shopAdmin, 'get', `/v1/audit?projectId=${shop.id}&limit=4`))).map(
-    ({ summary }: { summary: string }) => summary,
-  );
+  const summaries = (await itemsOf(world.as(shopAdmin, 'get', `/v1/audit?projectId=${shop.id}&limit=6`)))
+    .map(({ summary }: { summary: string }) => summary)
+    .filter((summary: string) => !summary.includes('webhook'));
   expect(summaries).toEqual([
     `stop sharing config kafka with ${shop.name}`,
-    'put secret token',
+    'update linked config kafka: The secret token has a new value.',
     `link config kafka from ${platform.name}`,
     `share config kafka with ${shop.name}`,
   ]);
@@ -114,6 +124,21 @@ it("shows the source's change in the consumer's history, where only its author c
   const undo = { title: 'Undo', items: proposal.items, reverts: changed.modIndex };
   await world.as(platformAdmin, 'post', '/v1/changesets').send(undo).expect(201);
   expect((await inShop('get', 'configs/pool')).body).toMatchObject({ content: { size: 1 }, version: 3 });
+
+  const items = [
+    { projectId: platform.id, key: 'pool', operation: 'update', content: { size: 3 }, expectedVersion: 3 },
+  ];
+  const emergency = { title: 'PRIVATE title', note: 'Public.', emergency: 'PRIVATE reason', items };
+  await world.asAdmin('put', pathOf(platform, 'protection')).send({ approvals: 1 }).expect(200);
+  await world.as(platformAdmin, 'post', '/v1/changesets').send(emergency).expect(201);
+  await world.asAdmin('delete', pathOf(platform, 'protection')).expect(204);
+  const audit = `/v1/audit?projectId=${shop.id}`;
+  for (const path of [audit, `${audit}&configKey=pool`, '/v1/activity', pathOf(shop, 'configs/pool/revisions')]) {
+    const { text } = await world.as(shopAdmin, 'get', path).expect(200);
+    expect(text).toContain('Public.');
+    expect(text).not.toContain('PRIVATE');
+  }
+  expect((await itemsOf(world.asAdmin('get', audit)))[0].summary).toContain('PRIVATE reason');
 });
 
 it('links an existing config once both resolve to the same bytes', async () => {
@@ -124,6 +149,13 @@ it('links an existing config once both resolve to the same bytes', async () => {
   await share('sentry').expect(200);
   expectProblem(await link('sentry'), 409, 'link-conflict');
   await inShop('put', 'secrets/old-dsn').send({ value: 'one' }).expect(200);
+  const items = [{ projectId: shop.id, key: 'sentry', operation: 'update', content: 'later', expectedVersion: 2 }];
+  const scheduled = { title: 'Later', items, publishAt: new Date(Date.now() + 3_600_000).toISOString() };
+  const { body: request } = await world.as(shopAdmin, 'post', '/v1/requests').send(scheduled).expect(201);
+  const refusal = await link('sentry');
+  expectProblem(refusal, 409, 'link-conflict');
+  expect(refusal.body.detail).toContain(request.id);
+  await world.as(shopAdmin, 'post', `/v1/requests/${request.id}/withdraw`).send({}).expect(200);
   await link('sentry').expect(200);
   await inShop('delete', 'secrets/old-dsn').expect(204);
   expect((await read('/v1/read/sentry').expect(200)).text).toContain('"one"');

@@ -58,14 +58,17 @@ it('two admins link a config with the commands that cg prints, and unsharing adv
 it('pairs environments after a confirmation, and reports those without a source', async () => {
   await world.aConfig(owner, await world.aSchema(), 'kafka');
   await inOwner('env', 'create', 'live');
-  await inOwner('promote', 'live');
   for (const name of ['live', 'test']) await shell.cg('env', 'create', name);
   const share = ['share', 'add', 'kafka', consumer.name];
+  expect((await inOwner(...share, '--yes')).err).toContain(`${owner.name}/live: The project has no config`);
+  await inOwner('promote', 'live');
   expect(await inOwner(...share)).toMatchObject({ code: 2, err: like(/\/live → .*\/live\nAdd --yes/) });
   const result = await inOwner(...share, '--yes', '-o', 'json');
   expect(result).toMatchObject({ code: 1, err: like(/\/test: You can see no source/) });
   expect(JSON.parse(result.out)).toMatchObject([{ consumer: { environment: 'live' }, state: 'linked' }]);
   expect(await shell.cg('promote', 'live', 'kafka')).toMatchObject({ code: 1, err: like(/skipped 1 linked config/) });
+  const promoted = await shell.cg('promote', 'test', '--from', 'live', '--request');
+  expect(promoted.err).toMatch(/a link is not promoted[^]*Nothing was promoted/);
   expect(await shell.cg('link', 'remove', 'kafka')).toMatchObject({ code: 2, err: like(/Add --yes/) });
   expect(await shell.cg('link', 'remove', 'kafka', '--yes')).toMatchObject({ code: 0 });
   expect((await inOwner('share', 'list')).out).toMatch(/\/live +shared\n$/);

@@ -165,7 +165,7 @@ it("shows a consumer's viewers their own holders only, and the owner no text of 
     (await get('/v1/rollouts?only=unfinished&shared=true', viewer)).items,
     (await get(`/v1/activity?projectId=${shop.id}&rollouts=true`, viewer)).rolloutEvents.slice(0, 1),
   ];
-  for (const list of lists) expect(list).toMatchObject([{ requestId: id, owner: owner.name }]);
+  for (const list of lists) expect(list).toMatchObject([{ requestId: id, owner: owner.name, title: 'Change region' }]);
   expect(JSON.stringify([running, await get(path, viewer), lists])).not.toMatch(
     new RegExp(`${billing.name}\\b|${billing.id}|kafka`),
   );

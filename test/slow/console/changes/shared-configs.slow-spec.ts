@@ -95,7 +95,7 @@ describeConsole('shared configs in the console', () => {
     await rollouts.holdersOf(body.id);
     await holder.reject('Port 1 is reserved.');
     await user.navigate(`/projects/${consumer.id}/requests/rollouts`);
-    await page.getByRole('link', { name: 'New port' }).click();
+    await page.getByRole('link', { name: `Change ${key}` }).click();
     await see('The rollout halted itself');
     await see('only the owner’s editors can control it');
     await page.getByRole('region', { name: `Instances of ${consumer.name}:web` }).waitFor();

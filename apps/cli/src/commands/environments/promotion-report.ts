@@ -133,7 +133,7 @@ function describeEmptyPromotion(
   { kept, skipped = [], leftBehind = [], linkedConfigs = [], isSourceEmpty }: Promotion,
   { target, source, base }: Names,
 ): string {
-  if (isSourceEmpty && leftBehind.length === 0)
+  if (isSourceEmpty && leftBehind.length + linkedConfigs.length === 0)
     return source === undefined
       ? `Nothing to promote: ${base} has no configs.`
       : `Nothing to promote: ${source} has no configs from ${base} yet. Run first: cg promote ${quoteForShell(source)}`;

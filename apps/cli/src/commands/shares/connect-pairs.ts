@@ -109,9 +109,10 @@ async function attempt(project: Party, step: () => Promise<unknown>): Promise<st
   }
 }
 
+/** The problem comes from the project of the first step that is left. */
 const describeUnfinished = ({ consumer, problem, steps = [] }: Outcome): readonly string[] =>
   hangingIndent([
-    `${consumer.label}: ${problem}`,
+    `${steps[0]?.project ?? consumer.label}: ${problem}`,
     ...steps.map(({ project, command }) => `To continue, an admin of ${project} runs: ${command}`),
   ]);
 

@@ -29,7 +29,8 @@ export const conflictProblems = {
     title: 'Config cannot be shared or linked',
     explanation:
       'Linking must not change what services read, so an existing config must have the same value as the shared ' +
-      'one, and hold no temporary change. A config that a temporary change created cannot be shared.',
+      'one, and have no temporary change or pending change request. A config that a temporary change created cannot ' +
+      'be shared.',
   },
   'source-less-protected': {
     status: 409,

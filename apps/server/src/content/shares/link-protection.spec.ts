@@ -115,6 +115,6 @@ describe('a protected consumer', () => {
   it('keeps its copy if it allows no emergencies', () => {
     shares.shareAndLink();
     protectBoth({ emergency: 'nobody' });
-    expect(shares.try(unlinkConfig, { ...copy, emergency })).toMatch(/^approval-required/);
+    expect(shares.try(unlinkConfig, { ...copy, emergency })).toMatch(/^approval-required.*lift the protection first/);
   });
 });

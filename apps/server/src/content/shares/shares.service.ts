@@ -5,9 +5,11 @@ import type { ConfigName } from '../../common/config-name';
 import { decodeCursor, toPage } from '../../common/http/pagination/page';
 import type { Page } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
+import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
 import { encodeKey } from '../../storage/consensus/state/table-definition';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
 import { requireConfig } from '../configs/config.rules';
@@ -16,6 +18,8 @@ import type { ConfigShareEntity } from '../configs/tables/config-share.entity';
 import type { ConfigEntity } from '../configs/tables/config.entity';
 import { configs, configShares } from '../configs/tables/configs.table';
 import { SecretValues } from '../secret-values/secret-values';
+import { changeRequestsOf } from '../write-gate/change-request.rules';
+import { rolloutOfConfig } from '../write-gate/rollout.rules';
 import { linkConfig } from './commands/link-config.command';
 import type { LinkConfig } from './commands/link-config.command';
 import { shareConfig } from './commands/share-config.command';
@@ -23,11 +27,14 @@ import { requireShare } from './share.rules';
 import type { ShareName } from './share.rules';
 import type { LinkDto, ShareDto, ShareMetadataDto, SharesQuery } from './shares.dto';
 
+const itemsOfKeySql = 'SELECT index FROM request_items WHERE index = ANY ($1) AND project_id = $2 AND key = $3';
+
 /** Lists and creates shares and links. Their deletions are in `node/deletions/`, because they ask for instances. */
 @Injectable()
 export class SharesService {
   constructor(
     private readonly consensus: ConsensusService,
+    private readonly history: History,
     private readonly secrets: SecretValues,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
@@ -63,6 +70,7 @@ export class SharesService {
 
   async link({ projectId, key }: ConfigName, sourceProjectId: string, context: RequestContext): Promise<LinkDto> {
     const name = { projectId: sourceProjectId, key, consumerId: projectId };
+    await this.#requireNoPendingRequest({ projectId, key }, context);
     const prepare = async (): Promise<LinkConfig> => ({
       projectId,
       key,
@@ -72,6 +80,22 @@ export class SharesService {
     });
     await validateAndPropose(this.consensus, linkConfig, prepare, context);
     return this.#toLinkDto(requireShare(this.consensus.state, name), context);
+  }
+
+  /** A link would make such a change request fail. Its items are in PostgreSQL, which `apply` cannot read. */
+  async #requireNoPendingRequest({ projectId, key }: ConfigName, { deadline }: RequestContext): Promise<void> {
+    const { state, appliedIndex } = this.consensus;
+    // The command itself handles an existing copy and a rollout.
+    if (isCopy(state.of(configs).get(projectId, key)) || rolloutOfConfig(state, projectId, key)) return;
+    const pending = [...changeRequestsOf(state, projectId)].filter((request) => request.state === 'open');
+    if (pending.length === 0) return;
+    const parameters = [pending.map(({ contentIndex }) => contentIndex), projectId, key];
+    const items = await this.history.at(appliedIndex, deadline, (transaction) =>
+      transaction.query<{ index: string }[]>(itemsOfKeySql, parameters),
+    );
+    const request = pending.find(({ contentIndex }) => items.some(({ index }) => Number(index) === contentIndex));
+    if (request)
+      reject('link-conflict', `${key} has the pending change request ${request.id}. Publish or withdraw that first.`);
   }
 
   /** Compares the bytes that services get from the source and from the consumer's own config. */

@@ -16,6 +16,13 @@ export const temporaryValuesOf = (
   { projectId, key }: ConfigName,
 ): readonly TemporaryValuesEntity[] => [...state.of(temporaryValues).list('byConfig', [projectId, key])];
 
+/** The inverse of a creation has no value to restore. */
+export const isCreation = ({ inverse }: TemporaryValuesEntity): boolean => inverse === '{}';
+
+/** Returns the configs that the expiry of a temporary change deletes. */
+export const configsCreatedBy = (state: StateView, requestId: string): readonly ConfigName[] =>
+  [...state.of(temporaryValues).list('byRequest', [requestId])].filter(isCreation);
+
 /** Returns a config's temporary values in the order in which the scheduler expires them, even in a deleted project. */
 export function inExpiryOrder(state: StateView, { projectId, key }: ConfigName): readonly TemporaryValuesEntity[] {
   const expiries = Array.from(state.withDeleted(temporaryValues).list('byConfig', [projectId, key]), (row) => {

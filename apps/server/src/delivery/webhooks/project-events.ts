@@ -62,7 +62,8 @@ const eventTypeByRequestEvent: Readonly<Partial<Record<RequestEventType, EventTy
 
 /**
  * Returns one row per log entry that changed configs in the project. Versions with the same content and schema as their
- * predecessor are omitted unless $4 is true, or a content was removed and cannot be compared.
+ * predecessor are omitted unless $4 is true, or a content was removed and cannot be compared. A copy keeps its
+ * content when the owner rotates a secret. That is a change too, unless the webhook gets the owner's event ($5).
  */
 const configChangesSql = `
   SELECT r.mod_index AS index, min(r.created_at) AS at, min(r.created_by) AS actor_id, json_agg(
@@ -73,7 +74,7 @@ const configChangesSql = `
     ON prev.project_id = r.project_id AND prev.key = r.key AND prev.version = r.version - 1
   WHERE r.project_id = $1 AND r.mod_index > $2 AND r.mod_index <= $3
     AND ($4 OR prev.version IS NULL OR prev.schema_id <> r.schema_id OR prev.content IS DISTINCT FROM r.content
-      OR r.content_removed IS NOT NULL)
+      OR r.content_removed IS NOT NULL OR (prev.source_project_id IS NOT NULL AND r.source_project_id <> ALL ($5)))
   GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${batchSize}`;
 
 /**
@@ -189,7 +190,7 @@ export async function readProjectEvents(
     if (last && rows.length >= batchSize) end = Number(last.index);
     return rows;
   };
-  const changeRows = await read<ConfigChangesRow>(configChangesSql, withUnchanged);
+  const changeRows = await read<ConfigChangesRow>(configChangesSql, withUnchanged, [...coveredProjectIds]);
   const auditedRows = await read<AuditedRow>(auditedCommandsSql, Object.keys(eventTypeByCommand));
   const requestRows = await read<RequestRow>(requestEventsSql, Object.keys(eventTypeByRequestEvent));
   const rolloutRows = await read<RolloutRow>(rolloutEventsSql, rolloutSteps);

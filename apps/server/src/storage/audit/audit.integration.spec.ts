@@ -39,6 +39,7 @@ const configs: ConfigAuditSource = {
   firstChangesOf: (_transaction, config, range) =>
     Promise.resolve(newestFirst(range).filter((index) => index <= lastEarlyIndex && isChangeOf(index, config))),
   sharingRecordsOf: () => [],
+  copyRevisionsAt: () => Promise.resolve([]),
   erasuresOf: () => ({ table: 'content_removals', column: 'index', where: () => 'false' }),
   laterChangesOf: ({ projectId, key }) => ({
     table: 'audit_records',

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { In, LessThanOrEqual, MoreThanOrEqual } from 'typeorm';
 import type { EntityManager, FindOptionsOrder, FindOptionsWhere, Repository } from 'typeorm';
+import { groupBy } from '../../common/group-by';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import type { Page } from '../../common/http/pagination/page';
@@ -23,6 +24,7 @@ import type { AuditDto, AuditQuery } from './audit.dto';
 import { auditReader } from './audit.permissions';
 import type { ConfigAuditSource } from './config-audit-source';
 import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
+import { toConsumerRecord } from './consumer-record';
 import { RecordSearch, changesetListsOf } from './record-search';
 import { formatSentence } from './record-sentence';
 import { parseRfc3339 } from './rfc3339';
@@ -93,7 +95,8 @@ export class AuditService {
     const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
     const { records, changedProjects } = await this.history.at(newestIndex, context.deadline, async (transaction) => {
       const range = await findIndexRange(transaction.getRepository(AuditRecordEntity), filter, newestIndex);
-      const records = range ? await this.#find(transaction, { ...filter, projectIds }, range, context) : [];
+      const stored = range ? await this.#find(transaction, { ...filter, projectIds }, range, context) : [];
+      const records = await this.#hideOwnerDetails(transaction, stored, projectIds, context);
       const indexes = records.flatMap(({ index, projectId }) => (projectId === null ? index : []));
       const { hashedHistory } = this.registry;
       const changedProjects = await hashedHistory?.findAffectedProjects(
@@ -119,6 +122,22 @@ export class AuditService {
     if (projectId === undefined || include === undefined) return [projectId];
     const { state } = this.consensus;
     return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#canRead(id, context))];
+  }
+
+  /** A consumer's log includes the owner's changes of its copies. Only readers of the owner's log see them as stored. */
+  async #hideOwnerDetails(
+    transaction: EntityManager,
+    records: readonly AuditRecordEntity[],
+    projectIds: SearchScope['projectIds'],
+    reader: RequestContext,
+  ): Promise<readonly AuditRecordEntity[]> {
+    if (records.length === 0 || this.#canRead(undefined, reader)) return records;
+    const consumerIds = projectIds.filter((id) => id !== undefined);
+    const indexes = records.map(({ index }) => index);
+    const copies = await this.configs.copyRevisionsAt(transaction, consumerIds, indexes);
+    const hiddenCopies = copies.filter(({ sourceProjectId }) => !this.#canRead(sourceProjectId, reader));
+    const copiesByIndex = groupBy(hiddenCopies, ({ index }) => index);
+    return records.map((record) => toConsumerRecord(record, copiesByIndex.get(record.index) ?? []));
   }
 
   /** If `projectId` is undefined, checks whether the caller may read the whole audit log. */

@@ -7,6 +7,14 @@ export interface NamedConfig {
   readonly key: string;
 }
 
+/** A version of a copy that a change in its owner has written. */
+export interface CopyRevision extends NamedConfig {
+  readonly index: number;
+  readonly version: number;
+  readonly note: string | null;
+  readonly sourceProjectId: string;
+}
+
 /** Locates the audit records of one config. */
 export interface ConfigAuditSource {
   /** Returns false only if the config is known to have no records. For a deleted project this cannot be determined. */
@@ -24,6 +32,12 @@ export interface ConfigAuditSource {
   laterChangesOf(config: NamedConfig): RecordList;
   /** Selects the records of other projects that share or link a config with this one, or change one of its copies. */
   sharingRecordsOf(projectId: string): readonly RecordList[];
+  /** Returns the revisions of copies at these log indexes, unless the command itself addressed one of the projects. */
+  copyRevisionsAt(
+    transaction: EntityManager,
+    projectIds: readonly string[],
+    indexes: readonly number[],
+  ): Promise<readonly CopyRevision[]>;
   /** Erasures create no revision. */
   erasuresOf(config: NamedConfig): RecordList;
 }

@@ -161,7 +161,7 @@ export class ActivityService {
     const { state } = this.consensus;
     const projectIds = [...new Set(visibleItems.map(({ projectId }) => projectId))];
     const hasCopies = items.some(isCopy);
-    // A changeset belongs to the projects of its own items, so a consumer cannot open it.
+    // A changeset belongs to the projects of its own items, so a consumer can neither open it nor see its title.
     const ownChangeset = visibleItems.every(isCopy) ? null : changeset;
     const { id: changesetId = null, revertedBy = null } = ownChangeset ?? {};
     const canUndo =
@@ -177,7 +177,7 @@ export class ActivityService {
       actorId,
       actorName: actorName(state, context, actorId, projectIds),
       changesetId,
-      title: changeset?.title ?? null,
+      title: ownChangeset?.title ?? null,
       note,
       ...describeOrigin(change.origin, (id) => actorName(state, context, id, projectIds)),
       ...describeExpiry(state, change.origin, projectIds),

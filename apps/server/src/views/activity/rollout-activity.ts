@@ -7,7 +7,7 @@ import { activeRolloutsIn, keysOf, publicStateOf } from '../../content/write-gat
 import { stagesOf } from '../../content/write-gate/stages.rules';
 import type { Rollout } from '../../content/write-gate/tables/rollout.entity';
 import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from '../../delivery/rollouts/api/linked-rollouts';
-import { showReason, viewOf } from '../../delivery/rollouts/api/rollout-view.rules';
+import { showReason, showTitle, viewOf } from '../../delivery/rollouts/api/rollout-view.rules';
 import { isVisible } from '../../delivery/rollouts/commands/rollout-access.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
@@ -88,7 +88,7 @@ export class RolloutActivity {
       actorId,
       actorName: actorName(state, context, actorId, [projectId]),
       requestId,
-      title,
+      title: showTitle(view, title),
       place: { projectId, projectName, environment },
       stage,
       stages: stagesOf(row) ?? [],

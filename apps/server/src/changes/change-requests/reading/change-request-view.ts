@@ -30,7 +30,7 @@ import {
   rolloutStartDelayMs,
 } from '../../../content/write-gate/change-request.rules';
 import type { ClosedRequestEntity } from '../../../content/write-gate/tables/closed-request.entity';
-import { configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
+import { configsCreatedBy, configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
 import { approvalProgressOf, describeMissingApprovals } from './approval-progress';
 import { rewordProblem } from './event-notes';
 import type { OutdatedReason } from './outdated-items';
@@ -215,6 +215,12 @@ function findBlocker(
   return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
 }
 
+/** An editor may be allowed to create a config, but ending that change early deletes it. */
+function mayDeleteCreations(state: StateView, caller: Caller, requestId: string): boolean {
+  const roles = configsCreatedBy(state, requestId).map(({ projectId }) => ({ projectId, role: 'admin' as const }));
+  return hasRequiredRoles(state, caller, roles);
+}
+
 function availableActions(
   state: StateView,
   caller: Caller,
@@ -226,7 +232,7 @@ function availableActions(
   const requiredRoles = requiredRolesOf(state, changeRequest);
   const hasRoles = hasRequiredRoles(state, caller, requiredRoles);
   const isAuthor = authorsOf(changeRequest).has(actorId);
-  if (isLive) return hasRoles ? ['expire'] : [];
+  if (isLive) return hasRoles && mayDeleteCreations(state, caller, changeRequest.id) ? ['expire'] : [];
   if (changeRequest.state === 'published') return mayAcknowledge(state, caller, changeRequest) ? ['seen'] : [];
   const isEditable = !changeRequest.rotation && mayEdit(state, caller, changeRequest);
   const reviewable = reviewableProjectsOf(state, caller, requiredRoles);

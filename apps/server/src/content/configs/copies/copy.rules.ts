@@ -10,7 +10,7 @@ import type { VersionChain } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { TableView } from '../../../storage/consensus/state/table-view';
 import { temporaryChanges } from '../../write-gate/tables/change-request.table';
-import { temporaryValuesOf } from '../../write-gate/temporary-values.rules';
+import { isCreation, temporaryValuesOf } from '../../write-gate/temporary-values.rules';
 import type { ConfigShareEntity } from '../tables/config-share.entity';
 import type { ConfigEntity } from '../tables/config.entity';
 import { configs, configShares } from '../tables/configs.table';
@@ -122,14 +122,10 @@ export function requireNoLinkedSources(state: StateView, projectId: string): voi
   }
 }
 
-/** The inverse of a creation has no value to restore. */
-const inverseOfCreation = '{}';
-
 /** Rejects if an expiry may delete the config. For a change from before cluster version 4, the state cannot tell. */
 export function requirePermanent(state: StateView, config: ConfigName): void {
   const creation =
-    state.of(temporaryChanges).get(config.projectId, config.key) ??
-    temporaryValuesOf(state, config).find(({ inverse }) => inverse === inverseOfCreation);
+    state.of(temporaryChanges).get(config.projectId, config.key) ?? temporaryValuesOf(state, config).find(isCreation);
   if (!creation) return;
   reject(
     'link-conflict',

@@ -1,4 +1,4 @@
-import type { ConfigAuditSource } from '../../../storage/audit/config-audit-source';
+import type { ConfigAuditSource, CopyRevision } from '../../../storage/audit/config-audit-source';
 import { projects } from '../../../access/projects/projects.table';
 import { configs, configTombstones } from '../tables/configs.table';
 
@@ -13,6 +13,16 @@ const newestChangesSql = `SELECT mod_index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND mod_index < $4 ORDER BY version DESC LIMIT $5`;
 const earlyChangesSql = `SELECT mod_index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND mod_index < $4 AND version <= ${maxEarlyVersion}`;
+
+/** Linking creates a copy, and unlinking and unsharing delete it. Those records belong to both projects. */
+const copyRevisionsSql = `SELECT mod_index, project_id AS "projectId", key, version, note,
+    source_project_id AS "sourceProjectId"
+  FROM config_revisions r
+  WHERE project_id = ANY ($1) AND mod_index = ANY ($2) AND source_project_id IS NOT NULL
+    AND NOT EXISTS (
+      SELECT FROM share_records s WHERE s.index = r.mod_index AND s.project_id IN (r.project_id, r.source_project_id))
+    AND NOT EXISTS (SELECT FROM changeset_items i WHERE i.index = r.mod_index AND i.project_id = ANY ($1))
+  ORDER BY project_id, key`;
 
 type Row = Readonly<Record<'mod_index', string>>;
 
@@ -43,6 +53,14 @@ export const configAuditLookup: ConfigAuditSource = {
       where: (bind) => `project_id = ${bind(projectId)} AND source_project_id IS NOT NULL`,
     },
   ],
+
+  async copyRevisionsAt(transaction, projectIds, indexes) {
+    const rows = await transaction.query<(Row & Omit<CopyRevision, 'index'>)[]>(copyRevisionsSql, [
+      projectIds,
+      indexes,
+    ]);
+    return rows.map(({ mod_index: index, ...revision }) => ({ ...revision, index: Number(index) }));
+  },
 
   erasuresOf: ({ projectId, key }) => ({
     table: 'content_removals',

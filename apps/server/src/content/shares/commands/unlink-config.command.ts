@@ -46,7 +46,7 @@ function enforceUnlinkProtection(
 ): void {
   const protection = protectionOf(state, projectId);
   if (!protection) return;
-  if (!emergency) {
+  if (!emergency || protection.emergency === 'nobody') {
     const emergencyHint = protection.emergency === 'nobody' ? '' : ' In an emergency, give the reason in "emergency".';
     reject(
       'approval-required',

@@ -33,7 +33,7 @@ import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, Rollo
 import { describeUntested, describeUntried } from '../rule/untried.rules';
 import { judge } from '../rule/verdict.rules';
 import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from './linked-rollouts';
-import { findView, showReason, viewOf } from './rollout-view.rules';
+import { findView, showReason, showTitle, viewOf } from './rollout-view.rules';
 import type { RolloutView } from './rollout-view.rules';
 
 type Details = Pick<
@@ -167,7 +167,7 @@ export class RolloutReader {
       requestId,
       projectId,
       owner: view.owner,
-      title,
+      title: showTitle(view, title),
       keys: view.keys,
       state: publicStateOf(rollout),
       stage,

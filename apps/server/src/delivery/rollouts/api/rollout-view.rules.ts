@@ -42,6 +42,10 @@ export function viewOf(state: StateView, rollout: ViewedRollout, canSee: (projec
   };
 }
 
+/** The owner's title can name configs that are not shared. */
+export const showTitle = ({ owner, keys }: RolloutView, title: string): string =>
+  owner === undefined ? title : `Change ${keys.join(', ')}`;
+
 /** A reason for a halt or a wait concerns at most one app, and then begins with its name. */
 export const showReason = ({ owner, showsApp }: RolloutView, reason: string | null): string | null =>
   reason === null || showsApp(reason) ? reason : `Members of ${owner} can see the reason.`;
