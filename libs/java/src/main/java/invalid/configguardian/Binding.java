@@ -41,6 +41,9 @@ final class Binding<T> implements Live<T> {
   private final Usages.Usage usage;
   private final List<Registration> registrations = new CopyOnWriteArrayList<>();
 
+  /** Readers set this without the lock. Further reads of its state have nothing to record. */
+  private volatile Reading lastNoted = Reading.NONE;
+
   private Parsed<T> published = missing();
   private Parsed<T> candidate = missing();
 
@@ -60,9 +63,20 @@ final class Binding<T> implements Live<T> {
   @Override
   @SuppressWarnings("unchecked") // Only this binding fills its slot.
   public T get() {
-    Reading reading = store.state().readings[slot];
-    usage.noteRead(reading);
+    Store.State state = store.state();
+    Reading reading = lastNoted;
+    if (reading.generation() != state.generation) {
+      reading = state.readings[slot];
+      // In this order, a concurrent end of the startup is noticed by this read or by the next.
+      lastNoted = reading;
+      usage.noteRead(reading);
+    }
     return (T) reading.value();
+  }
+
+  /** Makes the next read count, even if the state has not changed. */
+  void forgetLastRead() {
+    lastNoted = Reading.NONE;
   }
 
   @Override

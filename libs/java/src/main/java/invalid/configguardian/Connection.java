@@ -99,7 +99,7 @@ final class Connection {
           cache.ifPresent(CacheFile::tick);
         });
     // The startup begins now, because the service cannot read while the client waits for a node.
-    startupTimer = clock.schedule(STARTUP_MS, store.usages::endStartup);
+    startupTimer = clock.schedule(STARTUP_MS, store::endStartup);
   }
 
   void close() {

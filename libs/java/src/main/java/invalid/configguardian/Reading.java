@@ -9,4 +9,6 @@ package invalid.configguardian;
  * @param trial is null unless the text is a candidate
  * @param generation orders the states
  */
-record Reading(Object value, String text, Trial trial, long generation) {}
+record Reading(Object value, String text, Trial trial, long generation) {
+  static final Reading NONE = new Reading(null, null, null, -1);
+}

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
@@ -51,7 +52,7 @@ final class Store {
   private volatile boolean isClosed;
 
   private final ReentrantLock updateLock = new ReentrantLock();
-  private final List<Binding<?>> bindings = new ArrayList<>();
+  private final List<Binding<?>> bindings = new CopyOnWriteArrayList<>();
   private Published nextPublished = Published.NONE;
   private List<Offer> offers = List.of();
 
@@ -168,6 +169,12 @@ final class Store {
   /** Withdraws the candidates of trials that have ended. */
   void refresh() {
     update(() -> {});
+  }
+
+  /** Takes no lock, because it runs on the timer thread. */
+  void endStartup() {
+    usages.endStartup();
+    bindings.forEach(Binding::forgetLastRead);
   }
 
   /** Waits until the listeners have handled all changes. */

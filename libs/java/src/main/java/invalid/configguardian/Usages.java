@@ -21,7 +21,6 @@ final class Usages {
   private static final int MAX_MISSING_KEYS = 1000;
 
   private static final int MAX_REPORTED_KEY_BYTES = 8192;
-  private static final Reading NEVER_READ = new Reading(null, null, null, -1);
 
   /** A config was found to be pending at a time, after the read of a generation. */
   private record Pending(long sinceMs, long readGeneration) {}
@@ -35,10 +34,10 @@ final class Usages {
   /** The reads and listeners of one config. */
   final class Usage {
     final AtomicInteger listenerCount = new AtomicInteger();
-    private final AtomicReference<Reading> lastRead = new AtomicReference<>(NEVER_READ);
+    private final AtomicReference<Reading> lastRead = new AtomicReference<>(Reading.NONE);
     private volatile boolean wasReadAfterStartup;
 
-    /** This is on the path of every read. It writes only when there is something new to record. */
+    /** This is on the path of reads, so it writes only when there is something new to record. */
     void noteRead(Reading reading) {
       if (!wasReadAfterStartup && isStartupOver) {
         wasReadAfterStartup = true;
@@ -58,7 +57,7 @@ final class Usages {
     }
 
     private boolean isReadOnlyAtStartup() {
-      return !isLive() && lastRead.get().generation() != NEVER_READ.generation();
+      return !isLive() && lastRead.get().generation() != Reading.NONE.generation();
     }
   }
 
@@ -125,7 +124,7 @@ final class Usages {
 
   private Optional<Pending> check(String key, Store.State state, long nowMs) {
     Usage usage = byKey.get(key);
-    Reading lastRead = usage == null ? NEVER_READ : usage.lastRead.get();
+    Reading lastRead = usage == null ? Reading.NONE : usage.lastRead.get();
     boolean isReadOutdated =
         usage != null
             && usage.isReadOnlyAtStartup()
