@@ -4,6 +4,7 @@ import invalid.configguardian.Live;
 import jakarta.validation.constraints.Max;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -50,13 +51,14 @@ public class Shop {
     return new Client();
   }
 
+  /** Taking the client directly would make its field count as copied. */
   @Bean
-  Launcher.State shopState(Live<Checkout> checkout, Banner banner, Client client) {
+  Launcher.State shopState(Live<Checkout> checkout, Banner banner, ObjectProvider<Client> client) {
     return (Map<String, Object> values) -> {
       values.put("items", checkout.get().items());
       values.put("text", banner.getText());
       values.put("width", banner.getWidth());
-      values.put("retries", client.retries);
+      values.put("retries", client.getObject().retries);
       values.put("debug", LoggerFactory.getLogger("shop").isDebugEnabled());
     };
   }

@@ -7,6 +7,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.util.PlaceholderResolutionException;
 
 /** Replaces Spring Boot's report of a property that fails the start, which prints its value. */
 final class BindingFailureAnalyzer implements FailureAnalyzer, Ordered {
@@ -23,12 +24,27 @@ final class BindingFailureAnalyzer implements FailureAnalyzer, Ordered {
 
   @Override
   public FailureAnalysis analyze(Throwable failure) {
-    List<Throwable> causes = BindingFailures.causesOf(failure);
-    if (!hasConfigs() || causes.stream().noneMatch(BindException.class::isInstance)) {
+    if (!hasConfigs()) {
       return null;
     }
+    for (Throwable cause : BindingFailures.causesOf(failure)) {
+      if (cause instanceof BindException) {
+        return analysisOf(BindingFailures.describe(failure));
+      }
+      // The last value is the application's own expression, and the others are property values.
+      if (cause instanceof PlaceholderResolutionException unresolvable
+          && unresolvable.getValues().size() > 1) {
+        List<String> values = unresolvable.getValues();
+        String expression = values.get(values.size() - 1);
+        return analysisOf("the value of " + expression + " has an unresolvable placeholder");
+      }
+    }
+    return null;
+  }
+
+  private static FailureAnalysis analysisOf(String problem) {
     return new FailureAnalysis(
-        "A property is invalid: " + BindingFailures.describe(failure),
+        "A property is invalid: " + problem,
         "Correct the property in its config or local file. Its value is not shown, because it may"
             + " be a secret.",
         null);

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
@@ -43,6 +45,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     beanFactory.addBeanPostProcessor(collector);
     LiveResolver.install(beanFactory, collector);
     context.addApplicationListener(this);
+    connection.reads().setStartingThread(Thread.currentThread());
     connection.reads().setScopedReader(refreshScoped::currentReader);
     // So far, only the logging system has read the levels, and LogLevels updates it.
     connection.reads().kept().removeIf(name -> PropertyNames.isAtOrBelow(name, LogLevels.PREFIX));
@@ -57,9 +60,20 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
       }
     } else if (event instanceof ApplicationReadyEvent ready) {
       isReady |= ready.getApplicationContext() == context;
+    } else if (event instanceof AvailabilityChangeEvent<?> change) {
+      // Spring Boot sends this after the last listener of ApplicationReadyEvent has returned.
+      if (isReady && change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
+        connection.reads().setStartingThread(null);
+      }
     } else if (event instanceof ContextClosedEvent closed) {
       isClosing |= closed.getApplicationContext() == context;
     }
+  }
+
+  /** An application can give its events to an executor, but {@link #stop} relies on their order. */
+  @Override
+  public boolean supportsAsyncExecution() {
+    return false;
   }
 
   private void followChanges() {

@@ -67,10 +67,11 @@ record PropertiesClass(Class<?> type, String prefix, boolean isConstructorBound)
             .allMatch(it -> PASSIVE_INTERFACES.contains(it) || !isFrameworkType(it));
   }
 
-  /** Whether a subclass can forward every access. Its own fields would stay empty. */
+  /** Whether a subclass can forward every access. Its own fields stay old, and do not serialize. */
   boolean canProxy() {
     return canReplace()
         && !isConstructorBound
+        && !Serializable.class.isAssignableFrom(type)
         && !Modifier.isFinal(type.getModifiers())
         && fields().filter(PropertiesClass::isOfInstance).allMatch(PropertiesClass::isPrivate)
         && methods()

@@ -1,10 +1,13 @@
 package invalid.configguardian.spring;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.TargetSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Forwards each call of a JavaBean to its current instance. */
 final class PropertiesProxy implements TargetSource, MethodInterceptor {
@@ -24,7 +27,22 @@ final class PropertiesProxy implements TargetSource, MethodInterceptor {
     factory.setProxyTargetClass(true);
     // Otherwise Spring Cloud's refresh unwraps the proxy, and detaches the bean from it.
     factory.setOpaque(true);
-    return factory.getProxy(bean.properties().type().getClassLoader());
+    Object instance = factory.getProxy(bean.properties().type().getClassLoader());
+    copyFields(bean, instance);
+    return instance;
+  }
+
+  /** An enclosing class or a serializer can read private fields, and must not find them empty. */
+  private static void copyFields(PropertiesBean bean, Object proxy) {
+    ReflectionUtils.doWithFields(
+        bean.properties().type(),
+        field -> field.set(proxy, field.get(bean.current())),
+        field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+  }
+
+  private static boolean mayModify(Method method) {
+    return method.getParameterCount() > 0
+        && (method.getReturnType() == void.class || method.getName().startsWith("set"));
   }
 
   @Override
@@ -39,7 +57,7 @@ final class PropertiesProxy implements TargetSource, MethodInterceptor {
 
   @Override
   public Object invoke(MethodInvocation call) throws Throwable {
-    if (call.getMethod().getName().startsWith("set") && call.getArguments().length == 1) {
+    if (mayModify(call.getMethod())) {
       // Spring Cloud's refresh resets the bean and binds it again, although it is current.
       if (Callers.isInspector() && call.getMethod().getReturnType() == void.class) {
         return null;

@@ -34,6 +34,7 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
   private final AtomicInteger creationCount = new AtomicInteger();
   private final ThreadLocal<List<String>> captured = new ThreadLocal<>();
   private volatile Supplier<PropertyNames> scopedReader = () -> null;
+  private volatile Thread startingThread;
   private volatile boolean hasStarted;
 
   /** The properties that need a restart. */
@@ -44,6 +45,11 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
   /** Takes a function that returns the reader for a scoped bean in creation, or else null. */
   void setScopedReader(Supplier<PropertyNames> reader) {
     scopedReader = reader;
+  }
+
+  /** Takes the thread that runs the application's startup code, and null once that has ended. */
+  void setStartingThread(Thread thread) {
+    startingThread = thread;
   }
 
   void markStarted() {
@@ -74,12 +80,14 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
     return (exists || hasStarted) && Callers.isInspector();
   }
 
-  /** Records that the bean in creation, if any, may keep values that it got from another bean. */
+  /** Records that a bean in creation, or startup code, may keep values from another bean. */
   void onCopy(Predicate<String> copiedNames) {
     Creation creation = currentCreation();
     PropertyNames reader = creation == null ? scopedReader.get() : creation.reader;
     if (reader != null) {
       reader.include(copiedNames);
+    } else if (Thread.currentThread().equals(startingThread)) {
+      kept.include(copiedNames);
     }
   }
 

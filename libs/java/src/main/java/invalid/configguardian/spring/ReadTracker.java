@@ -19,7 +19,7 @@ final class ReadTracker {
   private volatile LastRead lastRead = LastRead.NEVER;
   private volatile boolean isCurrent;
 
-  /** A bean that reads while it is created is taken to keep the values of {@code copiedNames}. */
+  /** Startup code and beans in creation are taken to keep the values of {@code copiedNames}. */
   ReadTracker(PropertyReads reads, BooleanSupplier isStartingUp, Predicate<String> copiedNames) {
     this.reads = reads;
     this.isStartingUp = isStartingUp;

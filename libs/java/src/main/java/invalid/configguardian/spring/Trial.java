@@ -73,7 +73,10 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  /** Whether a source with a higher precedence, such as a variable, hides the changed property. */
+  /**
+   * Whether a source with a higher precedence, such as a variable, hides the changed property, or
+   * Spring Boot has dropped its config because of the active profiles.
+   */
   boolean isHidden(PropertyChange change) {
     ConfigurationPropertyName name = ConfigurationPropertyName.adapt(change.name(), '.');
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
@@ -85,7 +88,7 @@ final class Trial implements AutoCloseable {
         return true;
       }
     }
-    return false;
+    return true;
   }
 
   /** Binds and validates a new instance. No other post-processor or callback runs on it. */

@@ -1,6 +1,7 @@
 package invalid.configguardian.spring;
 
 import java.lang.reflect.Field;
+import java.util.Arrays;
 import java.util.List;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.BeanExpressionResolver;
@@ -12,6 +13,7 @@ import org.springframework.util.ReflectionUtils;
 final class ValueField implements PropertyBinding {
   private final ConfigurableListableBeanFactory beanFactory;
   private final Object bean;
+  private final String beanName;
   private final Field field;
   private final String expression;
   private final PropertyNames names = new PropertyNames();
@@ -19,11 +21,13 @@ final class ValueField implements PropertyBinding {
   ValueField(
       ConfigurableListableBeanFactory beanFactory,
       Object bean,
+      String beanName,
       Field field,
       String expression,
       List<String> readNames) {
     this.beanFactory = beanFactory;
     this.bean = bean;
+    this.beanName = beanName;
     this.field = field;
     this.expression = expression;
     readNames.forEach(names::add);
@@ -49,6 +53,16 @@ final class ValueField implements PropertyBinding {
             .getTypeConverter()
             .convertIfNecessary(evaluate(text), field.getType(), new TypeDescriptor(field));
     return () -> ReflectionUtils.setField(field, bean, value);
+  }
+
+  /** A {@code @Bean} method that receives the bean can use it to build something from the field. */
+  @Override
+  public boolean needsRestart(String name) {
+    return names.covers(name)
+        && Arrays.stream(beanFactory.getDependentBeans(beanName))
+            .filter(beanFactory::containsBeanDefinition)
+            .map(beanFactory::getBeanDefinition)
+            .anyMatch(dependent -> dependent.getFactoryMethodName() != null);
   }
 
   private Object evaluate(String text) {

@@ -35,7 +35,7 @@ final class ValueFields {
         field -> {
           String expression = field.getAnnotation(Value.class).value();
           List<String> names = reads.capture(() -> resolve(expression));
-          fields.add(new ValueField(beanFactory, bean, field, expression, names));
+          fields.add(new ValueField(beanFactory, bean, beanName, field, expression, names));
           // Reads of a field are invisible. If it may be copied, Spring's own read stays on record,
           // so that a change needs a restart.
           if (!hasStartupCode(type, definition) && !isExposed(field, type)) {

@@ -221,6 +221,21 @@ class LivePropertiesTest {
   }
 
   @Test
+  void doesNotCountAConfigAsUsedThatSpringBootHasDropped() {
+    app.context().getEnvironment().getPropertySources().remove("guardian:shop.on.test");
+
+    app.set("shop.on.test", "{'checkout.mirror': 1}");
+
+    assertThat(shop.checkout.get().mirror()).isZero();
+    assertThat(app.use("shop.on.test")).isEqualTo(Use.UNREAD);
+  }
+
+  @Test
+  void keepsTheStartupValuesForCodeThatReadsAJavaBeansPrivateFields() {
+    assertThat(shop.banner.width).isEqualTo(80);
+  }
+
+  @Test
   void restoresThePreviousValuesIfAListenerThrows(CapturedOutput output) {
     List<Integer> seen = new ArrayList<>();
     Live.Subscription subscription =

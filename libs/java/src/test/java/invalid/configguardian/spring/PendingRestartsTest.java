@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import invalid.configguardian.Integration.Use;
 import invalid.configguardian.Live;
 import jakarta.annotation.PostConstruct;
+import java.io.Serializable;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,11 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -27,6 +33,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
+import org.springframework.util.SerializationUtils;
 
 class PendingRestartsTest {
   static class Sized {
@@ -58,6 +65,24 @@ class PendingRestartsTest {
 
   @ConfigurationProperties("modified")
   static class Modified extends Sized {}
+
+  @ConfigurationProperties("copied-by-runner")
+  static class CopiedByRunner extends Sized {}
+
+  @ConfigurationProperties("copied-when-ready")
+  static class CopiedWhenReady extends Sized {}
+
+  @ConfigurationProperties("grown")
+  static class Grown extends Sized {
+    void grow(int amount) {
+      setSize(getSize() + amount);
+    }
+  }
+
+  @ConfigurationProperties("serialized")
+  static class Serialized implements Serializable {
+    private static final long serialVersionUID = 1;
+  }
 
   @ConfigurationProperties("final-method")
   static class FinalMethod extends Sized {
@@ -143,6 +168,15 @@ class PendingRestartsTest {
     }
   }
 
+  static class BufferFactory {
+    @Value("${factory.size:0}")
+    int size;
+
+    ByteBuffer create() {
+      return ByteBuffer.allocate(size);
+    }
+  }
+
   @AutoConfigurationPackage
   @EnableConfigurationProperties({
     Injected.class,
@@ -151,13 +185,37 @@ class PendingRestartsTest {
     Listened.class,
     CopiedBean.class,
     Modified.class,
+    CopiedByRunner.class,
+    CopiedWhenReady.class,
+    Grown.class,
+    Serialized.class,
     FinalMethod.class,
     Callback.class,
     Global.class,
     TaskExecutionProperties.class
   })
-  @Import({Service.class, Initialized.class, Holder.class})
+  @Import({Service.class, Initialized.class, Holder.class, BufferFactory.class})
   static class Application {
+    final List<Integer> copies = new ArrayList<>();
+
+    @Bean
+    ApplicationRunner runner(CopiedByRunner copied, Grown grown) {
+      return arguments -> {
+        copies.add(copied.getSize());
+        grown.grow(42);
+      };
+    }
+
+    @Bean
+    ApplicationListener<ApplicationReadyEvent> whenReady(CopiedWhenReady copied) {
+      return event -> copies.add(copied.getSize());
+    }
+
+    @Bean
+    ByteBuffer buffer(BufferFactory factory) {
+      return factory.create();
+    }
+
     @Bean
     @ConfigurationProperties("pool")
     Sized pool() {
@@ -192,6 +250,7 @@ class PendingRestartsTest {
   @AfterEach
   void undo() {
     app.set("{}");
+    readLiveValues();
   }
 
   @ParameterizedTest
@@ -201,6 +260,8 @@ class PendingRestartsTest {
         "injected.hosts[0]",
         "copiedRecord.size",
         "copied-bean.size",
+        "copied-by-runner.size",
+        "copied-when-ready.size",
         "modified.size",
         "final-method.size",
         "callback.size",
@@ -211,6 +272,7 @@ class PendingRestartsTest {
         "expression.size",
         "initialized.size",
         "holder.size",
+        "factory.size",
         "environment.size",
         "condition.size",
         "spring.task.execution.pool.core-size",
@@ -226,10 +288,13 @@ class PendingRestartsTest {
     assertThat(app.use()).isNotEqualTo(Use.PENDING);
   }
 
-  /** Later reads must not hide the copy that a constructor made. */
+  /** Later reads must not hide the copy that was made at startup. */
   private static void readLiveValues() {
     Service service = app.bean(Service.class);
     assertThat(service.copiedRecord.get().size() + service.copiedBean.getSize()).isNotNegative();
+    for (Sized bean : app.context().getBeansOfType(Sized.class).values()) {
+      assertThat(bean.getSize()).isNotNegative();
+    }
   }
 
   @ParameterizedTest
@@ -259,6 +324,19 @@ class PendingRestartsTest {
     assertThat(Global.size).isZero();
     assertThat(app.bean(Modified.class).getSize()).isEqualTo(42);
     assertThat(app.bean(FinalMethod.class)).isExactlyInstanceOf(FinalMethod.class);
+  }
+
+  @Test
+  void keepsABeanThatAMethodOtherThanASetterHasModified() {
+    app.set("{'grown.size': 7}");
+
+    assertThat(app.bean(Grown.class).getSize()).isEqualTo(42);
+    assertThat(app.use()).isEqualTo(Use.PENDING);
+  }
+
+  @Test
+  void keepsABeanSerializable() {
+    assertThat(SerializationUtils.serialize(app.bean(Serialized.class))).isNotEmpty();
   }
 
   @Test

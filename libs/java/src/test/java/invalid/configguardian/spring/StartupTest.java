@@ -8,16 +8,23 @@ import invalid.configguardian.Guardian;
 import invalid.configguardian.Live;
 import invalid.configguardian.testing.FakeNode;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ApplicationEventMulticaster;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 
 @ExtendWith(OutputCaptureExtension.class)
 class StartupTest {
@@ -25,6 +32,7 @@ class StartupTest {
   record Database(int port) {}
 
   @EnableConfigurationProperties(Database.class)
+  @ImportAutoConfiguration(PropertyPlaceholderAutoConfiguration.class)
   static class Application {
     final Live<Database> database;
     final int retries;
@@ -32,6 +40,15 @@ class StartupTest {
     Application(Live<Database> database, @Value("${retries:0}") int retries) {
       this.database = database;
       this.retries = retries;
+    }
+  }
+
+  static class AsynchronousEvents {
+    @Bean
+    ApplicationEventMulticaster applicationEventMulticaster() {
+      SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
+      multicaster.setTaskExecutor(CompletableFuture.delayedExecutor(1, TimeUnit.HOURS));
+      return multicaster;
     }
   }
 
@@ -96,15 +113,36 @@ class StartupTest {
   }
 
   @Test
+  void saysGoodbyeIfTheApplicationDeliversEventsAsynchronously() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{}"))) {
+      TestApplication.application(AsynchronousEvents.class).run(argumentsFor(node)).close();
+
+      assertThat(node.reports("applied").toString()).contains("\"leaving\":true");
+    }
+  }
+
+  @Test
   void disconnectsWithoutAGoodbyeIfTheStartFails() {
     try (FakeNode node = new FakeNode(Map.of("shop", "{\"db.port\": \"x\"}"))) {
       assertThatThrownBy(
               () -> TestApplication.application(Application.class).run(argumentsFor(node)))
           .isInstanceOf(RuntimeException.class);
 
-      eventually(() -> assertThat(node.openConnectionCount()).isZero());
+      eventually(
+          () -> {
+            // The JDK's HTTP client closes its idle connections only when it is collected.
+            System.gc();
+            assertThat(node.openConnectionCount()).isZero();
+          });
       assertThat(node.reports("applied").toString()).doesNotContain("leaving");
     }
+  }
+
+  @Test
+  void omitsAValueWithAnUnresolvablePlaceholder(CapturedOutput output) {
+    assertThatThrownBy(() -> TestApplication.start(Application.class, "{'retries': 'sesame${x}'}"))
+        .isInstanceOf(RuntimeException.class);
+    assertThat(output.getAll()).contains("${retries:0}").doesNotContain("sesame");
   }
 
   @Test
