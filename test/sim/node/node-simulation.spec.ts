@@ -2,7 +2,7 @@ import type { NodeOutcome } from './simulation';
 import { simulate } from './simulation';
 
 describe('the single-node simulator', () => {
-  it.each([2, 3, 4, 18])('finds no violation with seed %i', async (seed) => {
+  it.each([2, 4, 6, 18])('finds no violation with seed %i', async (seed) => {
     const { failure, counts, events } = await simulate({ seed, milliseconds: 5_000 });
     expect(failure).toBeNull();
     expect(events).toBeGreaterThan(500);

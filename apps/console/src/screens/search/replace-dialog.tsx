@@ -122,7 +122,8 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
         )}
         <p className="hint">
           If many projects need the same value, keep it in one config, and share that on its Sharing tab. You then
-          change it once, and a rollout tries it in all of them.
+          change it once, and a rollout tries it in all of them. The manual’s guide “Shared configs” shows how to move
+          there without an outage.
         </p>
       </Stack>
     </Modal>
