@@ -71,6 +71,7 @@ async function main(): Promise<void> {
       [`Spring Boot ${options.boot}`, 'startup ms', 'added ms'],
       setups.map((setup) => [setup.name, median(setup.timesMs).toFixed(0), addedMs(setup).toFixed(0)]),
     );
+    if (addedMs(cloud) <= 0) throw new Error('Noise hides the difference. Use more rounds or a quieter machine.');
     const ratio = addedMs(starter) / addedMs(cloud);
     process.stdout.write(`The starter adds ${ratio.toFixed(2)} of the time that the client adds (target: below 1).\n`);
   } finally {

@@ -8,6 +8,8 @@ export type Library = 'mvc' | 'webflux' | 'actuator' | 'jdbc' | 'cloud';
 
 export const fullShopLibraries: readonly Library[] = ['mvc', 'actuator', 'jdbc', 'cloud'];
 
+// The benchmark runs a compiled copy of this file, without the folders beside it.
+const sources = join(process.cwd(), 'test/interop/spring-starter');
 const maven = "MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' mvn -q -B";
 
 /** Returns the path of the SDK's jar, which is built again when a source file changes. */
@@ -26,13 +28,13 @@ export async function buildStarter(): Promise<string> {
 async function installLibraries({ boot, cloud }: SpringVersion, libraries: readonly Library[]): Promise<string> {
   const flags = `-Dboot=${boot} -Dcloud=${cloud} -P${libraries.join()}`;
   const script = `${maven} dependency:copy-dependencies -DoutputDirectory=jars ${flags}`;
-  return join(await install('spring-starter-libraries', script, join(__dirname, 'dependencies')), 'jars', '*');
+  return join(await install('spring-starter-libraries', script, join(sources, 'dependencies')), 'jars', '*');
 }
 
 /** Returns a class path with the programs in `service/` and these libraries, but without the starter. */
 export async function installService(version: SpringVersion, libraries: readonly Library[]): Promise<string> {
   const all = `${await buildStarter()}:${await installLibraries(version, fullShopLibraries)}`;
   const script = `javac -J-XX:TieredStopAtLevel=1 -parameters -cp '${all}' -d classes *.java`;
-  const service = await install('spring-starter-service', script, join(__dirname, 'service'));
+  const service = await install('spring-starter-service', script, join(sources, 'service'));
   return `${service}/classes:${await installLibraries(version, libraries)}`;
 }
