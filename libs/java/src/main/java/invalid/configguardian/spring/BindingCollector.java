@@ -3,6 +3,7 @@ package invalid.configguardian.spring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.aop.framework.AopConfigException;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -21,6 +22,7 @@ final class BindingCollector implements InstantiationAwareBeanPostProcessor {
   private final StartupPeriod startup;
   private final Map<String, PropertiesBean> propertiesBeans = new ConcurrentHashMap<>();
   private final Map<String, List<ValueField>> fieldsByBean = new ConcurrentHashMap<>();
+  private final Set<String> requestedBeans = ConcurrentHashMap.newKeySet();
 
   BindingCollector(
       ConfigurableListableBeanFactory beanFactory, PropertyReads reads, StartupPeriod startup) {
@@ -40,6 +42,14 @@ final class BindingCollector implements InstantiationAwareBeanPostProcessor {
     return propertiesBeans.get(beanName);
   }
 
+  void markRequested(String beanName) {
+    requestedBeans.add(beanName);
+  }
+
+  private boolean isInjected(String beanName) {
+    return requestedBeans.contains(beanName) || beanFactory.getDependentBeans(beanName).length > 0;
+  }
+
   @Override
   public Object postProcessBeforeInstantiation(Class<?> beanClass, String beanName) {
     if (isSingleton(beanName)) {
@@ -55,12 +65,7 @@ final class BindingCollector implements InstantiationAwareBeanPostProcessor {
 
   private PropertiesBean register(String beanName, PropertiesClass properties) {
     PropertiesBean bean =
-        new PropertiesBean(
-            beanName,
-            properties,
-            () -> beanFactory.getDependentBeans(beanName).length > 0,
-            reads,
-            startup);
+        new PropertiesBean(beanName, properties, () -> isInjected(beanName), reads, startup);
     propertiesBeans.put(beanName, bean);
     return bean;
   }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,6 +26,7 @@ final class ChangeApplier implements Integration.Handler {
       PropertyValues values,
       List<String> keys,
       List<PropertyChange> changes,
+      Set<PropertyChange> maybeHidden,
       List<PropertyBinding> bindings,
       List<Runnable> commits) {}
 
@@ -58,6 +60,7 @@ final class ChangeApplier implements Integration.Handler {
     if (keys.isEmpty() || !context.isActive()) {
       return;
     }
+    connection.warnAboutNonObjects(next);
     // Validation finds its provider and messages through the thread's class loader.
     ClassLoader previous = ClassUtils.overrideThreadContextClassLoader(context.getClassLoader());
     try {
@@ -116,15 +119,18 @@ final class ChangeApplier implements Integration.Handler {
           throw rejection(binding, changes, failure);
         }
       }
-      return new Plan(next, keys, changes, affected, commits);
+      Set<PropertyChange> maybeHidden =
+          changes.stream().filter(trial::mayBeInReplacedList).collect(Collectors.toSet());
+      return new Plan(next, keys, changes, maybeHidden, affected, commits);
     }
   }
 
   private void commit(Plan plan) throws Rejection {
+    usage.beforeCommit();
     connection.commit(plan.values());
     accepted = plan.values();
     plan.commits().forEach(Runnable::run);
-    usage.recordCommitted(plan.keys(), plan.changes());
+    usage.recordCommitted(plan.keys(), plan.changes(), plan.maybeHidden());
     Rejection first = null;
     for (PropertyBinding binding : plan.bindings()) {
       try {

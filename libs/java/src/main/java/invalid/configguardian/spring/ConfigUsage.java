@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
@@ -17,7 +18,7 @@ final class ConfigUsage {
   /** The client polls each second, and an application needs a moment to read a new value. */
   private static final int POLLS_BEFORE_WARNING = 4;
 
-  private final PropertyNames kept;
+  private final PropertyReads reads;
   private final Supplier<List<PropertyBinding>> bindings;
   private final Map<String, Use> initialUses = new HashMap<>();
   private final UnappliedChanges needingRestart = new UnappliedChanges();
@@ -29,7 +30,7 @@ final class ConfigUsage {
   private int pollsWithSameNames;
 
   ConfigUsage(Connection connection, Supplier<List<PropertyBinding>> bindings) {
-    kept = connection.reads().kept();
+    reads = connection.reads();
     this.bindings = bindings;
     connection.keys().forEach(key -> initialUses.put(key, initialUse(connection.values(), key)));
   }
@@ -48,14 +49,26 @@ final class ConfigUsage {
   }
 
   private boolean needsRestart(String name, List<PropertyBinding> all) {
-    return kept.covers(name) || all.stream().anyMatch(binding -> binding.needsRestart(name));
+    return reads.kept().covers(name)
+        || all.stream().anyMatch(binding -> binding.needsRestart(name));
   }
 
-  synchronized void recordCommitted(List<String> keys, List<PropertyChange> changes) {
+  /** A bean that was created since the last commit keeps its values, even after an undo. */
+  void beforeCommit() {
+    PropertyNames recent = reads.recent();
+    reads.resetRecent();
+    needingRestart.pin(recent);
+  }
+
+  /** Reading a binding proves nothing about the changes in {@code maybeHidden}. */
+  synchronized void recordCommitted(
+      List<String> keys, List<PropertyChange> changes, Set<PropertyChange> maybeHidden) {
+    // A read during the commit may have returned the previous value.
+    needingRestart.pin(reads.recent());
     keys.forEach(key -> evidence.put(key, new ArrayList<>()));
     List<PropertyBinding> all = bindings.get();
     for (PropertyChange change : changes) {
-      List<BooleanSupplier> tests = evidence.get(change.key());
+      List<BooleanSupplier> tests = new ArrayList<>();
       if (needsRestart(change.name(), all)) {
         needingRestart.add(change);
         tests.add(() -> !needingRestart.contains(change));
@@ -64,6 +77,9 @@ final class ConfigUsage {
         if (binding.dependsOn(change.name())) {
           tests.add(binding.track(change));
         }
+      }
+      if (!maybeHidden.contains(change)) {
+        evidence.get(change.key()).addAll(tests);
       }
     }
   }

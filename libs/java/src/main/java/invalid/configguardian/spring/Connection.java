@@ -6,18 +6,25 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** One application's client and committed values. Its property sources carry it to the context. */
 final class Connection {
+  private static final Log log = LogFactory.getLog(Connection.class);
+
   private final Guardian guardian;
   private final Snapshot initialSnapshot;
   private final PropertyValues initialValues;
   private final PropertyReads reads = new PropertyReads();
   private final Map<String, GuardianPropertySource> sources = new ConcurrentSkipListMap<>();
   private final AtomicBoolean isClaimed = new AtomicBoolean();
+  private final Set<String> warnedKeys = ConcurrentHashMap.newKeySet();
   private volatile PropertyValues values;
 
   Connection(Guardian guardian) {
@@ -46,6 +53,19 @@ final class Connection {
             .toList();
     added.forEach(source -> sources.put(source.key(), source));
     return added;
+  }
+
+  /** YAML that is stored as a string looks like a config, but sets none of its properties. */
+  void warnAboutNonObjects(PropertyValues snapshot) {
+    for (String key : keys()) {
+      String text = snapshot.textOf(key);
+      if (text != null && !text.stripLeading().startsWith("{") && warnedKeys.add(key)) {
+        log.warn(
+            "The config %s is not a JSON object, so its content is not read as properties."
+                    .formatted(key)
+                + " Store it as an object, not as a string or a list.");
+      }
+    }
   }
 
   Collection<GuardianPropertySource> sources() {

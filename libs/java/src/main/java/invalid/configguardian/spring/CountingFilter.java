@@ -56,12 +56,20 @@ final class CountingFilter implements Filter, Ordered {
   private IncomingRequest begin(ServletRequest request) {
     if (request instanceof HttpServletRequest http
         && http.getDispatcherType() == DispatcherType.REQUEST) {
-      String uri = http.getRequestURI();
-      String context = http.getContextPath();
-      String path = uri.startsWith(context) ? uri.substring(context.length()) : uri;
-      return counter.begin(path, http.getHeader("User-Agent"));
+      return counter.begin(pathOf(http), http.getHeader("User-Agent"));
     }
     return null;
+  }
+
+  /** With {@code spring.mvc.servlet.path}, Actuator's paths are relative to the servlet's. */
+  private static String pathOf(HttpServletRequest request) {
+    String pathWithinServlet = request.getPathInfo();
+    if (pathWithinServlet != null) {
+      return pathWithinServlet;
+    }
+    String uri = request.getRequestURI();
+    String context = request.getContextPath();
+    return uri.startsWith(context) ? uri.substring(context.length()) : uri;
   }
 
   private record CompletionListener(IncomingRequest counted, HttpServletResponse response)

@@ -45,6 +45,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     beanFactory.addBeanPostProcessor(collector);
     LiveResolver.install(beanFactory, collector);
     context.addApplicationListener(this);
+    connection.warnAboutNonObjects(connection.values());
     connection.reads().setStartingThread(Thread.currentThread());
     connection.reads().setScopedReader(refreshScoped::currentReader);
     // So far, only the logging system has read the levels, and LogLevels updates it.

@@ -1,6 +1,7 @@
 package invalid.configguardian.spring;
 
 import invalid.configguardian.Live;
+import org.springframework.beans.factory.config.BeanDefinitionHolder;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.AutowireCandidateResolver;
@@ -45,6 +46,16 @@ final class LiveResolver extends ContextAnnotationAutowireCandidateResolver {
       return super.getSuggestedValue(point);
     }
     return propertiesBean(type).liveFor(point);
+  }
+
+  /** Spring records no dependency for an {@code ObjectProvider}, but it calls this method. */
+  @Override
+  public boolean isAutowireCandidate(BeanDefinitionHolder bean, DependencyDescriptor point) {
+    boolean isCandidate = super.isAutowireCandidate(bean, point);
+    if (isCandidate) {
+      collector.markRequested(bean.getBeanName());
+    }
+    return isCandidate;
   }
 
   private PropertiesBean propertiesBean(Class<?> type) {

@@ -17,6 +17,7 @@ final class PropertiesBean implements PropertyBinding {
   private final StartupPeriod startup;
   private final PropertyNames names = new PropertyNames();
   private final Map<InjectionPoint, LiveProperties> lives = new ConcurrentHashMap<>();
+  private final UnappliedChanges sinceOriginal = new UnappliedChanges();
   private volatile Object current;
   private volatile ReadTracker proxyReads;
   private volatile boolean isModified;
@@ -115,8 +116,11 @@ final class PropertiesBean implements PropertyBinding {
 
   @Override
   public boolean needsRestart(String name) {
-    boolean isOriginalInUse = proxyReads == null && (lives.isEmpty() || isInjected.getAsBoolean());
-    return (isOriginalInUse || isModified) && names.covers(name);
+    return (isOriginalInUse() || isModified) && names.covers(name);
+  }
+
+  private boolean isOriginalInUse() {
+    return proxyReads == null && (lives.isEmpty() || isInjected.getAsBoolean());
   }
 
   @Override
@@ -124,13 +128,20 @@ final class PropertiesBean implements PropertyBinding {
     if (!names.covers(change.name())) {
       return () -> false;
     }
+    sinceOriginal.add(change);
     trackers().forEach(tracker -> tracker.add(change));
     return () -> trackers().stream().anyMatch(tracker -> tracker.hasRead(change));
   }
 
   @Override
   public List<PropertyChange> unreadSinceStartup() {
-    return trackers().stream().flatMap(tracker -> tracker.unreadSinceStartup().stream()).toList();
+    List<PropertyChange> unread = new ArrayList<>();
+    trackers().forEach(tracker -> unread.addAll(tracker.unreadSinceStartup()));
+    // A provider or a lazy bean can get the original long after a change.
+    if (isOriginalInUse()) {
+      unread.addAll(sinceOriginal.list());
+    }
+    return unread;
   }
 
   private List<ReadTracker> trackers() {

@@ -33,7 +33,7 @@ final class PropertiesProxy implements TargetSource, MethodInterceptor {
   }
 
   /** An enclosing class or a serializer can read private fields, and must not find them empty. */
-  private static void copyFields(PropertiesBean bean, Object proxy) {
+  static void copyFields(PropertiesBean bean, Object proxy) {
     ReflectionUtils.doWithFields(
         bean.properties().type(),
         field -> field.set(proxy, field.get(bean.current())),

@@ -33,6 +33,7 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
   private final ThreadLocal<Deque<Creation>> creations = new ThreadLocal<>();
   private final AtomicInteger creationCount = new AtomicInteger();
   private final ThreadLocal<List<String>> captured = new ThreadLocal<>();
+  private volatile PropertyNames recent = new PropertyNames();
   private volatile Supplier<PropertyNames> scopedReader = () -> null;
   private volatile Thread startingThread;
   private volatile boolean hasStarted;
@@ -40,6 +41,15 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
   /** The properties that need a restart. */
   PropertyNames kept() {
     return kept;
+  }
+
+  /** The properties that were read, and may have been kept, since {@link #resetRecent}. */
+  PropertyNames recent() {
+    return recent;
+  }
+
+  void resetRecent() {
+    recent = new PropertyNames();
   }
 
   /** Takes a function that returns the reader for a scoped bean in creation, or else null. */
@@ -64,14 +74,18 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
       return;
     }
     Creation creation = currentCreation();
-    if (creation != null && creation.expectedReads.remove(name)) {
-      return;
+    if (creation != null) {
+      recent.add(name);
+      if (creation.expectedReads.remove(name)) {
+        return;
+      }
     }
     PropertyNames reader = creation == null ? scopedReader.get() : creation.reader;
     if (reader != null) {
       reader.add(name);
-    } else if (!kept.has(name) && !isInspection(exists)) {
+    } else if (!(kept.has(name) && recent.has(name)) && !isInspection(exists)) {
       kept.add(name);
+      recent.add(name);
     }
   }
 
@@ -83,11 +97,15 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
   /** Records that a bean in creation, or startup code, may keep values from another bean. */
   void onCopy(Predicate<String> copiedNames) {
     Creation creation = currentCreation();
+    if (creation != null) {
+      recent.include(copiedNames);
+    }
     PropertyNames reader = creation == null ? scopedReader.get() : creation.reader;
     if (reader != null) {
       reader.include(copiedNames);
     } else if (Thread.currentThread().equals(startingThread)) {
       kept.include(copiedNames);
+      recent.include(copiedNames);
     }
   }
 

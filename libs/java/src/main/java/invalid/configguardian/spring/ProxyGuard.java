@@ -39,6 +39,8 @@ record ProxyGuard(BindingCollector collector) implements BeanPostProcessor {
     factory.setTargetSource(new Target(type, bean));
     factory.setProxyTargetClass(true);
     factory.setOpaque(true);
-    return factory.getProxy(type.getClassLoader());
+    Object guard = factory.getProxy(type.getClassLoader());
+    PropertiesProxy.copyFields(properties, guard);
+    return guard;
   }
 }

@@ -1,5 +1,6 @@
 package invalid.configguardian.spring;
 
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -8,6 +9,7 @@ import org.springframework.boot.context.properties.ConstructorBound;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
@@ -78,13 +80,47 @@ final class Trial implements AutoCloseable {
    * Spring Boot has dropped its config because of the active profiles.
    */
   boolean isHidden(PropertyChange change) {
+    return isOutranked(change, (source, name) -> source.getConfigurationProperty(name) != null);
+  }
+
+  /**
+   * Spring Boot binds a whole list from the first source that has it. This is not certain to hide
+   * the change, because a map with numeric keys has the same names, and a placeholder can name an
+   * item.
+   */
+  boolean mayBeInReplacedList(PropertyChange change) {
+    return isOutranked(change, Trial::hasEnclosingList);
+  }
+
+  private static boolean hasEnclosingList(
+      ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    for (int size = 1; size <= name.getNumberOfElements(); size++) {
+      boolean mayBeList = size == name.getNumberOfElements() || name.isNumericIndex(size);
+      if (mayBeList && hasList(source, name.chop(size))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasList(
+      ConfigurationPropertySource source, ConfigurationPropertyName list) {
+    ConfigurationPropertyName firstItem = list.append("[0]");
+    return source.getConfigurationProperty(list) != null
+        || source.getConfigurationProperty(firstItem) != null
+        || source.containsDescendantOf(firstItem) == ConfigurationPropertyState.PRESENT;
+  }
+
+  private boolean isOutranked(
+      PropertyChange change,
+      BiPredicate<ConfigurationPropertySource, ConfigurationPropertyName> hides) {
     ConfigurationPropertyName name = ConfigurationPropertyName.adapt(change.name(), '.');
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source.getUnderlyingSource() instanceof GuardianPropertySource config
           && config.key().equals(change.key())) {
         return false;
       }
-      if (source.getConfigurationProperty(name) != null) {
+      if (hides.test(source, name)) {
         return true;
       }
     }

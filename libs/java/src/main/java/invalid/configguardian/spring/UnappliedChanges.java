@@ -1,22 +1,34 @@
 package invalid.configguardian.spring;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** The properties that differ from the values that a reader has. An undo removes its entry. */
 final class UnappliedChanges {
   private record Property(String key, String name) {}
 
   private final Map<Property, PropertyChange> firstChanges = new LinkedHashMap<>();
+  private final Set<Property> pinned = new HashSet<>();
 
   synchronized void add(PropertyChange change) {
     Property property = new Property(change.key(), change.name());
     PropertyChange first = firstChanges.putIfAbsent(property, change);
-    if (first != null && Objects.equals(first.before(), change.after())) {
+    if (first != null
+        && Objects.equals(first.before(), change.after())
+        && !pinned.contains(property)) {
       firstChanges.remove(property);
     }
+  }
+
+  /** Keeps the entries that another reader has read since they changed: no value suits both. */
+  synchronized void pin(PropertyNames readSinceChange) {
+    firstChanges.keySet().stream()
+        .filter(property -> readSinceChange.covers(property.name()))
+        .forEach(pinned::add);
   }
 
   synchronized boolean contains(PropertyChange change) {
@@ -29,5 +41,6 @@ final class UnappliedChanges {
 
   synchronized void clear() {
     firstChanges.clear();
+    pinned.clear();
   }
 }

@@ -15,6 +15,7 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +25,7 @@ import org.springframework.http.server.reactive.HttpHandler;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.http.server.reactive.MockServerHttpResponse;
+import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.client.MockRestServiceServer;
@@ -92,6 +94,20 @@ class CountingTest {
 
     assertCounts("responses", 4, 1);
     assertCounts("refusals", 3, 1);
+  }
+
+  @Test
+  void recognizesActuatorBelowTheServletPath() throws Exception {
+    for (String path : List.of("/actuator/health", "/actuator/metrics", "/orders")) {
+      MockHttpServletRequest request = new MockHttpServletRequest("GET", "/api" + path);
+      request.setServletPath("/api");
+      request.setPathInfo(path);
+      MockHttpServletResponse response = new MockHttpServletResponse();
+      response.setStatus(path.equals("/orders") ? 500 : 200);
+      new CountingFilter(counter).doFilter(request, response, new MockFilterChain());
+    }
+
+    assertCounts("responses", 1, 1);
   }
 
   @Test

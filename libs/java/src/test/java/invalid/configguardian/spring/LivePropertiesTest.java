@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -33,6 +34,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.validation.annotation.Validated;
+import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
 
 @ExtendWith(OutputCaptureExtension.class)
 class LivePropertiesTest {
@@ -60,6 +62,13 @@ class LivePropertiesTest {
       Code code,
       @DefaultValue Map<String, Integer> limits) {}
 
+  @ConfigurationProperties("routing")
+  record Routing(List<String> hosts, List<Route> routes, Map<Integer, String> pages) {}
+
+  record Route(String path, int weight) {}
+
+  record Router(Live<Routing> routing) {}
+
   @ConfigurationProperties("banner")
   static class Banner {
     private String text = "default";
@@ -82,6 +91,21 @@ class LivePropertiesTest {
     }
   }
 
+  @Validated
+  @ConfigurationProperties("basket")
+  static class Basket {
+    @Max(100)
+    private int size = 10;
+
+    public int getSize() {
+      return size;
+    }
+
+    public void setSize(int size) {
+      this.size = size;
+    }
+  }
+
   static class Shop {
     final Live<Checkout> checkout;
     final Banner banner;
@@ -96,13 +120,23 @@ class LivePropertiesTest {
   }
 
   @AutoConfigurationPackage
-  @EnableConfigurationProperties({Checkout.class, Banner.class})
-  @Import(Shop.class)
+  @EnableConfigurationProperties({Checkout.class, Banner.class, Basket.class, Routing.class})
+  @Import({Shop.class, Router.class})
   static class Application {
     @Bean
     @ConfigurationPropertiesBinding
     static CodeConverter codeConverter() {
       return new CodeConverter();
+    }
+
+    @Bean
+    static MethodValidationPostProcessor methodValidation() {
+      return new MethodValidationPostProcessor() {
+        @Override
+        protected boolean isEligible(Object bean, String beanName) {
+          return bean instanceof Basket;
+        }
+      };
     }
   }
 
@@ -220,6 +254,39 @@ class LivePropertiesTest {
     assertThat(app.use()).isEqualTo(Use.UNREAD);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "hosts": "a"               | "hosts": ["b"]               | UNREAD
+          "hosts": []                | "hosts": ["b"]               | UNREAD
+          "hosts": ["a"]             | "hosts": ["b", "c"]          | UNREAD
+          "hosts": ["a"]             | "hosts": "b,c"               | UNREAD
+          "routes": [{"path": "/"}]  | "routes": [{"weight": 2}]    | UNREAD
+          "routes": [{"path": "/"}]  | "hosts": ["b"]               | LIVE
+          "pages[404]": "a"          | "pages[500]": "b"            | LIVE
+          """)
+  void countsAListAsUsedOnlyIfNoHigherSourceReplacesIt(String higher, String lower, Use use) {
+    Live<Routing> routing = app.bean(Router.class).routing();
+    app.set(INITIAL.replace("}", ", 'routing': {" + higher + "}}"));
+    Routing before = routing.get();
+    app.set("application", "{'routing': {" + lower + "}}");
+
+    assertThat(routing.get().equals(before)).isEqualTo(use == Use.UNREAD);
+    assertThat(app.use("application")).isEqualTo(use);
+  }
+
+  @Test
+  void warnsOnceAboutAConfigThatIsNotAnObject(CapturedOutput output) {
+    app.set("application", "'retries: 987654'");
+    app.set("application", "'retries: 9876543'");
+
+    assertThat(output.getAll())
+        .containsOnlyOnce("The config application is not a JSON object")
+        .doesNotContain("987654");
+  }
+
   @Test
   void doesNotCountAConfigAsUsedThatSpringBootHasDropped() {
     app.context().getEnvironment().getPropertySources().remove("guardian:shop.on.test");
@@ -233,6 +300,14 @@ class LivePropertiesTest {
   @Test
   void keepsTheStartupValuesForCodeThatReadsAJavaBeansPrivateFields() {
     assertThat(shop.banner.width).isEqualTo(80);
+    assertThat(app.bean(Basket.class).size).isEqualTo(10);
+  }
+
+  /** Jackson would serialize the getters of {@code Advised}, such as {@code getAdvisors}. */
+  @Test
+  void hidesTheProxiesOfJavaBeansFromSerializers() {
+    assertThat(shop.banner).isNotInstanceOf(Advised.class);
+    assertThat(app.bean(Basket.class)).isNotInstanceOf(Advised.class);
   }
 
   @Test

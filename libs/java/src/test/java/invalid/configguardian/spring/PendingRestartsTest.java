@@ -16,7 +16,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
@@ -56,6 +58,11 @@ class PendingRestartsTest {
 
   @ConfigurationProperties("copied-record")
   record CopiedRecord(int size) {}
+
+  @ConfigurationProperties("provided")
+  record Provided(int size) {}
+
+  record ProviderUser(Live<Provided> live, ObjectProvider<Provided> provider) {}
 
   @ConfigurationProperties("listened")
   record Listened(int size) {}
@@ -235,6 +242,29 @@ class PendingRestartsTest {
     }
   }
 
+  /** Its tests leave it pending until a restart, so each starts its own. */
+  @EnableConfigurationProperties({CopiedBean.class, Provided.class})
+  @Import(ProviderUser.class)
+  @AutoConfigurationPackage
+  static class LateReaders {
+    @Bean
+    List<Integer> eager(@Value("${size:0}") int size, CopiedBean bean) {
+      return List.of(size, bean.getSize());
+    }
+
+    @Bean
+    @Lazy
+    AtomicInteger fromParameter(@Value("${size:0}") int size) {
+      return new AtomicInteger(size);
+    }
+
+    @Bean
+    @Lazy
+    AtomicInteger fromGetter(CopiedBean bean) {
+      return new AtomicInteger(bean.getSize());
+    }
+  }
+
   private static TestApplication app;
 
   @BeforeAll
@@ -314,6 +344,32 @@ class PendingRestartsTest {
     assertThat(app.bean(StringBuilder.class)).hasToString("7");
     app.set("application", "{}");
     assertThat(app.use("application")).isEqualTo(Use.PENDING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"size, fromParameter", "copied-bean.size, fromGetter"})
+  void staysPendingAfterAnUndoIfALazyBeanHasTheWithdrawnValue(String name, String beanName) {
+    try (TestApplication lazy = TestApplication.start(LateReaders.class, "{}")) {
+      lazy.set("{'" + name + "': 7}");
+      assertThat(lazy.context().getBean(beanName, AtomicInteger.class)).hasValue(7);
+      lazy.set("{}");
+
+      assertThat(lazy.bean(CopiedBean.class).getSize()).isZero();
+      assertThat(lazy.use()).isEqualTo(Use.PENDING);
+    }
+  }
+
+  @Test
+  void becomesPendingWhenAProviderReturnsTheOriginalOfALiveRecord() {
+    try (TestApplication lazy = TestApplication.start(LateReaders.class, "{}")) {
+      ProviderUser user = lazy.bean(ProviderUser.class);
+      lazy.set("{'provided.size': 7}");
+      assertThat(user.live().get().size()).isEqualTo(7);
+      assertThat(lazy.use()).isEqualTo(Use.LIVE);
+
+      assertThat(user.provider().getObject().size()).isZero();
+      assertThat(lazy.use()).isEqualTo(Use.PENDING);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import invalid.configguardian.Guardian;
+import invalid.configguardian.Integration.Use;
 import invalid.configguardian.Live;
 import invalid.configguardian.testing.FakeNode;
 import java.util.Map;
@@ -110,6 +111,30 @@ class StartupTest {
       }
       assertThat(node.lastReport("applied").toString()).contains("\"leaving\":true");
     }
+  }
+
+  @Test
+  void isPendingAfterAHaltIfItStartedWithACandidateThatNeedsARestart() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{\"retries\": 1}"))) {
+      node.offer(Map.of("shop", "{\"retries\": 2}"));
+      try (ConfigurableApplicationContext context =
+          TestApplication.application(Application.class).run(argumentsFor(node))) {
+        ConfigUsage usage = context.getBean(GuardianLifecycle.class).usage().orElseThrow();
+        assertThat(context.getBean(Application.class).retries).isEqualTo(2);
+        assertThat(usage.uses()).containsEntry("shop", Use.STARTUP);
+
+        node.withdraw();
+        eventually(() -> assertThat(usage.uses()).containsEntry("shop", Use.PENDING));
+      }
+    }
+  }
+
+  @Test
+  void warnsAboutAConfigThatIsNotAnObjectEvenIfTheStartFails(CapturedOutput output) {
+    assertThatThrownBy(() -> TestApplication.start(Unregistered.class, "'db.port: 5'"))
+        .isInstanceOf(RuntimeException.class);
+
+    assertThat(output.getAll()).containsOnlyOnce("The config shop is not a JSON object");
   }
 
   @Test
