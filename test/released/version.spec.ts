@@ -17,12 +17,15 @@ const packages = [...filesIn('apps'), ...filesIn('libs')]
 const imageTag = /image: config-guardian:(.*)/g;
 const examples = filesIn('helm/examples').filter((path) => textOf(path).match(imageTag));
 const sdkFiles = [
+  'apps/console/src/ui/connect-snippets.tsx',
+  'examples/spring/pom.xml',
   'libs/go/client.go',
   'libs/java/pom.xml',
   'libs/java/src/main/java/invalid/configguardian/Nodes.java',
   'libs/python/config_guardian/_version.py',
   'libs/python/pyproject.toml',
 ];
+const javaGuide = 'docs/clients/java.md';
 const chart = 'helm/config-guardian/Chart.yaml';
 
 describe('the version of this build', () => {
@@ -32,6 +35,11 @@ describe('the version of this build', () => {
 
   it.each(sdkFiles)('matches the marked version in %s', (path) => {
     expect(/(\d+\.\d+\.\d+).*x-release-please-version/.exec(textOf(path))?.[1]).toBe(release);
+  });
+
+  it('matches the dependency in the Java guide, for Maven and Gradle', () => {
+    expect(textOf(javaGuide)).toContain(`<version>${release}</version>`);
+    expect(textOf(javaGuide)).toContain(`config-guardian:${release}'`);
   });
 
   it('matches the image tag in the chart and the examples', () => {
@@ -54,7 +62,7 @@ describe('the release tool', () => {
     type Config = { packages: { '.': { 'extra-files': readonly (string | { path: string })[] } } };
     const files = fieldsOf<Config>('.github/release-please-config.json').packages['.']['extra-files'];
     expect(new Set(files.map((file) => (typeof file === 'string' ? file : file.path)))).toEqual(
-      new Set(['apps/server/src/common/release.ts', chart, ...packages, ...sdkFiles, ...examples]),
+      new Set(['apps/server/src/common/release.ts', chart, javaGuide, ...packages, ...sdkFiles, ...examples]),
     );
   });
 });
