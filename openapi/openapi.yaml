@@ -22060,6 +22060,8 @@ components:
       in: path
       schema:
         type: string
+      description: The ID of the project or environment that the config is shared with.
+      example: 9a4e6d10-2b3c-4e8f-a1d7-6c5b0f8e2a44
     content:
       name: content
       required: false
@@ -22348,6 +22350,8 @@ components:
       in: path
       schema:
         type: string
+      description: The team ID.
+      example: 3d1c9b52-6a7e-4c1f-8b0d-5e2f7a9c4d33
     teamId-85830:
       name: teamId
       required: true

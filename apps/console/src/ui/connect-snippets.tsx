@@ -133,6 +133,9 @@ spring.cloud.config.password=\${API_KEY}`,
   },
 ];
 
+/** The value becomes part of the element ID that labels the panel, which must not contain a space. */
+const tabValueOf = (client: string): string => client.replaceAll(' ', '-');
+
 /** Shows how each kind of client reads a project's configs. */
 export function ConnectSnippets({ apiKey }: { apiKey?: string | undefined }) {
   const snippets = snippetsFor(apiKey ?? '$API_KEY');
@@ -140,13 +143,13 @@ export function ConnectSnippets({ apiKey }: { apiKey?: string | undefined }) {
     <Tabs defaultValue="Node.js" keepMounted={false}>
       <Tabs.List aria-label="Client">
         {snippets.map(({ client }) => (
-          <Tabs.Tab key={client} value={client} px="sm">
+          <Tabs.Tab key={client} value={tabValueOf(client)} px="sm">
             {client}
           </Tabs.Tab>
         ))}
       </Tabs.List>
       {snippets.map(({ client, instructions, install, code, command }) => (
-        <Tabs.Panel key={client} value={client} pt="sm">
+        <Tabs.Panel key={client} value={tabValueOf(client)} pt="sm">
           <Stack gap="xs">
             <Text size="sm">
               {instructions.split('`').map((part, index) =>

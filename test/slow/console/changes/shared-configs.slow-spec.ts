@@ -47,6 +47,7 @@ describeConsole('shared configs in the console', () => {
     await page.getByRole('combobox', { name: 'Add a project' }).fill(consumer.name);
     await page.getByRole('option', { name: consumer.name }).click();
     await see(`${owner.name} → ${consumer.name}`);
+    expect(await page.getByRole('combobox', { name: 'Add a project' }).inputValue()).toBe('');
     await press('Share');
     await page.getByRole('dialog').getByText('Linked', { exact: true }).waitFor();
     await press('Done');

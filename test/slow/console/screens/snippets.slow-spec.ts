@@ -48,7 +48,7 @@ describeConsole('the snippets that the console shows', () => {
     await eventually(async () => (await readAgent()).includes('hello')).finally(agent.stop);
 
     // This sends the request that Spring derives from the properties. The interop tests run Spring itself.
-    await choose('Spring');
+    await choose('Spring Cloud');
     const properties = await dialogText('code');
     const property = (name: string) => new RegExp(`^spring.${name}=(?:configserver:)?(.*)$`, 'm').exec(properties)?.[1];
     const credentials = `${property('cloud.config.username')}:${property('cloud.config.password')}`;

@@ -52,6 +52,11 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
   const [consumerBaseIds, setConsumerBaseIds] = useState<readonly string[]>([]);
   const [excludedIds, setExcludedIds] = useState<readonly string[]>([]);
   const [typedId, setTypedId] = useInputState('');
+  const [search, setSearch] = useState('');
+  const addConsumer = (id: string | null): void => {
+    if (id !== null) setConsumerBaseIds([...consumerBaseIds, id]);
+    setSearch('');
+  };
   const choices = Array.from(consumerNames, ([value, label]) => ({ value, label }))
     .filter(({ value }) => !consumerBaseIds.includes(value))
     .sort((a, b) => a.label.localeCompare(b.label));
@@ -90,17 +95,16 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
     >
       <p>A consumer’s API keys can read this config, including its secrets.</p>
       {query.error && <ErrorAlert error={query.error} onRetry={() => void query.refetch()} />}
-      {/* The key empties the input for the next project. */}
       <Select
-        key={consumerBaseIds.length}
-        autoFocus={consumerBaseIds.length > 0}
         label="Add a project"
         description="Environments with the same name are paired."
         searchable
         data-autofocus
         data={choices}
         value={null}
-        onChange={(id) => id && setConsumerBaseIds([...consumerBaseIds, id])}
+        searchValue={search}
+        onSearchChange={setSearch}
+        onChange={addConsumer}
       />
       <Stack gap="xs">
         {pairs.map(({ source, consumer }) => (

@@ -39,6 +39,11 @@ const pathParameters: Readonly<Record<string, { description: string; example: st
   keyName: { description: 'The name of the API key.', example: 'orders' },
   tokenId: { description: 'The API token ID.', example: 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10' },
   commentId: { description: 'The comment ID.', example: '43' },
+  teamId: { description: 'The team ID.', example: '3d1c9b52-6a7e-4c1f-8b0d-5e2f7a9c4d33' },
+  consumerId: {
+    description: 'The ID of the project or environment that the config is shared with.',
+    example: '9a4e6d10-2b3c-4e8f-a1d7-6c5b0f8e2a44',
+  },
   webhookId: { description: 'The webhook ID.', example: 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10' },
   deliveryId: {
     description: 'The delivery ID, as sent in the `webhook-id` header.',
