@@ -27,6 +27,7 @@ const maxCopiedBytes = 16 * 1024 ** 2;
 const maxContentBytes = 1024 ** 2;
 /** Longer than an election timeout, so that each write has time to cause an election. */
 const settleMs = 2_000;
+const maxRefusals = 30;
 
 interface Project {
   readonly id: string;
@@ -36,7 +37,7 @@ interface Project {
 /** A config whose content is a string, and the API keys of the projects that read it. */
 interface Source {
   readonly apiKeys: readonly string[];
-  write(content: string): Promise<unknown>;
+  write(content: string): Promise<void>;
 }
 
 async function createSource({ url, authorization }: Target, name: string, consumers: number): Promise<Source> {
@@ -55,7 +56,10 @@ async function createSource({ url, authorization }: Target, name: string, consum
   let version = 1;
   return {
     apiKeys,
-    write: (content) => send('PUT', `/v1/projects/${owner.id}/configs/kafka`, { content, expectedVersion: version++ }),
+    async write(content) {
+      await send('PUT', `/v1/projects/${owner.id}/configs/kafka`, { content, expectedVersion: version });
+      version++;
+    },
   };
 }
 
@@ -161,6 +165,18 @@ async function compareOnOneNode(directory: string): Promise<boolean> {
   }
 }
 
+/** Returns undefined if the node refuses the write, because its database has not stored the previous ones yet. */
+async function measureWriteMs(source: Source, content: string): Promise<number | undefined> {
+  const sentAt = performance.now();
+  try {
+    await source.write(content);
+    return performance.now() - sentAt;
+  } catch (error) {
+    if (String(error).includes('"code":"overloaded"')) return undefined;
+    throw error;
+  }
+}
+
 async function writeLargest(directory: string): Promise<boolean> {
   const cluster = await BenchCluster.start(directory, { LOG_LEVEL: 'warn' });
   try {
@@ -172,21 +188,29 @@ async function writeLargest(directory: string): Promise<boolean> {
     const bytes = Math.min(maxContentBytes, Math.floor(maxCopiedBytes / consumerCount));
     const firstTerm = await latestTerm();
     const durationsMs: number[] = [];
+    let refusals = 0;
     while (durationsMs.length < rounds) {
       // Random text, because PostgreSQL would compress a repeated character to nothing. The quotes take two bytes.
       const content = randomBytes(bytes)
         .toString('base64')
         .slice(0, bytes - 2);
-      const sentAt = performance.now();
-      await source.write(content);
-      durationsMs.push(performance.now() - sentAt);
+      const durationMs = await measureWriteMs(source, content);
+      if (durationMs !== undefined) durationsMs.push(durationMs);
+      else if (++refusals > maxRefusals) throw new Error('The database has not caught up.');
       await wait(settleMs);
     }
     const elections = (await latestTerm()) - firstTerm;
     const times = [median(durationsMs), Math.max(...durationsMs)].map((ms) => ms.toFixed(0));
     printTable(
-      ['three nodes', 'median ms', 'max ms', 'elections (goal: 0)'],
-      [[`${rounds} writes of ${consumerCount} copies of ${bytes} bytes`, ...times, String(elections)]],
+      ['three nodes', 'median ms', 'max ms', 'refused as overloaded', 'elections (goal: 0)'],
+      [
+        [
+          `${rounds} writes of ${consumerCount} copies of ${bytes} bytes`,
+          ...times,
+          String(refusals),
+          String(elections),
+        ],
+      ],
     );
     return elections === 0;
   } finally {
