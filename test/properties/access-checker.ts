@@ -17,7 +17,7 @@ import {
   storeChanges,
 } from './row-access';
 
-/** What delegation and manage tokens allow. Runs that never reach one of these prove nothing about it. */
+/** The actions that delegation and manage tokens allow. A run proves nothing about one that it never reaches. */
 export const uses = [
   'a manage token changed access',
   'a manage token repeated a value in a protected project',

@@ -13,7 +13,7 @@ const copiesSql = `SELECT mod_index AS index, project_id AS "projectId", key, op
 
 interface FeedProjects {
   readonly projectIds: readonly string[];
-  /** Those of `projectIds` that have had a link. */
+  /** The projects in `projectIds` that have had a link. */
   readonly consumerIds: readonly string[];
 }
 

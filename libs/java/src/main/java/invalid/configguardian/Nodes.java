@@ -23,7 +23,7 @@ final class Nodes {
       "config-guardian-client/" + VERSION + " java/" + System.getProperty("java.version");
   private static final long REPORT_TIMEOUT_MS = 2000;
 
-  /** What a read accepts. */
+  /** The responses that a read accepts. */
   enum ReadMode {
     /** All configs, confirmed by a quorum. */
     CONFIRMED,
