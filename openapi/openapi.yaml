@@ -10535,7 +10535,7 @@ info:
     Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](./problems)).
     A risky write succeeds with `warnings`; add `strict=true` to reject it instead, and `accept=CODE,CODE` to allow specific risks.
     To generate a client, use [openapi.json](./openapi.json).
-  version: 0.8.0
+  version: 0.9.0
   contact: {}
   license:
     name: Apache-2.0

@@ -45,7 +45,7 @@ const neverRejected = new Set([
 const neverApplied = new Set(['outcome.reject@1']);
 
 /** Where the golden log ended in the newest release, and that release's cluster version. */
-const released = { lastIndex: 581, clusterVersion: 7 };
+const released = { lastIndex: 701, clusterVersion: 8 };
 
 const lines = goldenLines();
 const entries = lines.filter(isEntry);

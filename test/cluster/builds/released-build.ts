@@ -12,6 +12,7 @@ export const releasedBuilds = {
   '0.5.0': { commit: '46b5894d', clusterVersion: 5 },
   '0.6.0': { commit: '2bb64696', clusterVersion: 6 },
   '0.7.0': { commit: 'dc0586c1', clusterVersion: 7 },
+  '0.8.0': { commit: '913d78af', clusterVersion: 8 },
 } as const;
 export type ReleasedBuild = keyof typeof releasedBuilds;
 
