@@ -26,6 +26,7 @@ import { PendingRestarts } from './restarts/pending-restarts';
 import { ProcessSignals } from './signals/process-signals';
 import { ProjectReads } from './connection/project-reads';
 import { Outcomes } from './signals/outcomes';
+import type { ReceivedConfig } from './values/received-config';
 import { ReportSender } from './http/report-sender';
 import { SignalHistory } from './signals/signal-history';
 import type { SignalSource } from './signals/signal-source';
@@ -50,6 +51,12 @@ export interface ExternalService {
   onConnected(client: ServiceClient): void;
 }
 
+/** The contents of the agent's `--fallback` file. */
+export interface Fallback {
+  readonly path: string;
+  readonly configs: readonly ReceivedConfig[];
+}
+
 /** Dependencies that tests and the agent can replace. */
 export interface Runtime {
   readonly clock: Clock;
@@ -57,6 +64,7 @@ export interface Runtime {
   /** Measures another process instead of this one, whatever the `signals` option is. */
   readonly signalSource?: SignalSource | undefined;
   readonly service?: ExternalService | undefined;
+  readonly fallback?: Fallback | undefined;
 }
 
 export const systemRuntime: Runtime = { clock: systemClock, random: Math.random };
@@ -315,6 +323,11 @@ class Session implements ConfigSession {
     const { partial, isForbidden } = this.#initialRead;
     // Unlike an outage, this never ends by itself, and a fallback would present the forbidden config as a missing one.
     if (isForbidden) throw new ConfigError('invalid-option', detail);
+    const { fallback } = this.runtime;
+    if (fallback && source !== 'cache') {
+      this.values.loadFallback(fallback.configs.filter(({ key }) => keys?.includes(key) ?? true));
+      return warn(`Started with the values in ${fallback.path}, which may be stale: ${detail}`);
+    }
     // With a cache, start from the cached values instead of the partial read. The connection catches up right after
     // startup, when listeners can see the changes.
     if (partial && source !== 'cache') {

@@ -17,6 +17,7 @@ import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
 import type { AgentConfig, AgentValues } from './agent-values';
 import { sleep, formatSeconds } from './delays';
+import { readFallback } from './fallback-file';
 import { ServiceFailures } from './service-failures';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access';
@@ -186,10 +187,11 @@ export class WatchedProjects implements AgentValues {
         },
         { passive: true },
       );
-    const { source } = this.status;
+    const { source, ageMs } = this.status;
     this.#wasDisconnected = source !== 'live';
     const { length } = this.keys();
-    const suffix = source === 'live' ? '' : ', using cached values';
+    // Only the values of a fallback file have no known age.
+    const suffix = source === 'live' ? '' : `, using ${ageMs === Infinity ? 'fallback' : 'cached'} values`;
     this.log.info(`Watching ${formatCount(length, 'config')}${suffix}.`);
     return true;
   }
@@ -245,7 +247,8 @@ export class WatchedProjects implements AgentValues {
     let apiKey = '';
     const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
     const check = createSpringAccessCheck(project.urls, () => apiKey, this.#readTls);
-    const runtime = { ...this.#runtime, service: this.failures.serviceFor(project) };
+    const fallback = await readFallback(project, this.log);
+    const runtime = { ...this.#runtime, fallback, service: this.failures.serviceFor(project) };
     const live = await connectWithRuntime({ ...options, apiKey: loadKey }, runtime);
     this.#springChecks.set(live, check);
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once

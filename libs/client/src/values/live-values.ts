@@ -196,6 +196,15 @@ export class LiveValues {
     this.#currentAt = this.clock.now() - ageMs;
   }
 
+  /**
+   * Loads values of unknown age and origin, before any listener is registered. They have no index and no project, so
+   * they are never cached, and the first response of a node replaces them all.
+   */
+  loadFallback(configs: readonly ReceivedConfig[]): void {
+    this.#store.replace(0, configs);
+    this.#source = 'cache';
+  }
+
   /** Applies the first snapshot from a node. Returns its differences from the cached values, if there are any. */
   initialize(snapshot: ProjectValues): StoredChanges | undefined {
     const wasCached = this.#source === 'cache';

@@ -43,6 +43,11 @@ export const agentOptions = {
     variable: 'CG_AGENT_CACHE_DIR',
     help: 'Directory for cached values, used at startup if no node is reachable',
   },
+  fallback: {
+    flag: '--fallback <file>',
+    variable: 'CG_AGENT_FALLBACK',
+    help: 'Saved response of GET /v1/read, used at startup if no node is reachable and there are no cached values',
+  },
   overrides: {
     flag: '--overrides <file>',
     variable: 'CG_OVERRIDES',

@@ -9,6 +9,8 @@ export interface ProjectSettings {
   readonly apiKeyFile: string;
   /** The configs to watch, or undefined for all that the agent can deliver. */
   readonly keys: readonly string[] | undefined;
+  /** The values to start with if neither a node nor the cache has any. */
+  readonly fallbackFile?: string | undefined;
 }
 
 /** A file that a config is written to. */

@@ -181,7 +181,7 @@ projects:
 
   it.each([
     ['app: shop\nwirte:\n  a: b\n', ':2: unknown option wirte. Valid options: url, apiKeyFile, app, '],
-    ['app: shop\nprojects:\n  - key: x\n', ':3: unknown option key. Valid options: url, apiKeyFile, keys.'],
+    ['app: shop\nprojects:\n  - key: x\n', ':3: unknown option key. Valid options: url, apiKeyFile, keys, fallback.'],
     ['app: shop\nprojects: []\n', ':2: projects must be a list of projects, each with an apiKeyFile, not [].'],
     [
       'app: shop\nurl: http://a\nprojects: [{}]\n',

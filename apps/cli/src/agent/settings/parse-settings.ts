@@ -106,18 +106,26 @@ function validateCombination(settings: AgentSettings): void {
 }
 
 function parseProjects(input: RawOptions): readonly ProjectSettings[] {
-  const { projects, url, apiKeyFile, keys } = input;
-  if (!projects) return [parseProject(url, apiKeyFile, keys)];
-  const topLevelOption = apiKeyFile ?? keys;
+  const { projects } = input;
+  if (!projects) return [parseProject(input)];
+  const topLevelOption = input.apiKeyFile ?? input.keys ?? input.fallback;
   if (topLevelOption)
     abortCommand('failed', `${topLevelOption.source} must be set for each project when projects is used.`);
   return (projects.value as readonly JsonValue[]).map((_, n) => {
     const field = (name: string): RawOption | undefined => input[`projects/${n}/${name}`];
-    return parseProject(field('url') ?? url, field('apiKeyFile'), field('keys'), `${projects.source}: entry ${n + 1}`);
+    const options = {
+      url: field('url') ?? input.url,
+      apiKeyFile: field('apiKeyFile'),
+      keys: field('keys'),
+      fallback: field('fallback'),
+    };
+    return parseProject(options, `${projects.source}: entry ${n + 1}`);
   });
 }
 
-function parseProject(url?: RawOption, apiKeyFile?: RawOption, keys?: RawOption, source?: string): ProjectSettings {
+type ProjectOptions = { readonly [Name in 'url' | 'apiKeyFile' | 'keys' | 'fallback']?: RawOption | undefined };
+
+function parseProject({ url, apiKeyFile, keys, fallback }: ProjectOptions, source?: string): ProjectSettings {
   const prefix = source === undefined ? '' : `${source}: `;
   if (!url) return abortCommand('failed', `${prefix}Specify the server with --url https://cg-1.example.com`);
   const urls = parseList(url);
@@ -132,7 +140,7 @@ function parseProject(url?: RawOption, apiKeyFile?: RawOption, keys?: RawOption,
     abortCommand('failed', `${apiKeyFile.source} must be the path of a file, not the API key itself.`);
   const invalidKey = parseList(keys).find((text) => !isKey(text));
   if (keys && invalidKey !== undefined) rejectOption({ ...keys, value: invalidKey }, 'a list of config keys');
-  return { urls, apiKeyFile: resolve(file), keys: keys && parseList(keys) };
+  return { urls, apiKeyFile: resolve(file), keys: keys && parseList(keys), fallbackFile: parsePath(fallback) };
 }
 
 function parseFiles(input: RawOption | undefined): readonly FileSettings[] {
