@@ -103,8 +103,7 @@ class Agent {
       this.#wakeup.notify();
     });
     this.#served = new ServedValues(this.#projects);
-    const variables = (): ServiceVariables =>
-      restart ? this.#buildServiceVariables() : { variables: {}, fieldsWithNul: [] };
+    const variables = (): ServiceVariables => (restart ? this.#buildServiceVariables() : toConfigVariables([], false));
     const onCrash = (reason: string): void => {
       this.#projects.failures.onCrash();
       this.#projects.rejectCandidates(reason);
@@ -417,9 +416,9 @@ class Agent {
       return config ? [{ key, content: parseStored(config.text) }] : [];
     });
     const { safeEnv, keepEnv } = this.settings;
-    const { variables, sourceKeys, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes } =
+    const { variables, keyByVariable, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes } =
       toConfigVariables(configs, safeEnv, keepEnv ? process.env : {});
-    for (const key of sourceKeys) this.#projects.failures.markReceived(key, true);
+    for (const key of new Set(keyByVariable.values())) this.#projects.failures.markReceived(key, true);
     const describeSkipped = (reason: string, fields: readonly string[]): readonly string[] =>
       fields.length > 0 ? [`Skipped environment variables because ${reason}: ${fields.join(', ')}.`] : [];
     this.#log.warnIfNew('variables', [
@@ -431,9 +430,9 @@ class Agent {
       ...(unsafe.length > 0 ? [describeUnsafeVariables(unsafe, safeEnv)] : []),
       ...clashes.map(
         ({ name, firstKey, secondKey }) =>
-          `${firstKey} and ${secondKey} both define ${name}. Using the value from ${firstKey}.`,
+          `${firstKey} and ${secondKey} both define ${name}. At a start, ${firstKey} wins.`,
       ),
     ]);
-    return { variables, fieldsWithNul };
+    return { variables, keyByVariable, fieldsWithNul, clashes };
   }
 }

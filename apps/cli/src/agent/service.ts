@@ -6,6 +6,7 @@ import {
   startProgram,
   environmentTooLargeMessage,
 } from '../processes/child-program';
+import { type ConfigVariables, describeTakeover } from '../processes/config-variables';
 import type { ProcessTree } from '../processes/process-tree';
 import type { AgentLog } from './agent-log';
 import type { ReloadAction } from './reload/reload-scheduler';
@@ -13,16 +14,13 @@ import type { ReloadAction } from './reload/reload-scheduler';
 const defaultStopTimeoutMs = 30_000;
 const tooManyVariablesHint = 'Select only the configs that it needs with --keys KEY,KEY';
 
-export interface ServiceVariables {
-  readonly variables: Readonly<Record<string, string>>;
-  /** Fields that are missing from `variables` because their values contain a NUL character. */
-  readonly fieldsWithNul: readonly string[];
-}
+export type ServiceVariables = Pick<ConfigVariables, 'variables' | 'keyByVariable' | 'fieldsWithNul' | 'clashes'>;
 
 /** One run of the service's command. */
 interface Instance {
   readonly tree: ProcessTree;
   readonly variables: ServiceVariables['variables'];
+  readonly keyByVariable: ServiceVariables['keyByVariable'];
   readonly startedAt: number;
   readonly exitCode: Promise<number>;
   /** Whether a file, or a config that the agent serves over HTTP, has changed since this instance started. */
@@ -94,7 +92,7 @@ export class Service implements ReloadAction {
     return hasStaleValues || isReplaced || fieldsWithNul.length > 0 || !isDeepStrictEqual(variables, runningVariables);
   }
 
-  start(variables = this.getVariables().variables): void {
+  start({ variables, keyByVariable } = this.getVariables()): void {
     const tree = startProgram(
       this.#name,
       this.command.slice(1),
@@ -106,6 +104,7 @@ export class Service implements ReloadAction {
     const instance: Instance = {
       tree,
       variables,
+      keyByVariable,
       exitCode,
       startedAt: performance.now(),
       hasStaleValues: false,
@@ -144,16 +143,16 @@ export class Service implements ReloadAction {
     await instance.tree.release();
     if (this.#isEnding) return `${this.#name} has exited.`;
     const latestVariables = this.getVariables();
-    this.start((this.#validate(latestVariables) === undefined ? latestVariables : validatedVariables).variables);
+    this.start(this.#validate(latestVariables) === undefined ? latestVariables : validatedVariables);
     return `Restarted ${this.#name}.`;
   }
 
-  #validate({ variables, fieldsWithNul }: ServiceVariables): string | undefined {
+  #validate({ variables, fieldsWithNul, clashes }: ServiceVariables): string | undefined {
     if (fieldsWithNul.length > 0)
       return `A variable cannot contain a NUL character: correct ${fieldsWithNul.join(', ')}.`;
     if (!fitsInEnvironment(this.command, { ...process.env, ...variables }))
       return `${environmentTooLargeMessage} ${tooManyVariablesHint}.`;
-    return undefined;
+    return this.#instance && describeTakeover(this.#instance, { variables, clashes });
   }
 
   /** Waits for the command to exit, stops any processes that it left running, and resolves `ended`. */

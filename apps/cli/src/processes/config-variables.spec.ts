@@ -1,4 +1,5 @@
-import { toConfigVariables } from './config-variables';
+import type { JsonObject } from '@config-guardian/values';
+import { describeTakeover, toConfigVariables } from './config-variables';
 
 it('omits the variables that must keep their values, even empty ones', () => {
   const content = { DB_HOST: 'config', EMPTY: 'config', PORT: 80, JAVA_OPTS: '-Xmx1g' };
@@ -6,4 +7,30 @@ it('omits the variables that must keep their values, even empty ones', () => {
   const { variables, unsafe, overridden } = toConfigVariables([{ key: 'web', content }], true, existing);
   expect([variables, unsafe]).toEqual([{ PORT: '80' }, []]);
   expect(overridden).toEqual(['web#/DB_HOST', 'web#/EMPTY', 'web#/JAVA_OPTS']);
+});
+
+describe('a variable that two configs define', () => {
+  const convert = ([common, env]: readonly JsonObject[]) =>
+    toConfigVariables(
+      Object.entries({ common, env }).map(([key, content = {}]) => ({ key, content })),
+      true,
+    );
+
+  it.each<[string, JsonObject[], JsonObject[]]>([
+    ['an earlier config adds it', [{}, { T: 5 }], [{ T: 30 }, { T: 5 }]],
+    ['an earlier config adds it, and its own config changes it', [{}, { T: 5 }], [{ T: 30 }, { T: 6 }]],
+  ])('is taken over if %s', (_, running, next) => {
+    expect(describeTakeover(convert(running), convert(next))).toBe(
+      'common#/T would replace the variable from env#/T. Remove one of them.',
+    );
+  });
+
+  it.each<[string, JsonObject[], JsonObject[]]>([
+    ['it moves to another config', [{}, { T: 5 }], [{ T: 30 }, {}]],
+    ['it keeps its value', [{}, { T: 5 }], [{ T: 5 }, { T: 6 }]],
+    ['the config that won at the start changes it', [{ T: 30 }, { T: 5 }], [{ T: 40 }, { T: 5 }]],
+    ['the config that won at the start removes it', [{ T: 30 }, { T: 5 }], [{}, { T: 5 }]],
+  ])('is not taken over if %s', (_, running, next) => {
+    expect(describeTakeover(convert(running), convert(next))).toBeUndefined();
+  });
 });

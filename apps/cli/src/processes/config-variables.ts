@@ -9,8 +9,8 @@ import { isUnsafeVariable } from './unsafe-variables';
  */
 export interface ConfigVariables {
   readonly variables: Readonly<Record<string, string>>;
-  /** The configs that supply at least one of `variables`. */
-  readonly sourceKeys: ReadonlySet<string>;
+  /** The config that supplies each of `variables`. */
+  readonly keyByVariable: ReadonlyMap<string, string>;
   readonly nested: readonly string[];
   readonly invalidNames: readonly string[];
   readonly tooLong: readonly string[];
@@ -67,6 +67,19 @@ export function toConfigVariables(
       } else if (variables[name] !== text) clashes.push({ name, firstKey, secondKey: key });
     }
   }
-  const sourceKeys = new Set(keyByVariable.values());
-  return { variables, sourceKeys, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes };
+  return { variables, keyByVariable, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes };
+}
+
+/** Explains which config would replace a running variable that another config has supplied and still defines. */
+export function describeTakeover(
+  running: Pick<ConfigVariables, 'variables' | 'keyByVariable'>,
+  next: Pick<ConfigVariables, 'variables' | 'clashes'>,
+): string | undefined {
+  const takeover = next.clashes.find(
+    ({ name, secondKey }) =>
+      running.keyByVariable.get(name) === secondKey && running.variables[name] !== next.variables[name],
+  );
+  if (!takeover) return undefined;
+  const { name, firstKey, secondKey } = takeover;
+  return `${firstKey}#/${name} would replace the variable from ${secondKey}#/${name}. Remove one of them.`;
 }

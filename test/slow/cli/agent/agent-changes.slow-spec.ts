@@ -124,6 +124,16 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     });
   });
 
+  it('a change by which another config takes over a variable is not applied until one of them gives it up', async () => {
+    const cg = start('agent', '--restart', ...service);
+    await cg.waitForOutput('started 1');
+    const { modIndex } = await fixture.create('a-common', { VALUE: 30 });
+    await cg.waitForOutput('keeps running with its current values. a-common#/VALUE would replace');
+    expect([cg.out, (await appliedIndex())! < modIndex]).toEqual(['started 1\n', true]);
+    await fixture.update('app', {});
+    await cg.waitForOutput('started 30');
+  });
+
   it('a change that affects no variable and no file is applied without a restart', async () => {
     await fixture.create('page', { title: { en: 'a' } });
     const cg = start('agent', '--restart', '--write', 'page=page.json', ...service);

@@ -5,6 +5,8 @@ import { eventually } from '../../../support/common/eventually';
 import { AgentLog } from '../../../../apps/cli/src/agent/agent-log';
 import { Service } from '../../../../apps/cli/src/agent/service';
 
+const noVariables = { variables: {}, keyByVariable: new Map<string, string>(), fieldsWithNul: [], clashes: [] };
+
 const folder = mkdtempSync(join(tmpdir(), 'agent-service-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -14,12 +16,7 @@ describe('Service', () => {
     let port = '80';
     const program = `trap "" TERM; echo "$PORT" >> "${out}"; while :; do sleep 0.05; done`;
     const log = new AgentLog('text', (line) => void logged.push(line.replace(/^\S+ /, '').trimEnd()));
-    const service = new Service(
-      ['sh', '-c', program],
-      () => ({ variables: { PORT: port }, fieldsWithNul: [] }),
-      100,
-      log,
-    );
+    const service = new Service(['sh', '-c', program], () => ({ ...noVariables, variables: { PORT: port } }), 100, log);
     const lines = (): string => {
       try {
         return readFileSync(out, 'utf8');
@@ -44,12 +41,7 @@ describe('Service', () => {
   it('restarts the service once its variables fit again', async () => {
     let text = 'short';
     const log = new AgentLog('text', () => undefined);
-    const service = new Service(
-      ['sleep', '300'],
-      () => ({ variables: { TEXT: text }, fieldsWithNul: [] }),
-      60_000,
-      log,
-    );
+    const service = new Service(['sleep', '300'], () => ({ ...noVariables, variables: { TEXT: text } }), 60_000, log);
     service.start();
     text = 'x'.repeat(200_000);
     await expect(service.run()).rejects.toThrow('The environment variables are too large');
@@ -60,12 +52,7 @@ describe('Service', () => {
   });
 
   it('exits with 127, like a shell, if the command does not exist', async () => {
-    const service = new Service(
-      ['no-such-program'],
-      () => ({ variables: {}, fieldsWithNul: [] }),
-      100,
-      new AgentLog('text', () => undefined),
-    );
+    const service = new Service(['no-such-program'], () => noVariables, 100, new AgentLog('text', () => undefined));
     service.start();
     expect(await service.ended).toBe(127);
   });
