@@ -9,6 +9,7 @@ import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { projects } from '../../../access/projects/projects.table';
 import { stepWatch } from '../rule/watch.rules';
 import type { WindowLedger } from '../rule/watch.rules';
+import { hasFailingHolders, listParts } from '../../rollouts/conductor/rollout-parts';
 import { reportMs, workingAppsOf } from '../rule/window.rules';
 import type { HealthWindow, Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from '../log/health.entity';
@@ -96,7 +97,14 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
 
   #localWorkingApps(projectIds: readonly string[]): ByProject<readonly string[]> {
     const windows = Object.entries(this.#localWindows(projectIds));
-    return Object.fromEntries(windows.map(([id, window]) => [id, window && workingAppsOf(window, this.consensus.now)]));
+    return Object.fromEntries(windows.map(([id, window]) => [id, window && this.#workingAppsIn(id, window)]));
+  }
+
+  /** A window leaves the holders of a rollout out, so the good work of the other instances could hide their failures. */
+  #workingAppsIn(projectId: string, window: HealthWindow): readonly string[] {
+    const { state, now } = this.consensus;
+    const parts = listParts(state, projectId);
+    return workingAppsOf(window, now).filter((app) => !parts.some((part) => hasFailingHolders(part, app)));
   }
 
   #localWindows(projectIds: readonly string[]): LiveWindows {

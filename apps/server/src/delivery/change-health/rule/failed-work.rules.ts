@@ -120,7 +120,7 @@ export function stepTracks(
     isWidened: step.hasNewChange,
     hasMissedStart: watchedSince - (readChanges.at(-1)?.at ?? window.startedAt) > newLeaderWatchMs,
     // An app that uses none of the changes can fail too. Its failure then has no suspects.
-    isRead: true,
+    mayUseChange: true,
   });
   return scorecards.map((scorecard) => {
     const position = known.findIndex(({ group, signal }) => group === scorecard.group && signal === scorecard.signal);

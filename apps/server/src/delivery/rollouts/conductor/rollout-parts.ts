@@ -1,4 +1,4 @@
-import { keysOf } from '../../../content/write-gate/rollout.rules';
+import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
@@ -67,6 +67,12 @@ export function findPart(state: StateView, rollout: RolloutEntity, projectId: st
     keys,
     roleOf: (name) => roleOf(qualifyName(consumerName, name)),
   };
+}
+
+/** Takes the name that the project's app gives itself. */
+export function hasFailingHolders({ rollout, progress, consumerName }: RolloutPart, app: string): boolean {
+  const failingSince = progress.apps.find((it) => it.app === qualifyApp(consumerName, app))?.failingSince ?? {};
+  return isActive(rollout) && Object.keys(failingSince).length > 0;
 }
 
 /** Returns the project's part in its own rollouts and in those of the configs that it links, including halted ones. */

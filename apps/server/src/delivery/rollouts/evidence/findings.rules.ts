@@ -125,12 +125,12 @@ function findingOf(
 ): Finding | undefined {
   const { signal } = row;
   if (rollout.ignore.some((ignored) => ignored === kindOf(signal))) return 'ignored';
-  // A change cannot harm an app that has not read it.
-  if (!app.isRead) return undefined;
   const signalScorecards = scorecards.filter((scorecard) => scorecard.signal === signal);
   // The episode has the counts since the suspected failure began.
   const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, rollout));
   if (suspicious) return labelRegression(suspicious.episode);
+  // Only the halting rule can suspect an app that has reported no read, through the failures of its pending holders.
+  if (!app.isRead) return undefined;
   if (isClearlyFailing(row, app)) return labelRegression(row);
   return labelToleratedFailure(row);
 }

@@ -102,12 +102,22 @@ describe('the totals', () => {
     ]);
   });
 
-  it('count the work of a pending holder as without the change, until it reads the change', () => {
+  it('leave out the good work of a pending holder, until it reads the change', () => {
     const surveys = [
       [toPending(aProcess('a', 'holder', responses(300, 0)))],
       [aProcess('a', 'holder', responses(310, 0))],
     ];
-    expect(summarize(record(surveys)).rows).toMatchObject([{ with: { all: 10 }, without: { all: 300 } }]);
+    expect(summarize(record(surveys)).rows).toMatchObject([{ with: { all: 10 }, without: { all: 0 } }]);
+  });
+
+  it('count the failures of a pending holder that reports no read as with the change, and watch its recovery', () => {
+    const progress = { ...rollout, apps: [{ ...web, isRead: false, pendingHolders: ['a'] }] };
+    const survey = [toPending(aProcess('a', 'holder', responses(50, 50))), aProcess('b', 'control', responses(40, 0))];
+    const recording = record([survey], progress);
+    expect(recording.rows).toMatchObject([{ with: { all: 50, bad: 50 }, without: { all: 40, bad: 0 } }]);
+    expect(assessApps(progress.apps, recording.rows)).toMatchObject([{ code: 'worse' }]);
+    const reports = nextReports(recording, [aProcess('a', 'control', responses(20, 0))]);
+    expect(recordRecovery(recording, progress, reports).recoveryWatch?.recovery.state).toBe('recovered');
   });
 
   it('estimate the work of a 0.5.0 client from its recent rate', () => {

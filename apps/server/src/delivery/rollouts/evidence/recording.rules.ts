@@ -3,6 +3,7 @@
 import type { Scorecard } from '../rule/scorecard.rules';
 import { addCounts, noCount } from '../../instances/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
+import { isSuspicious } from '../rule/failures.rules';
 import type { Progress } from '../rule/progress.rules';
 import { reportIntervalOf } from '../rule/report-periods.rules';
 import type { Work } from '../rule/signals.rules';
@@ -61,7 +62,8 @@ export function recordStep(
   scorecards: readonly Scorecard[],
 ): Recording {
   const previousTally = recording.tally;
-  const tally = countWork(previousTally, rollout, reports);
+  const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
+  const tally = countWork(previousTally, rollout, reports, { suspicious });
   // A new row needs a starting sample. Its first report arrived after the previous step (`previousTally.at`) and covers
   // one report interval, so its work began at most that long before the previous step.
   const firstSampleAt = Math.max(rollout.startedAt, previousTally.at - reportIntervalOf(rollout));

@@ -8,6 +8,7 @@ import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
 import { startupMs } from '../rule/restarts.rules';
 import type { Work } from '../rule/signals.rules';
+import { isHarmed } from './findings.rules';
 import type { Row } from './findings.rules';
 import { extendStreak, newStreak } from './streak.rules';
 import type { Streak } from './streak.rules';
@@ -73,7 +74,9 @@ interface FormerHolder {
 export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observations: Observations): RecoveryWatch {
   const connected = observations.processes.filter(({ isConnected, hasLeft }) => isConnected && !hasLeft);
   const processesByInstance = groupBy(connected, keyOf);
-  const holders = rollout.apps.filter(mayBeAffected).flatMap((app) => formerHoldersOf(app, processesByInstance));
+  const holders = rollout.apps
+    .filter((app) => mayBeAffected(app, observations.rows))
+    .flatMap((app) => formerHoldersOf(app, processesByInstance));
   const streaks = extendStreaks(watch.streaks, holders, observations);
 
   const results: Record<InstanceResult, string[]> = { recovered: [], failing: [], gone: [], unproven: [] };
@@ -96,10 +99,10 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
 const keepsCandidate = ({ processes, pickedAt }: FormerHolder): boolean =>
   processes.some((process) => isPending(process) && process.startedAt + startupMs > pickedAt);
 
-/** An app that never read the change has nothing to recover from. A holder can crash before it reports a read, though. */
-function mayBeAffected({ isRead, picked: holders }: AppProgress): boolean {
+/** An app that never read the change has nothing to recover from. A holder can fail without reporting a read, though. */
+function mayBeAffected({ app, isRead, picked: holders }: AppProgress, rows: readonly Row[]): boolean {
   const isKnownUnread = isRead === false;
-  return !isKnownUnread || holders.some(hasRejectedOrCrashed);
+  return !isKnownUnread || holders.some(hasRejectedOrCrashed) || rows.some((row) => row.app === app && isHarmed(row));
 }
 
 /** Skips the instances that were replaced or scaled in before the halt, unless they are still connected. */

@@ -1,6 +1,8 @@
 // Adds up the counters that the processes of a rollout report, into the totals that users see for each app. The tally is
 // plain JSON, so that a leader can hand it over. The halting rule keeps its own counts, in ledger.rules.ts.
 import { wasPresentAtStart } from '../rule/baseline.rules';
+import { scoreSamples } from '../rule/debt.rules';
+import type { Scorecard } from '../rule/scorecard.rules';
 import { signalsIn, sumWork } from '../rule/work.rules';
 import { countersOf, isLegacyReport, noCounters, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
@@ -60,12 +62,18 @@ interface Delta {
   readonly increase: Counters;
 }
 
+interface CountOptions {
+  readonly isHalted?: boolean;
+  /** The scorecards whose holders the halting rule suspects. */
+  readonly suspicious?: readonly Scorecard[];
+}
+
 /** Adds the work that was reported since the last call. After a halt, pass only the former holders. */
 export function countWork(
   previous: Tally,
   rollout: Pick<Progress, 'apps' | 'startedAt'>,
   { processes, now }: Pick<Evidence, 'processes' | 'now'>,
-  { isHalted = false } = {},
+  { isHalted = false, suspicious = [] }: CountOptions = {},
 ): Tally {
   if (now <= previous.at) return previous;
   const apps = new Map(rollout.apps.map(({ app }) => [app, openApp(app)]));
@@ -75,8 +83,8 @@ export function countWork(
     .filter(({ app }) => apps.has(app))
     .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process), now) ?? []);
   const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
-  for (const { process, side: reportedSide, increase } of [...deltas, ...baselines]) {
-    const side = reportedSide === 'with' && runsOldValues(process) ? 'without' : reportedSide;
+  const counted = deltas.filter((delta) => !isOfUnknownSide(delta) || addsToSuspicion(delta, rollout, suspicious));
+  for (const { process, side, increase } of [...counted, ...baselines]) {
     const appTally = apps.get(process.app);
     if (appTally) apps.set(process.app, { ...appTally, [side]: addCounters(appTally[side], increase) });
   }
@@ -85,8 +93,22 @@ export function countWork(
 
 const sideOf = ({ role }: ObservedProcess): Side => (role === 'holder' ? 'with' : 'without');
 
-/** A pending holder that has read no part of the change works without it, as a control does. */
-const runsOldValues = (holder: ObservedProcess): boolean => isPending(holder) && !hasReadChange(holder);
+/** A pending holder that reports no read may still use a part of the change, so its good work counts for neither side. */
+const isOfUnknownSide = ({ process, side }: Delta): boolean =>
+  side === 'with' && isPending(process) && !hasReadChange(process);
+
+/** Returns whether the work falls short in a signal for which the halting rule suspects the app's holders. */
+function addsToSuspicion(
+  { process, increase }: Delta,
+  { apps }: Pick<Progress, 'apps'>,
+  suspicious: readonly Scorecard[],
+): boolean {
+  const sample = { before: countersOf(reportOf(process))?.before ?? noCounters, work: increase };
+  const baseline = apps.find(({ app }) => app === process.app) ?? {};
+  return suspicious.some(
+    ({ app, signal }) => app === process.app && scoreSamples(signal, [sample], baseline).shortfall > 0,
+  );
+}
 
 function findDelta(previous: Tally, process: ObservedProcess, side: Side, now: number): Delta | undefined {
   const report = reportOf(process);

@@ -24,8 +24,8 @@ export interface Sample {
   readonly instance: string;
   readonly group: string;
   readonly isHolder: boolean;
-  /** Set if a holder needs a restart to use a `part` of the change, or `all` of it. */
-  readonly pending?: 'part' | 'all' | undefined;
+  /** Whether a holder needs a restart to use the whole change. It may already use a part of it. */
+  readonly isPending?: boolean;
   /** The counts from before the process became a holder or control. */
   readonly before: Counters;
   /** The counts during this step. */
@@ -48,7 +48,11 @@ export interface Balance {
 export const emptyBalance: Balance = { debt: 0, total: noCount };
 
 /** Adds up the samples, and scores the sum against the baseline of the same processes. */
-export function scoreSamples(signal: string, samples: readonly Sample[], baseline: AppBaseline): Rating {
+export function scoreSamples(
+  signal: string,
+  samples: readonly Pick<Sample, 'before' | 'work'>[],
+  baseline: AppBaseline,
+): Rating {
   const countersBefore = samples.map((sample) => sample.before);
   const countersInStep = samples.map((sample) => sample.work);
   const before = sumWork(signal, countersBefore);

@@ -266,11 +266,18 @@ describe('holders that wait for a restart', () => {
   it('do not make its failure look late, or isolated', () => {
     const restartedLater: Pod = { shareAt: (at) => (at > 300 ? 1 : null) };
     expect(play([restartedLater, pending, control()])).toMatchObject({ kind: 'halt', at: 320 });
+    expect(play([restartedLater, { ...well, isPending: true }, control()])).toMatchObject({ kind: 'halt', at: 320 });
     expect(play([failing(400), pending, pending, control()])).toMatchObject({ kind: 'halt' });
   });
 
-  it('count against the change if they fail themselves', () => {
-    expect(play([{ ...failing(), isPending: true }, control()])).toMatchObject({ kind: 'halt', at: 20 });
+  it.each([
+    ['report a read', { isPending: true }],
+    ['report no read, as the Spring starter of 0.8.0 does', { isPending: true, isUnread: true }],
+  ] as const)('halt as fast as live ones if they fail themselves, and %s', (_name, reported) => {
+    for (const pod of [failing(), failing(100), failing(0, Infinity, 0.5)]) {
+      const live = play([pod, control()]);
+      expect(play([{ ...pod, ...reported }, control()])).toMatchObject({ kind: 'halt', at: live.at });
+    }
   });
 });
 

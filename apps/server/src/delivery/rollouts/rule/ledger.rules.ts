@@ -80,9 +80,10 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
     const samples = pairs.flatMap((pair) => toSample(pair, seconds, evidence) ?? []);
     // A new stage widens the rollout to more holders, except in an app with one instance.
     const isWidened = isNewStage && app.size !== 1;
-    // An app gets no debt for its holders' failures until one of them has read the change.
     const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
-    const step = { now, seconds, isWidened, hasMissedStart, isRead };
+    // A pending holder may use a part of the change without reporting a read, as the Spring starter of 0.8.0 does.
+    const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
+    const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
     const previous = scorecardsByApp.get(app.app) ?? [];
     // The first step after the start of a stage still has work from the stage before.
     const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
@@ -93,7 +94,7 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
 }
 
 function addStageWork([scorecard]: readonly Scorecard[], samples: readonly Sample[]): number {
-  const workWithChange = samples.filter(({ isHolder, pending }) => isHolder && !pending).map(({ work }) => work);
+  const workWithChange = samples.filter((sample) => sample.isHolder && !sample.isPending).map(({ work }) => work);
   return (scorecard?.stageWorkCount ?? 0) + countSuccesses(workWithChange);
 }
 
@@ -132,12 +133,7 @@ function toSample(pair: ReportPair, seconds: number, evidence: Evidence): Sample
   const work = findNewWork(pair, seconds, evidence);
   if (!before || !work) return undefined;
   const { instance, group, role } = pair.process;
-  return { instance, group, isHolder: role === 'holder', pending: pendingShareOf(pair.process), before, work };
-}
-
-function pendingShareOf(process: ObservedProcess): Sample['pending'] {
-  if (!isPending(process)) return undefined;
-  return hasReadChange(process) ? 'part' : 'all';
+  return { instance, group, isHolder: role === 'holder', isPending: isPending(pair.process), before, work };
 }
 
 /** Returns the work between the two reports, or undefined if the process takes no part in this step. */
@@ -164,7 +160,7 @@ export function stepApp(
   app: AppProgress,
   scorecards: readonly Scorecard[],
   allSamples: readonly Sample[],
-  { now, seconds, isWidened, hasMissedStart, isRead }: AppStep,
+  { now, seconds, isWidened, hasMissedStart, mayUseChange }: AppStep,
 ): readonly Scorecard[] {
   // The outlier is the one instance of an app that was found to fail for its own reasons.
   const samples = allSamples.filter(({ instance }) => instance !== app.outlier);
@@ -179,7 +175,7 @@ export function stepApp(
     const groupSamples = group === wholeApp ? samples : samples.filter((sample) => sample.group === group);
     const holders = groupSamples.filter(({ isHolder }) => isHolder);
     const controls = groupSamples.filter(({ isHolder }) => !isHolder);
-    const step = { now, seconds, isWidened, hasMissedStart, isRead, baseline, holders, controls };
+    const step = { now, seconds, isWidened, hasMissedStart, mayUseChange, baseline, holders, controls };
     for (const signal of signals) {
       const known = scorecards.find((scorecard) => scorecard.group === group && scorecard.signal === signal);
       const scorecard = known ? withoutOutlier(known, app) : openScorecard({ app: app.app, group, signal });

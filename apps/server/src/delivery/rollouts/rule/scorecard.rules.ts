@@ -31,6 +31,8 @@ export interface Scorecard {
   readonly before: Count;
   /** How long the holders have worked without debt since the last stage that added holders. */
   readonly cleanSeconds: number;
+  /** The part of `cleanSeconds` in which a holder worked that is not pending, and so used the whole change. */
+  readonly wholeChangeSeconds: number;
   /** How long the holders have had no work. */
   readonly idleSeconds: number;
   /** How long this leader has had complete reports for the scorecard. */
@@ -75,8 +77,8 @@ export interface ScorecardStep {
   readonly isWidened: boolean;
   /** Whether an earlier leader watched the beginning of this stage. */
   readonly hasMissedStart: boolean;
-  /** Whether the app has read the change. */
-  readonly isRead: boolean;
+  /** False if no holder has read the change, and none is pending. */
+  readonly mayUseChange: boolean;
   readonly baseline: AppBaseline;
   readonly holders: readonly Sample[];
   readonly controls: readonly Sample[];
@@ -103,6 +105,7 @@ export const openScorecard = ({ app, group, signal }: ScorecardName): Scorecard 
   controls: emptyBalance,
   before: noCount,
   cleanSeconds: 0,
+  wholeChangeSeconds: 0,
   idleSeconds: 0,
   watchedSeconds: 0,
   episode: undefined,
@@ -125,9 +128,9 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   const controlRating = scoreSamples(signal, step.controls, step.baseline);
   const holders = stepBalance(scorecard.holders, holderRating, step.seconds);
   const controls = stepBalance(scorecard.controls, controlRating, step.seconds);
-  const hasUsedChange = step.holders.some(({ pending, work }) => pending !== 'all' && work.counts[signal]?.all);
-  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.scale > 0 && hasUsedChange;
-  const earlierCleanSeconds = step.isWidened ? 0 : scorecard.cleanSeconds;
+  const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.scale > 0 && holderRating.work.all > 0;
+  const newCleanSeconds = hasWorkedWithoutDebt ? step.seconds : 0;
+  const earlier = step.isWidened ? { cleanSeconds: 0, wholeChangeSeconds: 0 } : scorecard;
   const next: Scorecard = {
     app,
     group,
@@ -135,7 +138,8 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
     holders,
     controls,
     before: holderRating.before.all > 0 ? holderRating.before : scorecard.before,
-    cleanSeconds: earlierCleanSeconds + (hasWorkedWithoutDebt ? step.seconds : 0),
+    cleanSeconds: earlier.cleanSeconds + newCleanSeconds,
+    wholeChangeSeconds: earlier.wholeChangeSeconds + (hasWorkWithWholeChange(signal, step) ? newCleanSeconds : 0),
     idleSeconds: holderRating.work.all > 0 ? 0 : scorecard.idleSeconds + step.seconds,
     watchedSeconds: scorecard.watchedSeconds + step.seconds,
     episode: undefined,
@@ -147,13 +151,16 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   return { ...next, episode: stepEpisode(episode, next, { holderRating, controlRating }, step) };
 }
 
-/** A change cannot harm an app that has not read it. The work of such an app is counted, but adds no debt. */
-function rateHolders(signal: string, { holders, baseline, isRead }: ScorecardStep): Rating {
+const hasWorkWithWholeChange = (signal: string, { holders }: ScorecardStep): boolean =>
+  holders.some(({ isPending, work }) => !isPending && work.counts[signal]?.all);
+
+/** A change cannot harm an app that does not use it. The work of such an app is counted, but adds no debt. */
+function rateHolders(signal: string, { holders, baseline, mayUseChange }: ScorecardStep): Rating {
   const rating = scoreSamples(signal, holders, baseline);
-  if (!isRead) return { ...rating, ...nothingRequired };
-  if (!holders.some(({ pending }) => pending)) return rating;
+  if (!mayUseChange) return { ...rating, ...nothingRequired };
+  if (!holders.some(({ isPending }) => isPending)) return rating;
   // The good work of pending holders must not dilute the failures of one that has restarted.
-  const restarted = holders.filter(({ pending }) => !pending);
+  const restarted = holders.filter(({ isPending }) => !isPending);
   const restartedRating = scoreSamples(signal, restarted, baseline);
   const isWorse = debtPerSecondOf(restartedRating) > Math.max(0, debtPerSecondOf(rating));
   return isWorse ? restartedRating : rating;
@@ -162,11 +169,13 @@ function rateHolders(signal: string, { holders, baseline, isRead }: ScorecardSte
 /** An episode has an early onset if the scorecard has at most this many `cleanSeconds` when it begins. */
 const earlySeconds = 30;
 
-function onsetOf({ cleanSeconds }: Scorecard, { hasMissedStart }: ScorecardStep): Episode['onset'] {
+function onsetOf({ signal, cleanSeconds, wholeChangeSeconds }: Scorecard, step: ScorecardStep): Episode['onset'] {
   // A leader that missed the start of the stage does not know how long the holders have worked well, so it
   // assumes the onset with the longer wait.
-  if (hasMissedStart) return 'later';
-  return cleanSeconds <= earlySeconds ? 'early' : 'later';
+  if (step.hasMissedStart) return 'later';
+  // The good work of pending holders must not make a failure right after a restart look late.
+  const goodSeconds = hasWorkWithWholeChange(signal, step) ? wholeChangeSeconds : cleanSeconds;
+  return goodSeconds <= earlySeconds ? 'early' : 'later';
 }
 
 /** The scorecard's balances must already include this step. */
@@ -201,7 +210,7 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
 function followSuspect(suspect: Suspect | undefined, signal: string, step: ScorecardStep): Suspect | undefined {
   const instance = suspect?.instance ?? findWorstHolder(signal, step);
   if (instance === undefined) return undefined;
-  const peers = step.holders.filter((holder) => holder.instance !== instance && !holder.pending);
+  const peers = step.holders.filter((holder) => holder.instance !== instance && !holder.isPending);
   return {
     instance,
     since: suspect?.since ?? step.now,
