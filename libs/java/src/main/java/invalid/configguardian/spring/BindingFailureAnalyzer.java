@@ -52,7 +52,6 @@ final class BindingFailureAnalyzer implements FailureAnalyzer, Ordered {
 
   private boolean hasConfigs() {
     return environment instanceof ConfigurableEnvironment configurable
-        && configurable.getPropertySources().stream()
-            .anyMatch(GuardianPropertySource.class::isInstance);
+        && configurable.getPropertySources().stream().anyMatch(GuardianPropertySource::isConfig);
   }
 }

@@ -2,10 +2,12 @@ package invalid.configguardian.spring;
 
 import java.util.function.Supplier;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.util.ObjectUtils;
 
 /** The properties of one config. All sources of an application read the same snapshot. */
 final class GuardianPropertySource extends EnumerablePropertySource<Connection> {
+  private static final String NAME_PREFIX = "guardian:";
   private static final String CONDITION = "spring.config.activate.on-profile";
 
   /** Is told about each lookup, also of a missing property. */
@@ -22,10 +24,15 @@ final class GuardianPropertySource extends EnumerablePropertySource<Connection> 
       Connection connection,
       Supplier<PropertyValues> values,
       ReadListener listener) {
-    super("guardian:" + config.key(), connection);
+    super(NAME_PREFIX + config.key(), connection);
     this.config = config;
     this.values = values;
     this.listener = listener;
+  }
+
+  /** Also recognizes a source that a library has wrapped, for example to decrypt its values. */
+  static boolean isConfig(PropertySource<?> source) {
+    return source.getName().startsWith(NAME_PREFIX);
   }
 
   String key() {

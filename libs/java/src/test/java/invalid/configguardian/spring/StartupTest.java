@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -26,6 +27,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.core.env.CompositePropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
 
 @ExtendWith(OutputCaptureExtension.class)
 class StartupTest {
@@ -84,6 +89,35 @@ class StartupTest {
         .isInstanceOf(RuntimeException.class);
 
     assertThat(output.getAll()).contains(reason).doesNotContain("sesame");
+  }
+
+  /** Replaces each config's source with a wrapper of the same name, as jasypt does. */
+  static class WrappedSources extends Application {
+    WrappedSources(Live<Database> database) {
+      super(database, 0);
+    }
+
+    @Bean
+    static BeanFactoryPostProcessor wrapper(ConfigurableEnvironment environment) {
+      return beanFactory -> {
+        MutablePropertySources sources = environment.getPropertySources();
+        for (PropertySource<?> source : sources) {
+          if (source instanceof GuardianPropertySource) {
+            CompositePropertySource wrapper = new CompositePropertySource(source.getName());
+            wrapper.addPropertySource(source);
+            sources.replace(source.getName(), wrapper);
+          }
+        }
+      };
+    }
+  }
+
+  @Test
+  void omitsAnInvalidValueIfALibraryWrapsTheSources(CapturedOutput output) {
+    assertThatThrownBy(() -> TestApplication.start(WrappedSources.class, "{'db.port': 'sesame'}"))
+        .isInstanceOf(RuntimeException.class);
+
+    assertThat(output.getAll()).contains("db.port: NumberFormatException").doesNotContain("sesame");
   }
 
   private static String[] argumentsFor(FakeNode node) {
