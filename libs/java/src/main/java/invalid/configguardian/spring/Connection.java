@@ -19,6 +19,7 @@ final class Connection {
   private static final Log log = LogFactory.getLog(Connection.class);
 
   private final Guardian guardian;
+  private final Optional<ConnectionSettings> settings;
   private final Snapshot initialSnapshot;
   private final PropertyValues initialValues;
   private final PropertyReads reads = new PropertyReads();
@@ -28,7 +29,12 @@ final class Connection {
   private volatile PropertyValues values;
 
   Connection(Guardian guardian) {
+    this(guardian, Optional.empty());
+  }
+
+  Connection(Guardian guardian, Optional<ConnectionSettings> settings) {
     this.guardian = guardian;
+    this.settings = settings;
     initialSnapshot = guardian.integration().snapshot();
     initialValues = new PropertyValues(initialSnapshot.texts());
     values = initialValues;
@@ -42,6 +48,11 @@ final class Connection {
         .map(source -> (Connection) source.getSource())
         .filter(connection -> connection.isClaimed.compareAndSet(false, true))
         .findFirst();
+  }
+
+  /** Throws if the complete environment asks for another connection than this one. */
+  void verifyImport(ConfigurableEnvironment environment) {
+    settings.ifPresent(used -> new ImportCheck(environment).verify(used, guardian.status()));
   }
 
   /** Creates the sources for those of the configs that have none yet. */

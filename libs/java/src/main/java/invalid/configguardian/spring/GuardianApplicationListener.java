@@ -34,6 +34,7 @@ final class GuardianApplicationListener
     } else if (event instanceof ApplicationContextInitializedEvent initialized) {
       ConfigurableApplicationContext context = initialized.getApplicationContext();
       connection = Connection.claimFrom(context.getEnvironment());
+      connection.ifPresent(claimed -> claimed.verifyImport(context.getEnvironment()));
       connection.ifPresent(claimed -> new GuardianLifecycle(context, claimed).install());
     } else if (event instanceof ApplicationFailedEvent && environment != null) {
       connection

@@ -2,6 +2,8 @@ package invalid.configguardian.spring;
 
 import invalid.configguardian.Guardian;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.commons.logging.Log;
 import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.config.ConfigDataLocationResolver;
@@ -15,9 +17,11 @@ import org.springframework.boot.logging.DeferredLogFactory;
  */
 final class GuardianConfigDataResolver
     implements ConfigDataLocationResolver<GuardianConfigDataResource> {
-  private static final String PREFIX = "guardian:";
+  /** Spring Boot splits {@code guardian:A,B} at the comma, and could not load B as a file. */
+  private static final Pattern BARE_URL = Pattern.compile("https?://[^/]+");
 
   private final Log log;
+  private boolean isDeferred;
   private ConnectionSettings settings;
   private Connection connection;
 
@@ -28,23 +32,32 @@ final class GuardianConfigDataResolver
   @Override
   public boolean isResolvable(
       ConfigDataLocationResolverContext context, ConfigDataLocation location) {
-    return location.hasPrefix(PREFIX);
+    return location.hasPrefix(ConnectionSettings.PREFIX)
+        || BARE_URL.matcher(location.toString()).matches();
   }
 
+  /** The first import connects. {@link ImportCheck} verifies that no later one outranks it. */
   @Override
   public List<GuardianConfigDataResource> resolve(
       ConfigDataLocationResolverContext context, ConfigDataLocation location) {
-    if (connection != null) {
-      return List.of();
+    if (!location.hasPrefix(ConnectionSettings.PREFIX)) {
+      throw new IllegalStateException(
+          "spring.config.import has a URL without a prefix. " + ImportCheck.HOW_TO_LIST_NODES);
     }
+    boolean awaitsDeferredImport =
+        isDeferred && !(context.getParent() instanceof GuardianConfigDataResource);
     // Spring Cloud's refresh loads all imports again, and keeps the sources that it does not get.
     // The existing ones are current, so they need no second client.
-    if (Callers.isSpringCloudRefresh()) {
-      return List.of(new GuardianConfigDataResource(List.of(), List.of()));
+    if (connection != null || awaitsDeferredImport || Callers.isSpringCloudRefresh()) {
+      return List.of(GuardianConfigDataResource.empty());
     }
-    settings = new ConnectionSettings(context.getBinder());
-    String urls = location.getNonPrefixedValue(PREFIX);
-    connection = new Connection(settings.connect(urls, location.isOptional(), log));
+    // An import in a variable or an argument is resolved before application.properties is loaded.
+    if (context.getParent() == null) {
+      isDeferred = true;
+      return List.of(GuardianConfigDataResource.deferring(location));
+    }
+    settings = new ConnectionSettings(context.getBinder(), location);
+    connection = new Connection(settings.connect(log), Optional.of(settings));
     List<String> requested = settings.profiles().orElse(ConfigSelection.DEFAULT_PROFILES);
     // Spring Cloud Config's client takes the whole list for one name when it ranks the sources.
     return resourcesFor(requested, List.of(String.join(",", requested)));
@@ -64,7 +77,7 @@ final class GuardianConfigDataResolver
     try {
       ConfigSelection selection = new ConfigSelection(settings.names(), connection.values());
       List<GuardianPropertySource> sources = connection.addSources(selection.sourcesFor(requested));
-      return List.of(new GuardianConfigDataResource(sources, active));
+      return List.of(GuardianConfigDataResource.of(sources, active));
     } catch (RuntimeException failure) {
       connection.guardian().abort();
       throw failure;
