@@ -21,7 +21,7 @@ import org.springframework.util.ClassUtils;
 final class ChangeApplier implements Integration.Handler {
   private static final Log log = LogFactory.getLog(ChangeApplier.class);
 
-  /** A change that has passed its trial. */
+  /** A change that has passed its checks. */
   private record Plan(
       PropertyValues values,
       List<String> keys,
@@ -76,7 +76,7 @@ final class ChangeApplier implements Integration.Handler {
   }
 
   /**
-   * A library that wraps the sources, for example to decrypt them, would be bypassed by a trial.
+   * A library that wraps the sources, for example to decrypt them, would be bypassed by the sandbox.
    */
   private boolean areSourcesReplaced() {
     return connection.sources().stream()
@@ -106,21 +106,21 @@ final class ChangeApplier implements Integration.Handler {
 
   private Plan prepare(PropertyValues next) throws Rejection {
     List<String> keys = accepted.changedKeys(next, connection.keys());
-    try (Trial trial = new Trial(context, next)) {
+    try (Sandbox sandbox = new Sandbox(context, next)) {
       List<PropertyChange> changes =
-          changesTo(next, keys).stream().filter(change -> !trial.isHidden(change)).toList();
+          changesTo(next, keys).stream().filter(change -> !sandbox.isHidden(change)).toList();
       List<PropertyBinding> affected =
           bindings.get().stream().filter(it -> !keysAffecting(it, changes).isEmpty()).toList();
       List<Runnable> commits = new ArrayList<>();
       for (PropertyBinding binding : affected) {
         try {
-          commits.add(binding.prepare(trial));
+          commits.add(binding.prepare(sandbox));
         } catch (RuntimeException failure) {
           throw rejection(binding, changes, failure);
         }
       }
       Set<PropertyChange> maybeHidden =
-          changes.stream().filter(trial::mayBeInReplacedList).collect(Collectors.toSet());
+          changes.stream().filter(sandbox::mayBeInReplacedList).collect(Collectors.toSet());
       return new Plan(next, keys, changes, maybeHidden, affected, commits);
     }
   }

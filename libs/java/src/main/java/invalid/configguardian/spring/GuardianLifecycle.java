@@ -100,7 +100,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     if (!context.containsBean(systemName) || !context.containsBean(groupsName)) {
       return Optional.empty();
     }
-    try (Trial initial = new Trial(context, connection.values())) {
+    try (Sandbox initial = new Sandbox(context, connection.values())) {
       LoggingSystem system = context.getBean(systemName, LoggingSystem.class);
       return Optional.of(
           new LogLevels(system, context.getBean(groupsName, LoggerGroups.class), initial));

@@ -26,7 +26,7 @@ final class LogLevels implements PropertyBinding {
 
   private Map<String, LogLevel> levels;
 
-  LogLevels(LoggingSystem system, LoggerGroups groups, Trial initial) {
+  LogLevels(LoggingSystem system, LoggerGroups groups, Sandbox initial) {
     this.system = system;
     this.groups = groups;
     levels = initial.recording(names, () -> bind(initial.environment()));
@@ -48,8 +48,8 @@ final class LogLevels implements PropertyBinding {
   }
 
   @Override
-  public Runnable prepare(Trial trial) {
-    Map<String, LogLevel> next = trial.recording(names, () -> bind(trial.environment()));
+  public Runnable prepare(Sandbox sandbox) {
+    Map<String, LogLevel> next = sandbox.recording(names, () -> bind(sandbox.environment()));
     return () -> commit(next);
   }
 

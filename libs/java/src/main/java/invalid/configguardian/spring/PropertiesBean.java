@@ -94,11 +94,11 @@ final class PropertiesBean implements PropertyBinding {
   }
 
   @Override
-  public Runnable prepare(Trial trial) {
+  public Runnable prepare(Sandbox sandbox) {
     if (!properties.canCopy()) {
       return () -> {};
     }
-    Object next = trial.recording(names, () -> trial.bind(beanName, properties));
+    Object next = sandbox.recording(names, () -> sandbox.bind(beanName, properties));
     forgetPrefix();
     return () -> {
       if (properties.canReplace() && !isModified) {

@@ -16,7 +16,7 @@ interface PropertyBinding {
    *
    * @return the action that commits the new state
    */
-  Runnable prepare(Trial trial);
+  Runnable prepare(Sandbox sandbox);
 
   /** Runs the application's own code, after all bindings have committed. */
   default void afterCommit() throws Exception {}

@@ -55,11 +55,11 @@ final class RefreshScopedBeans implements PropertyBinding {
   }
 
   @Override
-  public Runnable prepare(Trial trial) {
+  public Runnable prepare(Sandbox sandbox) {
     for (String beanName : beanNames()) {
       PropertiesClass.of(beanFactory.getType(beanName), beanFactory.getBeanDefinition(beanName))
           .filter(PropertiesClass::canCopy)
-          .ifPresent(properties -> trial.bind(beanName, properties));
+          .ifPresent(properties -> sandbox.bind(beanName, properties));
     }
     return () -> {};
   }

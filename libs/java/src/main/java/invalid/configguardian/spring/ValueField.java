@@ -45,9 +45,9 @@ final class ValueField implements PropertyBinding {
   }
 
   @Override
-  public Runnable prepare(Trial trial) {
+  public Runnable prepare(Sandbox sandbox) {
     String text =
-        trial.recording(names, () -> trial.environment().resolveRequiredPlaceholders(expression));
+        sandbox.recording(names, () -> sandbox.environment().resolveRequiredPlaceholders(expression));
     Object value =
         beanFactory
             .getTypeConverter()

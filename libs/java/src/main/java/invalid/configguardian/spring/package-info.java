@@ -7,7 +7,7 @@
  *       sources.
  *   <li>{@code PropertyReads} records who reads each property. A read that no {@code
  *       PropertyBinding} accounts for means that the property needs a restart.
- *   <li>{@code ChangeApplier} lets each affected binding try a change in a {@code Trial}, and
+ *   <li>{@code ChangeApplier} lets each affected binding try a change in a {@code Sandbox}, and
  *       commits only if all succeed.
  *   <li>{@code ConfigUsage} tells the nodes which configs are in use, and which wait for a restart.
  * </ol>

@@ -20,13 +20,13 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.PropertySources;
 
 /** A copy of the application's environment with new values, which the application cannot see. */
-final class Trial implements AutoCloseable {
+final class Sandbox implements AutoCloseable {
   private final ConfigurableApplicationContext application;
   private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
   private GenericApplicationContext scratch;
   private PropertyNames reader;
 
-  Trial(ConfigurableApplicationContext application, PropertyValues values) {
+  Sandbox(ConfigurableApplicationContext application, PropertyValues values) {
     this.application = application;
     environment.setConversionService(application.getEnvironment().getConversionService());
     copy(sourcesOf(application), values);
@@ -89,7 +89,7 @@ final class Trial implements AutoCloseable {
    * item.
    */
   boolean mayBeInReplacedList(PropertyChange change) {
-    return isOutranked(change, Trial::hasEnclosingList);
+    return isOutranked(change, Sandbox::hasEnclosingList);
   }
 
   private static boolean hasEnclosingList(
