@@ -92,7 +92,7 @@ final class Attachment {
     uses.keySet().removeIf(key -> !Settings.KEY.matcher(key).matches());
     store.usages.setFrameworkUses(uses);
     for (String key : values.candidates().keySet()) {
-      if (isRunning(key, offered) && (uses.get(key) == Use.LIVE || uses.get(key) == Use.STARTUP)) {
+      if (isRunning(key, offered) && uses.getOrDefault(key, Use.UNREAD).isInEffect()) {
         values.trial(key).markUsed();
       }
     }

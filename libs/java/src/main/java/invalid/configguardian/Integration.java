@@ -80,8 +80,19 @@ public final class Integration {
     LIVE,
     /** The text is in effect, but any change needs a restart. */
     STARTUP,
-    /** A part of the text takes effect only after a restart. */
-    PENDING
+    /** A part of the text needs a restart, and no part of the last change is in effect. */
+    PENDING,
+    /** A part of the last change is in effect, and a part of the text needs a restart. */
+    LIVE_AND_PENDING;
+
+    /** Whether the service's work may already depend on the text. */
+    boolean isInEffect() {
+      return this == LIVE || this == STARTUP || this == LIVE_AND_PENDING;
+    }
+
+    boolean isPending() {
+      return this == PENDING || this == LIVE_AND_PENDING;
+    }
   }
 
   /** A handler refuses a change, and has applied none of it. */

@@ -97,10 +97,14 @@ final class Usages {
     return isStartupOver ? limit(keys.stream().filter(this::isStartupConfig)) : List.of();
   }
 
+  private Use frameworkUse(String key) {
+    return frameworkUses.getOrDefault(key, Use.UNREAD);
+  }
+
   private boolean isStartupConfig(String key) {
     Usage usage = byKey.get(key);
-    Use use = frameworkUses.get(key);
-    if (use == Use.STARTUP || use == Use.PENDING) {
+    Use use = frameworkUse(key);
+    if (use == Use.STARTUP || use.isPending()) {
       return usage == null || !usage.isLive();
     }
     return use != Use.LIVE && usage != null && usage.isReadOnlyAtStartup();
@@ -130,7 +134,7 @@ final class Usages {
             && usage.isReadOnlyAtStartup()
             && lastRead.generation() <= state.generation
             && !Objects.equals(lastRead.text(), state.values.text(key));
-    if (!isReadOutdated && frameworkUses.get(key) != Use.PENDING) {
+    if (!isReadOutdated && !frameworkUse(key).isPending()) {
       return Optional.empty();
     }
     Pending known = pendingByKey.get(key);

@@ -173,6 +173,18 @@ class IntegrationTest extends ConnectedTest {
   }
 
   @Test
+  void reportsACandidateThatIsPartlyInEffectAsBothUsedAndUnread() {
+    start();
+    handler.uses = Map.of("a", Use.LIVE_AND_PENDING);
+
+    node.offer(Map.of("a", "2"));
+
+    advanceUntilReported("health", "used", "true");
+    advanceUntilReported("health", "unreadKeys", "[\"a\"]");
+    advanceUntilReported("applied", "unreadKeys", "[\"a\"]");
+  }
+
+  @Test
   void reportsACandidateThatTheServiceHasStartedWithAsUsed() {
     node.offer(Map.of("a", "2"));
     handler.uses = Map.of("a", Use.STARTUP);

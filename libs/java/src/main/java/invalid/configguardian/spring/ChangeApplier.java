@@ -76,7 +76,8 @@ final class ChangeApplier implements Integration.Handler {
   }
 
   /**
-   * A library that wraps the sources, for example to decrypt them, would be bypassed by the sandbox.
+   * A library that wraps the sources, for example to decrypt them, would be bypassed by the
+   * sandbox.
    */
   private boolean areSourcesReplaced() {
     return connection.sources().stream()

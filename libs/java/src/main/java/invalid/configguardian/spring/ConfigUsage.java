@@ -84,7 +84,8 @@ final class ConfigUsage {
     }
   }
 
-  void recordUnapplied(List<PropertyChange> changes) {
+  synchronized void recordUnapplied(List<PropertyChange> changes) {
+    changes.forEach(change -> evidence.put(change.key(), List.of()));
     changes.forEach(needingRestart::add);
   }
 
@@ -97,7 +98,10 @@ final class ConfigUsage {
         });
     List<PropertyChange> pending = new ArrayList<>(needingRestart.list());
     bindings.get().forEach(binding -> pending.addAll(binding.unreadSinceStartup()));
-    pending.forEach(change -> uses.put(change.key(), Use.PENDING));
+    for (String key : pending.stream().map(PropertyChange::key).distinct().toList()) {
+      boolean isAlsoLive = evidence.containsKey(key) && uses.get(key) == Use.LIVE;
+      uses.put(key, isAlsoLive ? Use.LIVE_AND_PENDING : Use.PENDING);
+    }
     warnOnce(pending.stream().map(PropertyChange::toString).distinct().sorted().toList());
     return uses;
   }

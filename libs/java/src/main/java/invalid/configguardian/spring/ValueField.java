@@ -47,7 +47,8 @@ final class ValueField implements PropertyBinding {
   @Override
   public Runnable prepare(Sandbox sandbox) {
     String text =
-        sandbox.recording(names, () -> sandbox.environment().resolveRequiredPlaceholders(expression));
+        sandbox.recording(
+            names, () -> sandbox.environment().resolveRequiredPlaceholders(expression));
     Object value =
         beanFactory
             .getTypeConverter()

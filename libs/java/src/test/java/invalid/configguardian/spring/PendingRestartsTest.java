@@ -311,11 +311,26 @@ class PendingRestartsTest {
   void isPendingUntilAnUndoIfTheOldValueMayBeInUse(String name) {
     app.set("{'listened.size': 1, '" + name + "': 7}");
     readLiveValues();
-    assertThat(app.use()).isEqualTo(Use.PENDING);
+    assertThat(app.use()).isEqualTo(Use.LIVE_AND_PENDING);
 
     app.set("{'listened.size': 1}");
     readLiveValues();
-    assertThat(app.use()).isNotEqualTo(Use.PENDING);
+    assertThat(app.use()).isEqualTo(Use.LIVE);
+  }
+
+  @Test
+  void isBothLiveAndPendingIfAFieldIsSetThatAConstructorHasAlsoRead() {
+    app.set("{'twice.size': 7}");
+
+    assertThat(app.bean(Service.class).twice).isEqualTo(7);
+    assertThat(app.use()).isEqualTo(Use.LIVE_AND_PENDING);
+  }
+
+  @Test
+  void isOnlyPendingIfNothingHasTheNewValue() {
+    app.set("{'parameter.size': 7}");
+
+    assertThat(app.use()).isEqualTo(Use.PENDING);
   }
 
   /** Later reads must not hide the copy that was made at startup. */
@@ -355,7 +370,7 @@ class PendingRestartsTest {
       lazy.set("{}");
 
       assertThat(lazy.bean(CopiedBean.class).getSize()).isZero();
-      assertThat(lazy.use()).isEqualTo(Use.PENDING);
+      assertThat(lazy.use()).isIn(Use.PENDING, Use.LIVE_AND_PENDING);
     }
   }
 
@@ -368,7 +383,7 @@ class PendingRestartsTest {
       assertThat(lazy.use()).isEqualTo(Use.LIVE);
 
       assertThat(user.provider().getObject().size()).isZero();
-      assertThat(lazy.use()).isEqualTo(Use.PENDING);
+      assertThat(lazy.use()).isEqualTo(Use.LIVE_AND_PENDING);
     }
   }
 
@@ -387,7 +402,7 @@ class PendingRestartsTest {
     app.set("{'grown.size': 7}");
 
     assertThat(app.bean(Grown.class).getSize()).isEqualTo(42);
-    assertThat(app.use()).isEqualTo(Use.PENDING);
+    assertThat(app.use()).isIn(Use.PENDING, Use.LIVE_AND_PENDING);
   }
 
   @Test
