@@ -65,6 +65,7 @@ import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
 import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
+import { renameSteps } from './golden-rename-steps';
 import { shareSteps } from './golden-share-steps';
 import { sharedRolloutSteps } from './golden-shared-rollout-steps';
 
@@ -439,4 +440,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...shareSteps,
   ...delegationSteps,
   ...sharedRolloutSteps,
+  ...renameSteps,
 ];

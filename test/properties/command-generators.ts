@@ -29,7 +29,7 @@ import { expireApiKeys } from '../../apps/server/src/access/projects/commands/ex
 import { hardDeleteProject } from '../../apps/server/src/access/projects/commands/hard-delete-project.command';
 import { regenerateApiKey } from '../../apps/server/src/access/projects/commands/regenerate-api-key.command';
 import { restoreProject } from '../../apps/server/src/access/projects/commands/restore-project.command';
-import { updateProject } from '../../apps/server/src/access/projects/commands/update-project.command';
+import { updateProject, updateProjectV2 } from '../../apps/server/src/access/projects/commands/update-project.command';
 import { namedApiKeys } from '../../apps/server/src/access/projects/projects.table';
 import { changeRole } from '../../apps/server/src/access/roles/commands/change-role.command';
 import { grantRole } from '../../apps/server/src/access/roles/commands/grant-role.command';
@@ -160,12 +160,14 @@ const projects: readonly ProposalGenerator[] = [
     description: context.orNull(() => text(context.pick, 'words')),
     ...apiKeyFields(context),
   })),
-  generatorFor(updateProject, (context) => ({
-    projectId: context.projectId(),
-    ifMatch: context.ifMatch('projects'),
-    ...context.maybe('name', () => text(context.pick, 'project')),
-    ...context.maybe('description', () => context.orNull(() => text(context.pick, 'words'))),
-  })),
+  ...[updateProject, updateProjectV2].map((command) =>
+    generatorFor(command, (context) => ({
+      projectId: context.projectId(),
+      ifMatch: context.ifMatch('projects'),
+      ...context.maybe('name', () => text(context.pick, 'project')),
+      ...context.maybe('description', () => context.orNull(() => text(context.pick, 'words'))),
+    })),
+  ),
   generatorFor(createEnvironment, (context) => ({
     projectId: context.projectId(),
     environmentId: context.newId('project'),

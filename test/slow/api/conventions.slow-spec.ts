@@ -26,7 +26,7 @@ describe('X-Request-Id', () => {
       .send({ description: 'new' });
     expect(headers['x-request-id']).toBe(requestId);
     const { body } = await world.asAdmin('get', '/v1/audit?limit=1').expect(200);
-    expect(body.items[0]).toMatchObject({ requestId, command: 'project.update@1', actorId: world.admin.userId });
+    expect(body.items[0]).toMatchObject({ requestId, command: 'project.update@2', actorId: world.admin.userId });
   });
 });
 

@@ -208,7 +208,7 @@ describe('an unavailable database', () => {
       const response = await world.asAdmin('get', '/v1/audit?command=project.update&limit=1');
       return response.status === 200 ? response : undefined;
     });
-    expect(body.items).toMatchObject([{ command: 'project.update@1', outcome: 'applied' }]);
+    expect(body.items).toMatchObject([{ command: 'project.update@2', outcome: 'applied' }]);
     expect((await openRequest().expect(201)).body).toMatchObject({ state: 'published' });
     expect((await world.asAdmin('get', '/v1/audit/verify').expect(200)).body).toMatchObject({ valid: true });
   });

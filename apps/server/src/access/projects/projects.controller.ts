@@ -10,7 +10,7 @@ import { anyUser } from '../users/users.permissions';
 import { createApiKey } from './commands/create-api-key.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { revokeApiKey } from './commands/revoke-api-key.command';
-import { updateProject } from './commands/update-project.command';
+import { updateProjectV2 } from './commands/update-project.command';
 import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
 import { projectEtag } from './project.rules';
 import {
@@ -60,13 +60,15 @@ export class ProjectsController {
   }
 
   @Patch(':projectId')
-  @Executes(updateProject)
+  @Executes(updateProjectV2)
   @AllowApiTokens()
   @WithEtag(projectEtag)
   @ApiOperation({
     operationId: 'updateProject',
     summary: 'Update a project',
-    description: 'Omitted fields are left unchanged. Requires the `admin` role.',
+    description:
+      'Omitted fields are left unchanged. Requires the `admin` role. An API token can update only an environment, ' +
+      'and cannot rename a protected one.',
   })
   @Writes(ProjectDto, { problems: ['project-not-found', 'name-taken', 'version-conflict'] })
   update(@Param('projectId') projectId: string, @Body() dto: UpdateProjectDto, @Ctx() context: RequestContext) {

@@ -11,7 +11,7 @@ import { restoreProject } from './commands/restore-project.command';
 import { revokeApiKey } from './commands/revoke-api-key.command';
 import { revokeGroupRole } from './commands/revoke-group-role.command';
 import { revokeRoleEverywhere } from './commands/revoke-role-everywhere.command';
-import { updateProject } from './commands/update-project.command';
+import { updateProject, updateProjectV2 } from './commands/update-project.command';
 import { environmentsOf } from './environment.rules';
 import { findProjectLabel } from './project.rules';
 import { projectPermissions } from './projects.permissions';
@@ -38,6 +38,7 @@ export const projectsFeature: Feature = {
   commands: [
     createProject,
     updateProject,
+    updateProjectV2,
     hardDeleteProject,
     deleteProject,
     restoreProject,

@@ -21,7 +21,7 @@ import { deleteProject } from './commands/delete-project.command';
 import { restoreProject } from './commands/restore-project.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { revokeApiKey } from './commands/revoke-api-key.command';
-import { updateProject } from './commands/update-project.command';
+import { updateProjectV2 } from './commands/update-project.command';
 import { deletedProjects } from './deleted-project.rules';
 import { mayCopyProject } from './delegation.rules';
 import { abilitiesOf } from './project-abilities';
@@ -158,9 +158,10 @@ export class ProjectsService {
     const { result } = await this.#withEtagInRejection(
       projectId,
       context,
-      this.consensus.execute(updateProject, payload, context),
+      this.consensus.execute(updateProjectV2, payload, context),
     );
-    return toProjectView(this.consensus.state, context, result);
+    const { formerName: _formerName, ...project } = result;
+    return toProjectView(this.consensus.state, context, project);
   }
 
   /** Newer versions of `command` also update change requests, so a higher layer defines them. */

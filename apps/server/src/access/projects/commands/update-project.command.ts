@@ -1,15 +1,22 @@
 import type { Precondition } from '../../../common/http/precondition';
 import { checkIfMatch } from '../../../common/http/precondition';
+import { reject } from '../../../common/problems/rejected';
 import type { ApplyContext } from '../../../storage/consensus/command';
 import { defineCommand } from '../../../storage/consensus/command';
 import { stampChange } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { targetProjectAdmin } from '../../roles/roles.permissions';
-import { environmentOf, toStoredEnvironmentName, requireFreeEnvironmentName } from '../environment.rules';
+import {
+  environmentOf,
+  parseProjectName,
+  toStoredEnvironmentName,
+  requireFreeEnvironmentName,
+} from '../environment.rules';
 import { projectUpdated } from '../project.events';
 import type { ProjectRow } from '../project.rules';
 import { requireFreeProjectName, requireProject } from '../project.rules';
 import { environments, projects } from '../projects.table';
+import { protectionOf } from '../protection.rules';
 
 /** Omitted fields are left unchanged. */
 export interface UpdateProject {
@@ -40,6 +47,34 @@ export const updateProject = defineCommand<UpdateProject, ProjectRow>({
     subject: { type: 'project', id: projectId, projectId },
     summary: `change ${[name !== undefined && 'name', description !== undefined && 'description'].filter(Boolean).join(', ') || 'nothing'} of project`,
   }),
+});
+
+/** `formerName` is set if the name has changed. */
+type UpdatedProject = ProjectRow & { readonly formerName?: string };
+
+/** Like version 1, but renaming a protected environment needs a login, and the audit record has both names. */
+export const updateProjectV2 = defineCommand<UpdateProject, UpdatedProject>({
+  ...updateProject,
+  version: 2,
+  since: 9,
+  before: { command: updateProject, payload: (payload) => payload },
+  apply(state, payload, context) {
+    const { name: formerName } = parseProjectName(requireProject(state, payload.projectId));
+    if (payload.name === undefined || payload.name === formerName) return updateProject.apply(state, payload, context);
+    // Scripts find environments by name, so an unprotected one that took the name would get this one's secrets.
+    if (context.token && protectionOf(state, payload.projectId))
+      reject('forbidden', `An API token cannot rename ${formerName}, which is protected. Log in as one of its admins.`);
+    return { ...updateProject.apply(state, payload, context), formerName };
+  },
+  audit(payload, result) {
+    const note = updateProject.audit(payload, result);
+    if (result?.formerName === undefined) return note;
+    const renaming = `rename project ${JSON.stringify(result.formerName)} to ${JSON.stringify(payload.name)}`;
+    return {
+      ...note,
+      summary: payload.description === undefined ? renaming : `${renaming} and change its description`,
+    };
+  },
 });
 
 /** Checks that the name is available and returns the value to store in the project row. */
