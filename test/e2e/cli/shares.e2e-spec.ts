@@ -55,6 +55,15 @@ it('two admins link a config with the commands that cg prints, and unsharing adv
   expect(await shell.cg('link', 'list', '-o', 'json')).toMatchObject({ code: 0, out: '[]\n' });
 });
 
+it('warns before a protected owner shares with an unprotected consumer, and refuses in strict mode', async () => {
+  await world.aConfig(owner, await world.aSchema(), 'kafka');
+  await world.asAdmin('put', `/v1/projects/${owner.id}/protection`).send({ approvals: 1 }).expect(200);
+  const share = ['share', 'add', 'kafka', consumer.name, '-p', owner.name];
+  const err = like(new RegExp(`Warning: ${consumer.name} is not protected, although ${owner.name} is`));
+  expect(await shell.with({ CG_STRICT: '1' }, '', ...share)).toMatchObject({ code: 2, out: '', err });
+  expect(await shell.cg(...share, '--yes')).toMatchObject({ code: 0, out: like(/ linked\n$/), err });
+});
+
 it('pairs environments after a confirmation, and reports those without a source', async () => {
   await world.aConfig(owner, await world.aSchema(), 'kafka');
   await inOwner('env', 'create', 'live');

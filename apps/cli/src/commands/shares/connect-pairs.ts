@@ -5,8 +5,9 @@ import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { requireConfirmation } from '../../terminal/prompt';
 import { quoteForShell } from '../../terminal/shell-quoting';
-import { hangingIndent } from '../../terminal/terminal-text';
+import { hangingIndent, printMessage } from '../../terminal/terminal-text';
 import type { Context } from '../shared/command';
+import { confirmRisk } from '../shared/risky-changes';
 import type { Pair, Pairing, Party } from './pairs';
 import { type PairState, fetchState, lacksRole, linkPath, sharePath } from './shares';
 
@@ -53,8 +54,11 @@ export async function connectPairs(context: Context, connection: Connection): Pr
   const initial: Outcome[] = [];
   for (const pair of pairing.pairs) initial.push({ key, ...pair, state: await fetchState(api, key, pair) });
   const pending = initial.filter(({ state }) => state !== 'linked' && state !== goal);
+  const warnings = pending.flatMap((pair) => warnOfUnprotectedConsumer(key, pair));
+  printMessage(warnings);
   if (pairing.isProposed && pending.length > 0 && !connection.yes)
     await requireConfirmation('Continue?', describeProposal(key, pending));
+  else if (warnings.length > 0) await confirmRisk('Continue?', connection.yes ? { yes: true } : {});
 
   const outcomes: Outcome[] = [];
   for (const outcome of initial) outcomes.push(await advance(context, connection, outcome));
@@ -73,6 +77,14 @@ export async function connectPairs(context: Context, connection: Connection): Pr
     `Incomplete: ${key} is not ${goal === 'linked' ? 'linked in' : 'shared with'} ${formatCount(remainingCount, 'consumer')}.`,
   ]);
 }
+
+const warnOfUnprotectedConsumer = (key: string, { owner, consumer }: Pair): readonly string[] =>
+  owner.isProtected && consumer.isProtected === false
+    ? [
+        `Warning: ${consumer.label} is not protected, although ${owner.label} is. ` +
+          `Its API keys get ${key} with its secrets, and a manage token can create such a key.`,
+      ]
+    : [];
 
 const describeProposal = (key: string, pairs: readonly Pair[]): readonly string[] =>
   hangingIndent([

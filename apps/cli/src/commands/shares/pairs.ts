@@ -6,6 +6,8 @@ export interface Party {
   /** Such as `shop/production`, or the ID if the user cannot see the project. */
   readonly label: string;
   readonly environment: string | null;
+  /** Undefined if the user cannot see the project. */
+  readonly isProtected?: boolean | undefined;
 }
 
 /** A project that the user has named. */

@@ -27,8 +27,13 @@ export async function loadFamily(context: Context, project: Project): Promise<Fa
   const label = await qualifiedName(context.api, project);
   const environments = await environmentsBelow(context, project, {});
   return {
-    project: { id: project.id, label, environment: project.environment },
-    environments: environments.map(({ id, name }) => ({ id, label: `${label}/${name}`, environment: name })),
+    project: { id: project.id, label, environment: project.environment, isProtected: project.isProtected },
+    environments: environments.map(({ id, name, isProtected }) => ({
+      id,
+      label: `${label}/${name}`,
+      environment: name,
+      isProtected,
+    })),
   };
 }
 
@@ -51,5 +56,10 @@ export async function findVisibleProject({ api }: Context, name: string): Promis
 export async function findPartyById(context: Context, id: string): Promise<Party> {
   const project = await findVisibleProject(context, id);
   if (!project) return { id, label: id, environment: null };
-  return { id, label: await qualifiedName(context.api, project), environment: project.environment };
+  return {
+    id,
+    label: await qualifiedName(context.api, project),
+    environment: project.environment,
+    isProtected: project.isProtected,
+  };
 }

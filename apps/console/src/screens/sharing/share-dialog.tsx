@@ -115,6 +115,11 @@ export function ShareDialog({ projectId, configKey, onClose }: ShareDialogProps)
                 {listedNameOf(source)} → {listedNameOf(consumer)}
               </UserText>
             }
+            error={
+              source.isProtected &&
+              !consumer.isProtected &&
+              'Not protected, although the owner is. A manage token can create an API key there.'
+            }
             checked={!excludedIds.includes(consumer.id)}
             onChange={({ currentTarget: { checked } }) =>
               setExcludedIds(checked ? excludedIds.filter((id) => id !== consumer.id) : [...excludedIds, consumer.id])
