@@ -141,6 +141,26 @@ it("shows the source's change in the consumer's history, where only its author c
   expect((await itemsOf(world.asAdmin('get', audit)))[0].summary).toContain('PRIVATE reason');
 });
 
+it('reports a secret that is added to a shared config as a risk that names the consumers', async () => {
+  await inPlatform('put', 'secrets/root').send({ value: 'not for consumers' }).expect(200);
+  await world.aConfig(platform, schema, 'mailer', content);
+  const write = (fields: object, query = '?strict=true'): Test =>
+    inPlatform('put', `configs/mailer${query}`)
+      .set('If-Match', '*')
+      .send({ content: { ...content, ...fields } });
+  await write({ extra: { $secret: 'root' } }).expect(200);
+  await write({ extra: { $secret: 'token' } }, '').expect(200);
+  await share('mailer').expect(200);
+
+  const warnings = [{ code: 'secret-shared', secret: 'root', message: expect.stringContaining(shop.name) }];
+  for (const other of [{ $secret: 'root' }, { $template: 'root:{{secret root | url}}' }]) {
+    const { body } = await write({ extra: { $secret: 'token' }, other });
+    expect(body).toMatchObject({ code: 'risky-change', warnings });
+  }
+  await write({ extra: { $secret: 'token' }, other: { $secret: 'token' } }).expect(200);
+  await inPlatform('delete', `shares/mailer/${shop.id}`).expect(204);
+});
+
 it('links an existing config once both resolve to the same bytes', async () => {
   await inPlatform('put', 'secrets/dsn').send({ value: 'one' }).expect(200);
   await inShop('put', 'secrets/old-dsn').send({ value: 'another' }).expect(200);

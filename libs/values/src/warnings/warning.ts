@@ -4,6 +4,7 @@ import { shorten } from '../text/shorten';
 export const warningLevels = {
   'config-emptied': 'risk',
   'secret-replaced': 'risk',
+  'secret-shared': 'risk',
   'reference-unresolved': 'risk',
   'halted-change-repeated': 'risk',
   'rotation-halted': 'risk',

@@ -4,6 +4,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { secretNamesOf, secretsEnabled } from '../../secret-values/secret.rules';
 import type { CheckedWrite } from '../../write-gate/warning-source';
 import { WriteWarnings } from '../../write-gate/write-warnings';
+import { consumerIdsOf, findSharedSecrets } from '../copies/shared-secret-warnings';
 import { configs } from '../tables/configs.table';
 import { hintJobs } from './hint-jobs';
 import { riskJobs } from './risk-jobs';
@@ -30,6 +31,11 @@ export class ContentWarnings implements OnModuleInit {
       appliesTo: (write) => this.#involvesSecrets(write),
       findInConfig: (write, { context }) =>
         riskJobs.findSecretRisks({ ...write, usedSecrets: this.#usedSecrets(write) }, context.deadline),
+    });
+    this.warnings.register({
+      riskSubject: 'newly shared secrets',
+      appliesTo: (write) => this.#involvesSecrets(write) && consumerIdsOf(this.consensus.state, write).length > 0,
+      findInConfig: (write) => findSharedSecrets(this.consensus.state, write),
     });
     this.warnings.register({
       appliesTo: ({ before, after }, { includesHints }) => includesHints && after !== null && after !== before,
