@@ -71,8 +71,19 @@ create_services() {
   done <<< "$services"
 }
 
+# Such a team is often a misspelled one, and leaves its services without their admins.
+warn_of_empty_teams() {
+  local team
+  for team in $teams; do
+    if cg team list "$team" -o json | grep -q '"memberCount": *0'; then
+      echo "Warning: the team $team has no members. Add them to people.txt, or check its spelling in both lists." >&2
+    fi
+  done
+}
+
 create_teams > /dev/null
 create_template > /dev/null
 create_team_templates > /dev/null
 create_services
+warn_of_empty_teams
 echo "The company is set up. The API keys and first passwords of what was created are in ./credentials."

@@ -31,6 +31,8 @@ it('sets up teams and a template twice, and lets a developer start a protected s
   ];
   for (const args of [...setup, ...setup]) expect([args, await shell.cg(...args)]).toMatchObject([args, { code: 0 }]);
   expect(await shell.cg('team', 'create', sre)).toMatchObject({ code: 2, err: like(/Another team has this name/) });
+  const inOtherCase = await shell.cg('team', 'create', sre.toUpperCase(), '--if-missing');
+  expect(inOtherCase).toMatchObject({ code: 2, err: like(/has this name in another case/) });
   const protection = await shell.cg('protect', `${template}/production`, '--approvers', `team:${sre}`);
   expect(protection.out).toContain(`Approvers: team:${sre}.`);
 

@@ -56,8 +56,11 @@ const createCommand = (): Command =>
     .addOption(ifMissingOption('team'))
     .action(
       withContext(async ({ api, out }, name: string, options: IfMissingOptions) => {
-        const created = await unlessExisting(api.change<Team>('POST', '/v1/teams', { name }), options);
-        out.object(created ?? (await findTeam(api, name)), '');
+        const creation = api.change<Team>('POST', '/v1/teams', { name });
+        const created = await unlessExisting(creation, options);
+        const [existing] = created ? [] : await api.list<Team>('/v1/teams', { name });
+        // If only a team in another case exists, the server's rejection names it.
+        out.object(existing ?? (await creation), '');
         out.message(
           created
             ? `Created team ${name}. To add members, run: cg team add ${quoteForShell(name)} EMAIL`

@@ -94,6 +94,15 @@ describe('a team', () => {
     }
   });
 
+  it('is not proposed with a name that differs only in case from that of another team', () => {
+    const machine = aMachineWithTeam();
+    machine.run(createTeam, { teamId: 't2', name: 'Straße' }, root);
+    const admit = (name: string) => () => createTeam.admit?.(machine.state, { teamId: 't3', name });
+    expect(admit('Payments')).toThrow('The team payments has this name in another case');
+    expect(admit('STRASSE')).toThrow('The team Straße');
+    expect(admit('payment')).not.toThrow();
+  });
+
   it('gives its roles to its current members, however often they are added or removed', () => {
     const machine = aMachineWithTeam();
     grant(machine, 'p1', 'editor');
