@@ -3,6 +3,7 @@ import { consensusOf, noPrecondition, root } from '../../../../../test/support/c
 import { secretsOf } from '../../../../../test/support/content/secret-services';
 import { consumer, key, owner, ShareMachine } from '../../../../../test/support/content/share-machine';
 import { deleteProjectV3 } from '../../changes/change-requests/commands/delete-project.command';
+import { editChangeRequest } from '../../changes/change-requests/commands/edit-change-request.command';
 import {
   openChangeRequest,
   openChangeRequestV2,
@@ -21,6 +22,7 @@ import { hasLostLinks } from '../../delivery/rollouts/rule/consumers.rules';
 import { newApp } from '../../delivery/rollouts/rule/cuts.rules';
 import { appsOf } from '../../delivery/rollouts/rule/progress.rules';
 import type { AppProgress } from '../../delivery/rollouts/rule/progress.rules';
+import type { StateView } from '../../storage/consensus/state/state';
 import { deleteConfig } from '../configs/commands/delete-config.command';
 import { rollbackConfig } from '../configs/commands/rollback-config.command';
 import { updateConfig } from '../configs/commands/update-config.command';
@@ -34,6 +36,7 @@ import { deleteSecret } from '../secrets/commands/delete-secret.command';
 import type { RolloutEntity } from '../write-gate/tables/rollout.entity';
 import { rollouts } from '../write-gate/tables/rollouts.table';
 import { shareConfig } from './commands/share-config.command';
+import { linkConfig } from './commands/link-config.command';
 import { unlinkConfig } from './commands/unlink-config.command';
 import { unshareConfig } from './commands/unshare-config.command';
 
@@ -368,6 +371,52 @@ describe('one log entry', () => {
     shares.shareAndLink();
     expect(shares.try(updateConfig, shares.update(owner, withSecret))).toMatch(/^too-many-copies: A rotation/);
     expect(shares.putSecret(owner, 'token', 'rotated').outcome).toMatchObject({ status: 'applied' });
+  });
+
+  describe('counts the values of secrets before it is proposed', () => {
+    /** Fits twice into the limit in 32 copies, but not three times. */
+    const largeValue = 'x'.repeat(200_000);
+    const referencing = (count: number): string => `[${Array(count).fill(withSecret).join(',')}]`;
+    const admit =
+      <Payload extends object>(command: { admit?(state: StateView, payload: Payload): void }, payload: Payload) =>
+      () =>
+        command.admit?.(shares.machine.state, payload);
+    const tooLarge = /would write about 19 MiB of copies/;
+
+    beforeEach(() => {
+      shares.putSecret(owner, 'token', largeValue);
+      linkInNewProjects(32, key);
+    });
+
+    it('in references and templates, for every kind of write', () => {
+      expect(admit(updateConfig, shares.update(owner, referencing(2)))).not.toThrow();
+      for (const content of [referencing(3), `{"$template":"${'{{secret token}}'.repeat(3)}"}`]) {
+        const update = shares.update(owner, content);
+        expect(admit(updateConfig, update)).toThrow(tooLarge);
+        expect(admit(rollbackConfig, { ...update, targetVersion: 1 })).toThrow(tooLarge);
+        expect(admit(applyChangeset, shares.changeset(update))).toThrow(tooLarge);
+        for (const command of [openChangeRequest, editChangeRequest])
+          expect(admit(command, aRequest([update]))).toThrow(tooLarge);
+      }
+    });
+
+    it('for a link, and for a later rotation of a secret that several configs use', () => {
+      shares.create(owner, 'sentry', referencing(32));
+      const link = { projectId: consumer, key: 'sentry', sourceProjectId: owner, isSameValue: false, checkedIndex: 0 };
+      shares.share(consumer, 'sentry');
+      expect(admit(linkConfig, link)).not.toThrow();
+      shares.machine.run(updateConfig, shares.update(owner, referencing(2)), root);
+      expect(admit(linkConfig, link)).toThrow(/A rotation of the secret token would write about 19 MiB/);
+    });
+
+    it('but not for a rotation or an undo', () => {
+      shares.machine.run(updateConfig, shares.update(owner, referencing(2)), root);
+      expect(shares.putSecret(owner, 'token', largeValue.repeat(2)).outcome).toMatchObject({ status: 'applied' });
+      const items = [shares.update(owner, referencing(3))];
+      const undo = { index: 1, changesetId: null, isComplete: true };
+      expect(admit(applyChangeset, { ...shares.changeset(...items), undo })).not.toThrow();
+      expect(admit(openChangeRequest, { ...aRequest(items), reverts: 1 })).not.toThrow();
+    });
   });
 
   it('always has room for an expiry', () => {

@@ -1,4 +1,5 @@
 import { reject } from '../../../common/problems/rejected';
+import { enforceServedSize } from '../../../content/configs/copies/served-size.rules';
 import { defineCommand } from '../../../storage/consensus/command';
 import { anyUser } from '../../../access/users/users.permissions';
 import { recordEvent, requiredRolesOf, requireChangeRequest } from '../../../content/write-gate/change-request.rules';
@@ -20,6 +21,9 @@ export const editChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
   since: 3,
   requires: anyUser,
   allowsApiTokens: true,
+  admit(state, { items, reverts }) {
+    if (!reverts) enforceServedSize(state, items);
+  },
   apply(state, payload, context) {
     const current = requireChangeRequest(state, context, payload.requestId);
     if (current.state === 'published') reject('request-closed', 'It is published.');

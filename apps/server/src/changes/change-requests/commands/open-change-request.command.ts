@@ -1,3 +1,4 @@
+import { enforceServedSize } from '../../../content/configs/copies/served-size.rules';
 import { defineCommand } from '../../../storage/consensus/command';
 import type { ApplyContext } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
@@ -17,6 +18,9 @@ export const openChangeRequest = defineCommand<ChangeRequestInput, ChangeRequest
   since: 3,
   requires: anyUser,
   allowsApiTokens: true,
+  admit(state, { items, reverts }) {
+    if (!reverts) enforceServedSize(state, items);
+  },
   apply(state, payload, context) {
     // A source, such as a Git branch, sends all of its changes each time, so its earlier change requests are obsolete.
     for (const superseded of findSuperseded(state, context, payload.source, payload.items))

@@ -40,6 +40,7 @@ import {
 } from '../publication.rules';
 import { releaseOwnership } from '../../../content/write-gate/value-ownership.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { enforceServedSize } from '../../../content/configs/copies/served-size.rules';
 import { enforceComparisonLimit } from '../../../content/configs/comparison-limit.rules';
 
 /**
@@ -53,6 +54,7 @@ export const applyChangesetV1 = defineCommand<ApplyChangeset, AppliedChangeset>(
   requires: anyUser,
   allowsApiTokens: true,
   admit(state, { changesetId, items, undo }) {
+    if (!undo) enforceServedSize(state, items);
     const isTemporary = (id: string | null): boolean => Boolean(id && state.of(changeRequests).get(id)?.until);
     if (!undo) enforceComparisonLimit(state, items, isTemporary(changesetId) ? 'temporary' : 'ordinary');
     // Undoing a temporary change, as its expiry does, must always be possible.

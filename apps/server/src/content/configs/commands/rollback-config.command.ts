@@ -13,6 +13,7 @@ import {
   requireConfig,
   requireConfigPrecondition,
 } from '../config.rules';
+import { enforceServedSize } from '../copies/served-size.rules';
 import { enforceComparisonLimit } from '../comparison-limit.rules';
 
 /** The in-memory state has no history, so the command carries the old content. */
@@ -27,7 +28,10 @@ export const rollbackConfig = defineCommand<RollbackConfig, ConfigSummary>({
   version: 1,
   requires: projectRole('admin'),
   allowsApiTokens: true,
-  admit: (state, payload) => enforceComparisonLimit(state, [payload]),
+  admit(state, payload) {
+    enforceComparisonLimit(state, [payload]);
+    enforceServedSize(state, [payload]);
+  },
   apply(state, payload, context) {
     const { projectId, key, targetVersion, schemaId } = payload;
     const before = requireConfig(state, projectId, key);

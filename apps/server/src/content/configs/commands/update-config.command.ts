@@ -14,6 +14,7 @@ import {
   requireConfig,
   requireConfigPrecondition,
 } from '../config.rules';
+import { enforceServedSize } from '../copies/served-size.rules';
 import { enforceComparisonLimit } from '../comparison-limit.rules';
 
 export interface UpdateConfig extends ValidatedContent, Precondition {
@@ -30,7 +31,10 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
   version: 1,
   requires: projectRole('editor'),
   allowsApiTokens: true,
-  admit: (state, payload) => enforceComparisonLimit(state, [payload]),
+  admit(state, payload) {
+    enforceComparisonLimit(state, [payload]);
+    enforceServedSize(state, [payload]);
+  },
   apply(state, payload, context: AuthorizedContext) {
     const { projectId, key, schemaId, namesSchema } = payload;
     const before = requireConfig(state, projectId, key);

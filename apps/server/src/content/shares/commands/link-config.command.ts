@@ -6,7 +6,8 @@ import type { StateView } from '../../../storage/consensus/state/state';
 import { storeBaseVersion } from '../../configs/config-base.rules';
 import { configSubject, requireConfig } from '../../configs/config.rules';
 import { enforceLinkLimits } from '../../configs/copies/copy-limits.rules';
-import { describeProject, requirePermanent, sharedConfigs } from '../../configs/copies/copy.rules';
+import { copyOfShare, describeProject, requirePermanent, sharedConfigs } from '../../configs/copies/copy.rules';
+import { enforceServedSizeOfLink } from '../../configs/copies/served-size.rules';
 import { putCopy } from '../../configs/copies/write-copies.rules';
 import type { ConfigEntity } from '../../configs/tables/config.entity';
 import { configs, configShares } from '../../configs/tables/configs.table';
@@ -32,6 +33,10 @@ export const linkConfig = defineCommand<LinkConfig, ShareResult>({
   version: 1,
   ...sharedConfigs,
   requires: projectRole('admin'),
+  admit(state, { projectId, key, sourceProjectId }) {
+    const share = state.of(configShares).get(sourceProjectId, key, projectId);
+    if (share && !copyOfShare(state, share)) enforceServedSizeOfLink(state, requireConfig(state, sourceProjectId, key));
+  },
   apply(state, payload, context) {
     const { projectId, key, sourceProjectId } = payload;
     const share =
