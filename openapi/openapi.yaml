@@ -7781,7 +7781,7 @@ paths:
       tags:
         - Projects
     patch:
-      description: Omitted fields are left unchanged. Requires the `admin` role.
+      description: Omitted fields are left unchanged. Requires the `admin` role. An API token can update only an environment, and cannot rename a protected one.
       operationId: updateProject
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -10684,7 +10684,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `secret-replaced`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
@@ -15480,6 +15480,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        isOpenedWithToken:
+          type: boolean
+          example: true
+          description: Set if an API token of `createdBy` opened it. Anyone who holds that token may be the real author. Absent once the change request is closed.
         actions:
           type: array
           description: The actions currently available to you.
@@ -16263,6 +16267,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        isOpenedWithToken:
+          type: boolean
+          example: true
+          description: Set if an API token of `createdBy` opened it. Anyone who holds that token may be the real author. Absent once the change request is closed.
         actions:
           type: array
           description: The actions currently available to you.

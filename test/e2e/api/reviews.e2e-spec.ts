@@ -198,3 +198,15 @@ describe('the list of change requests', () => {
     expectProblem(await world.as(await world.aUser(), 'get', path), 404, 'project-not-found');
   });
 });
+
+it('shows reviewers that an API token opened a change request', async () => {
+  const tokensPath = `/v1/users/${author.userId}/tokens`;
+  const { body: created } = await world
+    .as(author, 'post', tokensPath)
+    .send({ name: unique('ci') })
+    .expect(201);
+  const { body: opened } = await requests.open({ ...author, accessToken: created.token }, itemsIn([shop])).expect(201);
+  expect(await get(reviewer, `/v1/requests/${opened.id}`)).toMatchObject({ isOpenedWithToken: true });
+  expect(await get(reviewer, `/v1/requests/${id}`)).not.toHaveProperty('isOpenedWithToken');
+  await world.as(author, 'post', `/v1/requests/${opened.id}/withdraw`).send({}).expect(200);
+});

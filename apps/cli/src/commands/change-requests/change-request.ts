@@ -164,6 +164,7 @@ export async function describeRequest(api: Api, request: ChangeRequestDetails): 
   const lines = [
     `${title} (${shortId(request)})`,
     `  in ${[...projectLabels.values()].join(', ')}, by ${request.authors.map(authorOf).join(', ')}, ${request.createdAt}`,
+    ...(request.isOpenedWithToken ? ['  opened with an API token, so anyone who holds it may be the author'] : []),
     ...(note ? [`  ${note}`] : []),
     ...(publishAt === null ? [] : [`  from ${formatTime(publishAt, timeZone)}`]),
     ...(until === null ? [] : [`  until ${formatTime(until, timeZone)}`]),

@@ -24,6 +24,7 @@ export function RequestByline({ request }: { readonly request: ChangeRequest }) 
   return (
     <span>
       {emergency === null ? 'Requested' : 'Published'} by <Person id={createdBy} name={createdByName} />
+      {request.isOpenedWithToken && ' with an API token'}
       {people.length > 0 && (
         <>
           , {verb} by <People people={people} />

@@ -301,6 +301,14 @@ export class RequestDto {
   @ApiProperty(nameProperty)
   readonly createdByName: string | null;
 
+  @ApiPropertyOptional({
+    example: true,
+    description:
+      'Set if an API token of `createdBy` opened it. Anyone who holds that token may be the real author. Absent once ' +
+      'the change request is closed.',
+  })
+  readonly isOpenedWithToken?: boolean;
+
   @ApiProperty({
     type: [String],
     enum: actions,

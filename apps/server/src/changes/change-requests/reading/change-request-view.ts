@@ -158,6 +158,7 @@ export function toActiveView(
     ...(outdatedReason?.isConflict && { hasConflict: true }),
     ...(isInvalid && { isInvalid }),
     ...(needsAuthor && { needsAuthor }),
+    ...(changeRequest.tokenId !== null && { isOpenedWithToken: true }),
     // `seen` is the API's name for acknowledged. An emergency change is active only until it is acknowledged.
     isSeen: changeRequest.emergency === null,
     actions: availableActions(state, caller, changeRequest, { isOutdated, isReady, isLive: status.isLive }),
