@@ -36,7 +36,7 @@ describe('a rollout of a config that is read at startup', () => {
 
     await rollouts.waitFor(id, { recovery: expect.objectContaining({ needRestart: ['shop/a'], final: false }) });
     await suite.world.asAdmin('post', `/v1/requests/${id}/withdraw`).send({}).expect(200);
-    const message = expect.stringMatching(/^When the watch ended, these were running with the change: shop\/a\./);
+    const message = expect.stringMatching(/^When the watch ended, these were running with the change.*: shop\/a\./);
     await rollouts.waitFor(id, { recovery: expect.objectContaining({ final: true, message }) });
   });
 });

@@ -203,9 +203,9 @@ describe('the assessment of an app', () => {
 
 describe('the recovery', () => {
   const former = (all: number, bad: number): Survey => [aProcess('a', 'control', responses(all, bad))];
-  function recover(surveys: readonly Survey[], { bad = 100, badBefore = 0 } = {}): EvidenceSummary {
+  function recover(surveys: readonly Survey[], { bad = 100, badBefore = 0, app = web } = {}): EvidenceSummary {
     const atHalt = record([[aProcess('a', 'holder', responses(100, bad), responses(100, badBefore))]]);
-    const halted = { ...rollout, stateChangedAt: atHalt.tally.at };
+    const halted = { ...rollout, apps: [app], stateChangedAt: atHalt.tally.at };
     const end = surveys.reduce(
       (recording, survey) => recordRecovery(recording, halted, nextReports(recording, survey)),
       atHalt,
@@ -231,11 +231,29 @@ describe('the recovery', () => {
     expect(recover(surveys).recovery).toMatchObject(expected);
   });
 
-  it('names a pending instance, unless it had started long before the pick', () => {
-    const pending = former(20, 0).map(toPending);
+  it('names a pending instance, even if it had started long before the pick', () => {
+    const pending = former(20, 0).map((process) => toPending({ ...process, startedAt: -900_000 }));
     expect(recover([pending]).recovery).toMatchObject({ state: 'unknown', needRestart: ['web/a'] });
-    const older = pending.map((process) => ({ ...process, startedAt: -60_000 }));
-    expect(recover([older]).recovery).toEqual({ state: 'recovered', seconds: 5, failing: [], gone: [] });
+  });
+
+  it.each([
+    ['crashes', { lostAt: 1, isReplaced: true }],
+    ['exits with a goodbye', { leftAt: 1 }],
+  ] as const)('names a holder that %s in a loop as not connected, and does not count it as spared', (_case, end) => {
+    const app = { ...web, size: 2, picked: [...web.picked, { instance: 'b', pickedAt: 0, ...end }] };
+    expect(recover([former(20, 0)], { app }).recovery).toMatchObject({ state: 'unknown', gone: ['web/b'] });
+    expect(countSpared({ apps: [app], percent: 10 })).toBe(0);
+  });
+
+  it('needs a holder that had crashed to stay up for 30 seconds', () => {
+    const app = { ...web, picked: [{ instance: 'a', pickedAt: 0, lostAt: 1 }] };
+    const restarted = former(20, 0).map((process) => ({ ...process, startedAt: 5_000 }));
+    const stateAfter = (reports: number) =>
+      recover(
+        Array.from({ length: reports }, () => restarted),
+        { app },
+      ).recovery?.state;
+    expect([stateAfter(5), stateAfter(6)]).toEqual(['unknown', 'recovered']);
   });
 
   it('says that an instance is still failing only while reports arrive', () => {

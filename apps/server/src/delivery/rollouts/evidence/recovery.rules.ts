@@ -3,10 +3,10 @@
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
+import { scaleToStage } from '../rule/comparison.rules';
 import { isPending, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
 import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
-import { startupMs } from '../rule/restarts.rules';
 import type { Work } from '../rule/signals.rules';
 import { isHarmed } from './findings.rules';
 import type { Row } from './findings.rules';
@@ -24,7 +24,7 @@ export interface Recovery {
   readonly seconds: number | null;
   readonly failing: readonly string[];
   readonly gone: readonly string[];
-  /** The instances that read the candidate at startup, and still use it. Releases before 0.8.0 did not store this. */
+  /** The instances that need a restart to use the published values. Releases before 0.8.0 did not store this. */
   readonly needRestart?: readonly string[];
 }
 
@@ -58,6 +58,8 @@ export const newWatch: RecoveryWatch = {
 const maxNames = 50;
 /** The first report may include requests that began before the halt. */
 const toleratedFailedReports = 1;
+/** A process in a crash loop can work well for a moment. */
+const minUptimeAfterCrashMs = 30_000;
 
 /** `lostAt` marks a process that crashed or went silent, whereas `leftAt` marks a clean shutdown. */
 export const hasRejectedOrCrashed = ({ hasRejected, lostAt }: PickedInstance): boolean =>
@@ -67,7 +69,7 @@ export const hasRejectedOrCrashed = ({ hasRejected, lostAt }: PickedInstance): b
 interface FormerHolder {
   readonly app: AppProgress;
   readonly name: string;
-  readonly pickedAt: number;
+  readonly hasCrashed: boolean;
   readonly processes: readonly ObservedProcess[];
 }
 
@@ -80,7 +82,7 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   const streaks = extendStreaks(watch.streaks, holders, observations);
 
   const results: Record<InstanceResult, string[]> = { recovered: [], failing: [], gone: [], unproven: [] };
-  for (const holder of holders) results[classifyInstance(holder, streaks, observations)].push(holder.name);
+  for (const holder of holders) results[classifyInstance(holder, streaks, rollout, observations)].push(holder.name);
 
   // The duration is used only if all have recovered, in which case every streak has a `firstGoodAt`.
   const haltedAt = rollout.stateChangedAt;
@@ -95,9 +97,8 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   };
 }
 
-/** A process that had finished starting before the pick never read the candidate. It waits for an earlier change. */
-const keepsCandidate = ({ processes, pickedAt }: FormerHolder): boolean =>
-  processes.some((process) => isPending(process) && process.startedAt + startupMs > pickedAt);
+/** A process of any age can have kept the candidate, for example in a lazy Spring bean. */
+const keepsCandidate = ({ processes }: FormerHolder): boolean => processes.some(isPending);
 
 /** An app that never read the change has nothing to recover from. A holder can fail without reporting a read, though. */
 function mayBeAffected({ app, isRead, picked: holders }: AppProgress, rows: readonly Row[]): boolean {
@@ -105,19 +106,20 @@ function mayBeAffected({ app, isRead, picked: holders }: AppProgress, rows: read
   return !isKnownUnread || holders.some(hasRejectedOrCrashed) || rows.some((row) => row.app === app && isHarmed(row));
 }
 
-/** Skips the instances that were replaced or scaled in before the halt, unless they are still connected. */
+/** An instance that was replaced or has shut down counts too, because it looks the same between two restarts. */
 function formerHoldersOf(
   app: AppProgress,
   processesByInstance: ReadonlyMap<string, readonly ObservedProcess[]>,
 ): readonly FormerHolder[] {
-  const all = app.picked.map(({ instance, pickedAt, leftAt, isReplaced }) => {
+  return app.picked.map(({ instance, lostAt }) => {
     const id = { app: app.app, instance };
-    const isRetired = leftAt !== undefined || isReplaced === true;
-    return { app, name: nameOf(id), pickedAt, processes: processesByInstance.get(keyOf(id)) ?? [], isRetired };
+    return {
+      app,
+      name: nameOf(id),
+      hasCrashed: lostAt !== undefined,
+      processes: processesByInstance.get(keyOf(id)) ?? [],
+    };
   });
-  const remaining = all.filter(({ processes, isRetired }) => processes.length > 0 || !isRetired);
-  // If all have left, the change may have made them exit, so they are reported as gone.
-  return remaining.length > 0 ? remaining : all;
 }
 
 const streakOf = (streaks: Streaks, process: ObservedProcess): Streak => streaks[processKeyOf(process)] ?? newStreak;
@@ -140,15 +142,24 @@ function extendStreaks(
 }
 
 /** An instance can have several processes, and the worst one decides. */
-function classifyInstance(holder: FormerHolder, streaks: Streaks, { now, gap }: Observations): InstanceResult {
-  const { processes } = holder;
+function classifyInstance(
+  holder: FormerHolder,
+  streaks: Streaks,
+  rollout: Progress,
+  { now, gap }: Observations,
+): InstanceResult {
+  const { processes, hasCrashed } = holder;
   const mayMissReports = gap !== null;
   if (processes.length === 0) return mayMissReports ? 'unproven' : 'gone';
   const results = processes.map((process) =>
     isSilent(process, now) ? 'failing' : resultOf(streakOf(streaks, process)),
   );
   if (results.includes('failing')) return 'failing';
-  return results.includes('unproven') || keepsCandidate(holder) ? 'unproven' : 'recovered';
+  const hasStayedUp = processes.some(
+    ({ startedAt }) => now - startedAt >= scaleToStage(minUptimeAfterCrashMs, rollout),
+  );
+  const mayCrashAgain = hasCrashed && !hasStayedUp;
+  return results.includes('unproven') || mayCrashAgain || keepsCandidate(holder) ? 'unproven' : 'recovered';
 }
 
 function resultOf({ isProven, failedReports }: Streak): InstanceResult {
@@ -194,7 +205,7 @@ export function describeRecovery(
   if (needRestart.length > 0) {
     const otherFailing = failing.filter((name) => !needRestart.includes(name));
     const failures = otherFailing.length > 0 ? ` ${describeTrouble('failing', otherFailing)}` : '';
-    return `${describeTrouble('running with the change', needRestart)}${failures}${missing}`;
+    return `${describeTrouble('running with the change, or an outdated value', needRestart)}${failures}${missing}`;
   }
   switch (state) {
     case 'recovered':

@@ -9,8 +9,8 @@ export function countSpared({ apps, percent }: Pick<Progress, 'apps' | 'percent'
 function countSparedInApp(app: AppProgress, percent: number): number {
   // An instance is ineligible if its client does not take part in rollouts, such as one that polls.
   const { size: eligibleCount = 0, bystanders: ineligibleCount = 0 } = app;
-  // The exact number of holders is not stored, so this takes the larger of two lower bounds.
-  const holderCount = Math.max(countPlannedHolders(app, percent), countRecordedHolders(app));
+  // A large app records only a sample of its holders by name. A successor under a new name makes the estimate lower.
+  const holderCount = Math.max(countPlannedHolders(app, percent), app.picked.length);
   return ineligibleCount + Math.max(0, eligibleCount - holderCount);
 }
 
@@ -18,12 +18,4 @@ function countSparedInApp(app: AppProgress, percent: number): number {
 function countPlannedHolders(app: AppProgress, percent: number): number {
   // An app with one instance has no holder before the last stage.
   return waitsForLastStage(app) ? 0 : holderCountAt(app.size ?? 0, percent);
-}
-
-/**
- * Counts the holders that are recorded by name, which in a large app are only a sample. It skips those that have shut
- * down or were replaced after a crash, because their successors are usually recorded too.
- */
-function countRecordedHolders({ picked }: AppProgress): number {
-  return picked.filter(({ leftAt, isReplaced }) => leftAt === undefined && !isReplaced).length;
 }
