@@ -3,6 +3,7 @@ import { listNames } from '../../../common/problems/list-names';
 import { minCounts } from '../rule/coverage.rules';
 import { instancesOf } from '../rule/evidence.rules';
 import type { AppProgress } from '../rule/progress.rules';
+import { describeRestartingHolders } from '../rule/restarts.rules';
 import { isResponsesOrOutcomes, describeCounts } from '../rule/signals.rules';
 import type { Row } from './findings.rules';
 import { hasRejectedOrCrashed } from './recovery.rules';
@@ -71,10 +72,13 @@ function listLostHolders({ picked }: AppProgress, isHalted: boolean): readonly s
   return instancesOf(isHalted ? failed : failed.filter(({ isReplaced }) => !isReplaced));
 }
 
-function explainMissingEvidence({ picked, sendsCounts, isRead, pendingHolders }: AppProgress): Conclusion | undefined {
+function explainMissingEvidence(app: AppProgress): Conclusion | undefined {
+  const { picked, sendsCounts, isRead, pendingHolders, restartingHolders } = app;
   if (picked.length === 0) return { code: 'pending', message: 'The change has not reached this app.' };
   // The first report of a holder sets `sendsCounts` to true or false.
   if (sendsCounts === undefined) return { code: 'pending', message: 'No instance with the change has reported.' };
+  if (pendingHolders && restartingHolders)
+    return { code: 'unread', message: describeRestartingHolders(restartingHolders) };
   if (pendingHolders) return { code: 'unread', message: `Waiting for a restart: ${listNames(pendingHolders)}.` };
   if (!isRead)
     return { code: 'unread', message: 'No instance has read the change, so its work says nothing about it.' };

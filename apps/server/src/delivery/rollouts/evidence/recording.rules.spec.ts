@@ -195,6 +195,11 @@ describe('the assessment of an app', () => {
     },
   );
 
+  it('names no pending holder while another is not back from its restart', () => {
+    const [assessment] = assessApps([{ ...web, pendingHolders: ['b'], restartingHolders: ['a'] }], []);
+    expect(assessment?.message).toMatch(/^Not back from a restart with the change: a\. Restart no other instance/);
+  });
+
   it('is not good for a quiet service', () => {
     const { rows } = record([[aProcess('a', 'holder', responses(30, 0))]]);
     expect(assessApps([web], rows)).toMatchObject([{ code: 'few-responses' }]);

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../common/group-by';
 import { groupsOf, scaleToStage } from './comparison.rules';
 import { rankOf, reporterLimitOf, holderCountAt } from './cuts.rules';
-import { heardAtOf, holds, instancesOf, isLive, reportOf, silentAfterMs } from './evidence.rules';
+import { heardAtOf, holds, instancesOf, isLive, isPending, reportOf, silentAfterMs } from './evidence.rules';
 import type { ObservedProcess } from './evidence.rules';
 import { replacementMs } from './losses.rules';
 import type { AppView, Loss } from './losses.rules';
@@ -129,10 +129,11 @@ export function pickSuccessors({ rollout, app, processes, now }: AppView): AppPr
     .filter(({ instance }) => !olderInstances.has(instance))
     .sort((a, b) => b.startedAt - a.startedAt);
   const graceMs = silentAfterMs + scaleToStage(replacementMs, rollout);
-  const mayReturn = (process: ObservedProcess): boolean =>
-    process.hasLeft
-      ? now - process.lastSeenAt < scaleToStage(leaveGraceMs, rollout)
-      : now - heardAtOf(process) < graceMs;
+  const mayReturn = (process: ObservedProcess): boolean => {
+    if (!process.hasLeft) return now - heardAtOf(process) < graceMs;
+    // A pending holder was asked to restart, and that takes no less time in a short stage.
+    return now - process.lastSeenAt < (isPending(process) ? leaveGraceMs : scaleToStage(leaveGraceMs, rollout));
+  };
 
   let { raisedInStage } = app;
   for (const [group, members] of [...groupsOf(live), ['', live] as const]) {

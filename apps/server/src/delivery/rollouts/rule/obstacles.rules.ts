@@ -29,7 +29,7 @@ import { firstReadMs } from './holders.rules';
 import type { AppView } from './losses.rules';
 import type { Progress } from './progress.rules';
 import { reportIntervalOf } from './report-periods.rules';
-import { canVouch, findReaders } from './restarts.rules';
+import { canVouch, describeRestartingHolders, findReaders } from './restarts.rules';
 
 /** The reason why a stage has not passed. */
 export interface Obstacle {
@@ -145,6 +145,11 @@ function findMissingRestart(rollout: Progress, apps: readonly AppView[]): Obstac
   if (!first) return undefined;
 
   const unrestartedApps = waitingApps.filter((view) => restartedHoldersOf(view).length === 0);
+  // A further restart could take down the last instance that works.
+  const restarting = unrestartedApps.flatMap(({ app: { app, restartingHolders = [] } }) =>
+    restartingHolders.map((instance) => nameOf({ app, instance })),
+  );
+  if (restarting.length > 0) return { cause: 'health', waitingFor: describeRestartingHolders(restarting) };
   const names = unrestartedApps.flatMap(({ app: { app, pendingHolders = [] } }) =>
     pendingHolders.map((instance) => nameOf({ app, instance })),
   );

@@ -45,6 +45,8 @@ export interface AppProgress {
   readonly isRead?: boolean;
   /** The holders that need a restart to use the change. Undefined if there are none. */
   readonly pendingHolders?: readonly string[] | undefined;
+  /** The holders that were pending, and have not come back from their restart. Undefined if there are none. */
+  readonly restartingHolders?: readonly string[] | undefined;
   /** Whether holders that use the change have done enough successful work. Releases before 0.8.0 did not record it. */
   readonly hasWorked?: boolean;
   /** The holders that were not healthy when the last stage passed. */

@@ -1,10 +1,12 @@
 // A process that reads a config only at startup keeps its old value when it becomes a holder. It is pending until it
 // restarts, and proves nothing about the change. A cron job of the same app does read the change, but runs other code.
 import { groupBy } from '../../../common/group-by';
+import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
 import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
 import {
   hasReadChange,
+  instancesOf,
   isCurrentHolder,
   isHealthy,
   isLive,
@@ -42,6 +44,26 @@ export function findPendingHolders(view: AppView): readonly string[] {
     .map(([instance]) => instance)
     .sort();
 }
+
+/**
+ * Returns the instances that were stopped while they were pending, and are not healthy again. The change may keep them
+ * from starting.
+ */
+export function findRestartingHolders({ processes, now }: AppView): readonly string[] {
+  const holders = processes.filter(({ role }) => role === 'holder');
+  // A cron job ends by itself.
+  const isService = (process: ObservedProcess): boolean =>
+    doesWork(process) || process.lastSeenAt - process.startedAt >= startupMs;
+  const stopped = holders.filter((holder) => isPending(holder) && !isLive(holder, now) && isService(holder));
+  const running = new Set(instancesOf(holders.filter((holder) => isLive(holder, now) && isHealthy(holder))));
+  return instancesOf(stopped)
+    .filter((instance) => !running.has(instance))
+    .toSorted();
+}
+
+export const describeRestartingHolders = (names: readonly string[]): string =>
+  `Not back from a restart with the change: ${listNames(names)}. ` +
+  'Restart no other instance, unless these were removed on purpose. If they cannot start, halt the rollout.';
 
 /** Returns the healthy holders that have read the change, except those that only run beside a pending service. */
 export function findReaders({ app, processes, now }: AppView): readonly ObservedProcess[] {

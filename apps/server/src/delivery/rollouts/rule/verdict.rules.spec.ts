@@ -266,6 +266,36 @@ describe('a holder that read the config at startup', () => {
     expect(outcomeAt(900, aRollout('ab'), at(900))).toBe('pass');
   });
 
+  describe('and has stopped for its restart', () => {
+    const stopped = { ...pending('a', 70), isConnected: false, hasLeft: true };
+    const shortStage = { stageMs: 60_000, stageEndsAt: 60_000 };
+
+    it('has two minutes to return, however short the stage', () => {
+      const pickedAt = (time: number) =>
+        noted(time, aRollout('a', shortStage), [stopped, ...all('b', time, 'control')]).apps[0]?.picked;
+      expect([pickedAt(189)?.length, pickedAt(190)?.length]).toEqual([1, 2]);
+    });
+
+    it.each([
+      ['it is away', []],
+      ['it is still starting', [alive('a', 390, 400, { status: 'starting', isUsed: false })]],
+    ])('keeps the rollout from asking for another restart while %s', (_name, successors) => {
+      // A large stage passes with a tenth of its holders unproven.
+      const others = [...'bcdefghij'].map((instance) => pending(instance, 400));
+      const { outcome, apps } = verdictAt(400, aRollout('abcdefghij', shortStage), [stopped, ...successors, ...others]);
+      const warning = expect.stringMatching(/^Not back from a restart with the change: shop\/a\. Restart no other/);
+      expect(outcome).toMatchObject({ cause: 'health', waitingFor: warning });
+      expect(apps).toMatchObject([{ restartingHolders: ['a'] }]);
+    });
+
+    it('is named again if it returns without the change', () => {
+      const returned = { ...pending('a', 400), client: 'next' };
+      expect(verdictAt(400, aRollout('a', shortStage), [stopped, returned]).outcome).toMatchObject({
+        cause: 'restart',
+      });
+    });
+  });
+
   it('passes no healthy time to a worker that uses the change', () => {
     const predecessor = { ...pending('a', 650), isConnected: false, hasLeft: true };
     const at = (time: number) => [predecessor, alive('a', 651, time)].map((worker) => ({ ...worker, pool: 'p' }));

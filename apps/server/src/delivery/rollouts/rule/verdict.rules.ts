@@ -26,7 +26,7 @@ import type { JudgedApp, Obstacle } from './obstacles.rules';
 import { findOutlier } from './outlier.rules';
 import { joinWorkers } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
-import { findPendingHolders } from './restarts.rules';
+import { findPendingHolders, findRestartingHolders } from './restarts.rules';
 
 export type Outcome =
   | { readonly kind: 'halt'; readonly reason: string; readonly isTimeout?: true }
@@ -140,6 +140,7 @@ function updateProgress(
   // These let a new leader continue with the failures that have already begun.
   const { failingSince, failingGroups } = summarizeFailures(suspicious);
   const pendingHolders = findPendingHolders(view);
+  const restartingHolders = findRestartingHolders(view);
   return {
     ...view.app,
     // Records which holders have joined, crashed or shut down.
@@ -148,6 +149,7 @@ function updateProgress(
     controlCut: limitControls(view),
     isRead: view.app.isRead || view.processes.some(hasReadChange),
     pendingHolders: pendingHolders.length > 0 ? pendingHolders : undefined,
+    restartingHolders: restartingHolders.length > 0 ? restartingHolders : undefined,
     // The one instance that fails for its own reasons, if any.
     outlier: findOutlier(view, suspicious),
     failingSince,
