@@ -70,6 +70,25 @@ it('blames no published change while the instances hold a candidate, but the rol
   expect(await suite.healthOf(finished)).toMatchObject({ state: 'worse' });
 });
 
+it('blames no published change for the late crash of a process that started with a halted candidate', async () => {
+  const { world, fixture } = suite;
+  await suite.connect({ instance: 'a' });
+  const published = await suite.publish(2);
+  await suite.run(10, 'good');
+  const rollouts = new Rollouts(world, fixture.project);
+  const items = [{ projectId: fixture.project.id, key: 'menu', operation: 'update', content: 3, expectedVersion: 2 }];
+  const stages = [{ percent: 100, seconds: 600 }];
+  const { id } = (await world.asAdmin('post', '/v1/requests').send({ title: 'Try', items, stages }).expect(201)).body;
+  expect(await rollouts.start(id)).toMatchObject({ status: 201 });
+  const starting = [await suite.connect({ instance: 'b' }), await suite.connect({ instance: 'c' })];
+  for (const reporter of starting) reporter.uptimeMs = 0;
+  await rollouts.control(id, 'halt').expect(200);
+  await suite.run(45, 'good');
+  await suite.crash(starting);
+  await suite.run(60, 'good');
+  expect(await suite.healthOf(published)).toMatchObject({ state: 'watching' });
+});
+
 it('sees a recovery behind a restarted agent only once it has applied its values', async () => {
   const first = await suite.connect({ instance: 'a' });
   const index = await suite.publish(2);

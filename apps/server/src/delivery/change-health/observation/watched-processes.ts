@@ -92,6 +92,7 @@ export class WatchedProcesses {
       streamedAt: follower?.openedAt ?? null,
       placedAt,
       heldCandidateAt: follower ? this.tracker.heldCandidateAt(follower, view.lastSeenAt) : null,
+      haltedKeys: this.tracker.haltedKeysOf(process),
     };
   }
 }

@@ -41,6 +41,8 @@ export interface WatchedProcess extends Process {
   readonly baseline?: Counters | undefined;
   /** The last time at which it held a rollout's candidate, or null if it never has. */
   readonly heldCandidateAt: number | null;
+  /** The configs whose candidates it started with, in rollouts that were then halted. */
+  readonly haltedKeys?: readonly string[] | undefined;
 }
 
 export interface WindowEvidence {
@@ -71,4 +73,5 @@ export const mergeWatched = (a: WatchedProcess, b: WatchedProcess): WatchedProce
   placedAt: latestOf(a.placedAt, b.placedAt),
   report: (a.report?.at ?? -Infinity) > (b.report?.at ?? -Infinity) ? a.report : b.report,
   heldCandidateAt: latestOf(a.heldCandidateAt, b.heldCandidateAt),
+  haltedKeys: a.haltedKeys ?? b.haltedKeys,
 });

@@ -9,7 +9,7 @@ import { earlyMs, findLosses, judgeLosses, replacementMs } from '../../rollouts/
 import type { AppView, Loss } from '../../rollouts/rule/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { ReportedFailure, WatchedProcess } from './evidence.rules';
-import { withRestartChanges, workedUntil } from './stage.rules';
+import { isInRollout, withRestartChanges, workedUntil } from './stage.rules';
 import type { AppContext, Symptom } from './stage.rules';
 import { reportMs } from './window.rules';
 import type { Failure, NotedChange } from './window.rules';
@@ -147,12 +147,18 @@ export const provesFailure = (reports: readonly FailureReport[], running: readon
   reports.some(({ kind }) => kind !== 'crash') ||
   instancesOf(reports).length >= minUnhealthyShare * instancesOf(running).length;
 
+/** An agent cannot tell which value has crashed its service, so that may have been a candidate. */
+const withoutRolloutCrashes = (process: WatchedProcess): WatchedProcess => ({
+  ...process,
+  failures: process.failures.filter(({ kind, at }) => kind !== 'crash' || !isInRollout(process, at)),
+});
+
 /** A report names the config, whose last change is the suspect. */
 export function findReportedFailures(context: AppContext): readonly Symptom[] {
   const { window } = context;
   const changes = withRestartChanges(context.changes, context.restarts);
   const running = runningOf(context);
-  const reported = failureReportsOf(running).toSorted((a, b) => a.at - b.at);
+  const reported = failureReportsOf(running.map(withoutRolloutCrashes)).toSorted((a, b) => a.at - b.at);
   const reportsByKey = groupBy(reported, ({ key }) => key);
   // The newest change comes first, so a failure that several configs share is named after its first suspect.
   return window.keys.flatMap(({ key }) => {

@@ -76,6 +76,44 @@ describe('a pending change', () => {
   });
 });
 
+describe('a process that started with a halted candidate', () => {
+  function startWithCandidate(fields: Partial<ScriptedProcess> = {}): ScriptedProcess {
+    project.end(b, { hasLeft: true });
+    project.end(a, { hasLeft: true });
+    return project.start('a', { heldCandidateAt: project.now, haltedKeys: ['checkout'], ...fields });
+  }
+
+  beforeEach(() => {
+    project.publish('limits');
+    project.run(100);
+  });
+
+  it.each<[string, Partial<ScriptedProcess>, (process: ScriptedProcess) => void]>([
+    ['crashes while it starts', {}, (process) => project.end(process, { hasLeft: false })],
+    ['keeps failing with it', { startupContent: 'candidate' }, (process) => (process.shares = { errors: 1 })],
+    [
+      'is an agent whose service crashes',
+      {},
+      (process) => (process.failures = [{ key: 'limits', kind: 'crash', at: project.now }]),
+    ],
+  ])('counts against no published change if it %s', (_name, fields, fail) => {
+    const process = startWithCandidate(fields);
+    project.run(43);
+    fail(process);
+    project.run(400);
+    expect(project.transitions).toEqual([]);
+  });
+
+  it('counts again once it has outlived its start, and is not pending', () => {
+    const process = startWithCandidate();
+    project.run(180);
+    const index = project.publish('limits');
+    process.shares = { errors: 1 };
+    project.run(30);
+    expect(statesOf(index)).toEqual(['worse']);
+  });
+});
+
 describe('a restart', () => {
   it.each([60, 3_600])('after %d s names the change if one instance of ten then refuses everything', (seconds) => {
     for (let n = 0; n < 8; n++) project.start(`extra-${n}`, { startupContent: project.content });

@@ -49,9 +49,21 @@ export function withRestartChanges(
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
 const candidateAftermathMs = 35_000;
 
+/** A start can take this long to fail, for example while a connection pool waits for its database. */
+const maxStartMs = 180_000;
+
+/** A process that started with a halted candidate has dropped it only if it outlives its start, and is not pending. */
+function mayKeepCandidate({ haltedKeys, unreadKeys = [], startedAt }: WatchedProcess, at: number): boolean {
+  if (!haltedKeys) return false;
+  return at - startedAt < maxStartMs || unreadKeys.some((key) => haltedKeys.includes(key));
+}
+
 /** A rollout judges its own holders, so their failures are no evidence against a published change. */
-export const isInRollout = ({ heldCandidateAt }: WatchedProcess, at: number): boolean =>
-  heldCandidateAt !== null && at - heldCandidateAt < candidateAftermathMs;
+export function isInRollout(process: WatchedProcess, at: number): boolean {
+  const { heldCandidateAt } = process;
+  const hasJustHeldCandidate = heldCandidateAt !== null && at - heldCandidateAt < candidateAftermathMs;
+  return hasJustHeldCandidate || mayKeepCandidate(process, at);
+}
 
 /** An agent says goodbye even if its service has crashed. */
 export const hasLeftCleanly = ({ hasLeft, failures }: WatchedProcess): boolean =>

@@ -57,6 +57,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   readonly #rollouts = new Map<string, readonly ProcessRecords[]>();
   /** Has only the streams that support rollouts. */
   readonly #participations = new WeakMap<Follower, Participation>();
+  readonly #haltedKeys = new WeakMap<KnownProcess, readonly string[]>();
   readonly #recoveryTimers = new Map<string, NodeJS.Timeout>();
 
   constructor(
@@ -96,6 +97,11 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     const holding = this.#participations.get(follower)?.holding;
     if (!holding || holding.state === 'never-held') return null;
     return holding.state === 'holding' ? lastSeenAt : holding.at;
+  }
+
+  /** Returns the configs whose candidates the process started with, in rollouts that were then halted. */
+  haltedKeysOf(process: KnownProcess): readonly string[] | undefined {
+    return this.#haltedKeys.get(process);
   }
 
   followersOf(projectId: string, keys: readonly string[]): Followers {
@@ -224,12 +230,20 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     );
   }
 
+  #noteHalts(previous: readonly ProcessRecords[], rows: readonly Rollout[]): void {
+    const haltedAttempts = rows.filter(({ state }) => state === 'halted').map(({ attempt }) => attempt);
+    for (const records of previous.filter(({ attempt }) => haltedAttempts.includes(attempt)))
+      for (const process of records.listStartedAsHolders())
+        this.#haltedKeys.set(process, [...(this.haltedKeysOf(process) ?? []), ...records.keys]);
+  }
+
   #track(projectId: string): readonly ProcessRecords[] {
     const { state, now } = this.consensus;
     const parts = listParts(state, projectId).toSorted((a, b) => b.rollout.attempt - a.rollout.attempt);
     const rows = parts.map(({ rollout }) => rollout);
     this.#refreshAfter(projectId, nextRecoveryChangeMs(state, rows, now));
     const previous = this.#rollouts.get(projectId);
+    this.#noteHalts(previous ?? [], rows);
     const current: ProcessRecords[] = [];
     let hasNewRoles = false;
     for (const part of parts.filter(({ rollout }) => expectsReports(state, rollout, now))) {

@@ -3,10 +3,11 @@ import type { InstanceIdentity } from '../../instances/instance';
 import type { Follower, KnownProcess, ProcessRegistry } from '../../instances/process-registry';
 import { maxReporters } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import { processKeyOf, reports } from '../rule/evidence.rules';
+import { holds, processKeyOf, reports } from '../rule/evidence.rules';
 import type { HealthReport, ObservedProcess, Process, Role } from '../rule/evidence.rules';
 import { lossMemoryMs } from '../rule/losses.rules';
 import { findFirstHolders } from '../rule/pools.rules';
+import { startupMs } from '../rule/restarts.rules';
 import type { RolloutPart } from './rollout-parts';
 
 export function toProcess(process: KnownProcess, now: number): Process {
@@ -86,6 +87,13 @@ export class ProcessRecords {
   noteOtherChange(identity: InstanceIdentity): void {
     const record = this.#records.get(processKeyOf(identity));
     if (record) record.triesOtherChange = true;
+  }
+
+  /** Returns the holders that got the candidates while they were starting. */
+  listStartedAsHolders(): readonly KnownProcess[] {
+    return [...this.#records.values()]
+      .filter(({ process, role, roleSince }) => holds(role) && roleSince - process.startedAt < startupMs)
+      .map(({ process }) => process);
   }
 
   list(): readonly ObservedProcess[] {
