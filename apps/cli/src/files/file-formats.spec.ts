@@ -35,6 +35,12 @@ it.each<readonly [string, string | Buffer, RegExp]>([
   ['a.yaml', 'a: !!binary aGk=\n', /!!binary.*Base64.*--format text/],
   ['a.toml', 'a = """x\ry"""\n', /carriage return/],
   ['a.toml', "a = 'x\rb = y'\n", /carriage return/],
+  ['a.properties', 'db.url=a\n#---\nspring.config.activate.on-profile=dev\nddl=drop\n', /cg import spring/],
+  ['a.properties', 'spring.profiles: dev\r\na=1\r\n\r\n!--- \r\nb=2\r\n', /several Spring documents/],
+  ['-', 'db.url=a\n#---\nspring.config.activate.on-profile=dev\n', /several Spring documents/],
+  ['a.yaml', 'info:\n  version: @project.version@\n', /@project.version@ is a Maven placeholder/],
+  ['a.yaml', 'names: [a, @name@]\n', /@name@ is a Maven placeholder/],
+  ['a.yaml', 'owner: @ada\n', /cannot start with @/],
   ['a.toml', 'a = 1\nb = inf\n', /inf cannot be stored/],
   ['a.conf', Buffer.from('caf\xe9', 'latin1'), /0xE9.*save it as UTF-8.*Base64/],
   ['a.conf', Buffer.from('\ufeffa b;', 'utf16le'), /UTF-16.*Base64/],
@@ -59,6 +65,10 @@ it.each([
   ['.env', 'A=1\nB=${A}/x\nC=\'${A}\'\nD="${A:-1}"\n', [2, 4], 'stored literally'],
   ['a.properties', Buffer.from('a=1\nb=\xe9', 'latin1'), [2], 'ISO-8859-1'],
   ['a.properties', 'a=1\nb\u00a0= 2', [2], 'part of the name'],
+  ['.env', 'URL=postgres://shop:${DB_PASSWORD}@db/shop\n', [1], 'set the field to a template'],
+  ['a.properties', 'mail=a@b.example,c@d.example\nversion=@project.version@\n', [2], 'Maven placeholder'],
+  ['a.properties', '#---\nspring.config.activate.on-profile=dev\n#---\n', [], ''],
+  ['a.properties', 'a=1\n#---\nspring.profiles.active=dev\n', [], ''],
   ['a.conf', '', [1], 'empty'],
 ])('warns about %s with the content %j', (name, content, lines, message) => {
   expect(read(name, content).warnings).toEqual(

@@ -8,3 +8,4 @@ export { parseToml, readToml, rejectCarriageReturns } from './read-toml';
 export { findOversizedIntegers, writeToml } from './write-toml';
 export { findEnvWarnings, parseEnv, readEnv } from './read-env';
 export { guessType, guessTypes, typeBySchema, typeKeywords, withTypesOf } from './type-values';
+export { describeMavenPlaceholder, findMavenPlaceholder } from '../text/maven-placeholder';

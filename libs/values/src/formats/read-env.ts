@@ -3,6 +3,7 @@ import { setOwnField } from '../json/json-value';
 import { specialSpaceInValue } from '../text/special-spaces';
 import type { FileWarning } from './file-format-error';
 import { FileFormatError } from './file-format-error';
+import { rejectProfileDocuments } from './profile-documents';
 
 /** One NAME=value line. `offset` and `end` delimit the whole line. */
 export interface EnvEntry {
@@ -32,6 +33,11 @@ export function readEnv(text: string): JsonObject {
   const entries = parseEnv(text);
   // A truncated file must not empty a config.
   if (entries.length === 0) throw new FileFormatError('The file contains no NAME=value lines.');
+  // A .properties file on standard input is guessed to have this format.
+  rejectProfileDocuments(
+    text,
+    entries.map(({ name, offset, end }) => ({ name, start: offset, end })),
+  );
   for (const { name, value, offset } of entries) {
     if (Object.hasOwn(values, name)) throw new FileFormatError(`${name} appears twice.`, lineAt(text, offset));
     setOwnField(values, name, value);
@@ -48,7 +54,10 @@ export function findEnvWarnings(text: string): readonly FileWarning[] {
     .map(({ name, offset }) => {
       line += lineAt(text.slice(countedUpTo, offset), Infinity) - 1;
       countedUpTo = offset;
-      const message = `The value of ${name} contains \${...}, which is stored literally, although most .env parsers expand it. Write the final value, or put it in single quotes.`;
+      const message =
+        `The value of ${name} contains \${...}, which is stored literally, although most .env parsers expand it. ` +
+        'To insert a password, store it as a secret, and set the field to a template: {"$template": "...{{secret NAME}}..."}. ' +
+        'Otherwise write the final value, or put it in single quotes.';
       return { line, message };
     });
 }

@@ -1,10 +1,12 @@
 /// <reference lib="es2024.string" />
 import type { JsonObject } from '../json/json-value';
 import { setOwnField } from '../json/json-value';
+import { describeMavenPlaceholder, findMavenPlaceholder } from '../text/maven-placeholder';
 import { shorten } from '../text/shorten';
 import { specialSpaceInName } from '../text/special-spaces';
 import type { FileWarning } from './file-format-error';
 import { FileFormatError } from './file-format-error';
+import { rejectProfileDocuments } from './profile-documents';
 
 /** One property, which may continue over several lines. */
 export interface PropertyEntry {
@@ -26,13 +28,17 @@ export function readProperties(text: string): { readonly value: JsonObject; read
   const values: Record<string, string> = {};
   const lineByName = new Map<string, number>();
   const warnings: FileWarning[] = [];
-  for (const { name, value, line } of parseProperties(text)) {
+  const entries = parseProperties(text);
+  rejectProfileDocuments(text, entries);
+  for (const { name, value, line } of entries) {
     const earlierLine = lineByName.get(name);
     if (earlierLine !== undefined)
       warnings.push({ line, message: `${shorten(name)} is also set on line ${earlierLine}. The last value is used.` });
     const space = specialSpaceInName(name);
     if (space !== undefined)
       warnings.push({ line, message: `The special space ${space} is part of the name. Use a regular space.` });
+    const placeholder = findMavenPlaceholder(value);
+    if (placeholder !== undefined) warnings.push({ line, message: `${describeMavenPlaceholder(placeholder)}.` });
     lineByName.set(name, line);
     setOwnField(values, name, value);
   }

@@ -1,4 +1,5 @@
 import { YAMLException } from 'js-yaml';
+import { describeMavenPlaceholder, findMavenPlaceholder } from '../text/maven-placeholder';
 import { specialSpaceInName } from '../text/special-spaces';
 import { YamlSyntaxError } from './yaml-syntax-error';
 
@@ -33,13 +34,16 @@ export function toYamlError(error: unknown, text: string): unknown {
     return yamlErrorAt(text, offset, `Found the special space ${specialSpaceInName(space[0])}: use a regular space`);
   }
   const offset = error.mark?.position ?? 0;
-  const message = rewordings.find(([original]) => original.test(error.reason))?.[1] ?? strayBracketIn(text, offset);
+  const message =
+    rewordings.find(([original]) => original.test(error.reason))?.[1] ?? describeStrayCharacter(text, offset);
   return yamlErrorAt(text, offset, message ?? capitalize(error.reason));
 }
 
-function strayBracketIn(text: string, offset: number): string | undefined {
+function describeStrayCharacter(text: string, offset: number): string | undefined {
+  const placeholder = findMavenPlaceholder(text.slice(offset));
+  if (placeholder !== undefined && text.startsWith(placeholder, offset)) return describeMavenPlaceholder(placeholder);
   const character = text.charAt(offset);
-  return /[,\]}]/.test(character)
+  return /[,\]}@`]/.test(character)
     ? `A value cannot start with ${character}: remove it, or quote the value if it is intended`
     : undefined;
 }

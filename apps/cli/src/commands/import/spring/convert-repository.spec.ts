@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { findSecretReferences, jsonText } from '@config-guardian/values';
 import { flattenProperties } from '@config-guardian/protocols';
 import { toFolderFiles } from '../folder-files';
+import type { ImportResult } from '../import-result';
 import { convertRepository } from './convert-repository';
 import { readProfileGroups } from './profile-groups';
 import { nestProperties } from './properties';
@@ -189,6 +190,7 @@ describe('the conversion of a Spring config repository', () => {
     ['a.yml', `${on('p')}x: 1\n${on('q')}x: 2\n`, 'must list q after p'],
     ['a.YML', 'x: 1\n', 'only lowercase extensions'],
     ['folder/a.yml', 'x: 1\n', 'pass --search-paths'],
+    ['a.yml', 'version: "@project.version@"', 'Maven placeholder'],
   ])('warns about %s with %j', (path, text, warning) => {
     expect(convert({ [path]: text }).report).toMatch(new RegExp(`^warning .*${warning}`, 'm'));
   });
@@ -207,6 +209,38 @@ describe('the conversion of a Spring config repository', () => {
     });
     expect(contents).toEqual({ license: { seats: 5 }, 'nginx__site.conf': 'listen ${port};\r\n' });
     expect(report.match(/(?<=^skipped )[^:]+/gm)).toEqual(['outside.txt', 'my app.yml', 'keystore.jks']);
+  });
+
+  describe('in the source of an application', () => {
+    const resources = 'src/main/resources';
+    const files = {
+      'src/main/java/App.java': 'class App {}',
+      [`${resources}/application.yml`]: 'x: root\ny: root\n',
+      [`${resources}/config/application.yml`]: 'x: config\n',
+      [`${resources}/config/application-dev.properties`]: 'x=dev\n',
+      [`${resources}/config/liquibase/master.xml`]: '<databaseChangeLog/>',
+      [`${resources}/messages.properties`]: 'hello=Hello\n',
+      [`${resources}/shared/orders.yml`]: 'z: 1\n',
+      [`${resources}/static/fonts/icons.svg`]: '<svg/>',
+      [`${resources}/static/index.html`]: '<html/>',
+    };
+    const skippedIn = ({ notes }: ImportResult) =>
+      notes.filter(({ kind }) => kind === 'skipped').map(({ subject }) => subject);
+
+    it('imports only the files that Spring Boot loads from its resources, and lists the others', () => {
+      convert(files);
+      const result = convertRepository(join(directory, resources));
+      expect(result.configs.map(({ key, content }) => [key, content])).toEqual([
+        ['application', { x: 'config', y: 'root' }],
+        ['application-dev', { x: 'dev' }],
+      ]);
+      expect(skippedIn(result)).toEqual(['config/liquibase/', 'messages.properties', 'shared/', 'static/']);
+    });
+
+    it('imports none of its sources, except from a search path', () => {
+      expect(convert(files).report).toMatch(/^skipped src\/: .*pass src\/main\/resources/);
+      expect(convert(files, [`${resources}/shared`]).contents).toEqual({ orders: { z: 1 } });
+    });
   });
 
   it('lets the shared files of a later search path override an application', () => {

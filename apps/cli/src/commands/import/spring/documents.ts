@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { formatCount } from '@config-guardian/values';
+import { describeMavenPlaceholder, findMavenPlaceholder } from '@config-guardian/values/formats';
 import { abortCommand } from '../../../terminal/command-error';
 import { FormatError } from '../../../files/file-format';
 import type { ImportNote } from '../import-result';
@@ -73,6 +74,10 @@ function toDocuments(file: PropertyFile, parsed: ParsedFile, notes: ImportNote[]
           line,
           `Config Guardian does not load what ${name} names. Copy those properties into the config.`,
         );
+    for (const [, { value, line }] of own) {
+      const placeholder = typeof value === 'string' ? findMavenPlaceholder(value) : undefined;
+      if (placeholder !== undefined) note('warning', line, `${describeMavenPlaceholder(placeholder)}.`);
+    }
     const properties = new Map(own.map(([name, property]) => [name, { ...property, file, activation }]));
     return [{ properties, comments, file, fileKey: fileKeyOf(file), activation }];
   });

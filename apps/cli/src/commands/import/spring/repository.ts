@@ -4,6 +4,7 @@ import { join, posix, sep } from 'node:path';
 import { abortCommand } from '../../../terminal/command-error';
 import { importFolderName } from '../../gitops/plan/proposed-schemas';
 import type { ImportNote } from '../import-result';
+import { isClassPath, omitApplicationFiles } from './application-files';
 
 /** A folder in which the server looks for files. */
 export interface Location {
@@ -47,8 +48,15 @@ const ignoredFileName =
 export function readRepository(directory: string, searchPaths: readonly string[], notes: ImportNote[]): Repository {
   if (!statSync(directory, { throwIfNoEntry: false })?.isDirectory())
     abortCommand('failed', `${directory} is not a directory. Pass a checkout of the config repository.`);
-  const files = listFiles(realpathSync(directory), '', notes);
-  const locations = findLocations(files, searchPaths, notes);
+  const root = realpathSync(directory);
+  const allFiles = listFiles(root, '', notes);
+  const searched = findLocations(allFiles, searchPaths, notes);
+  const isSearched = (path: string): boolean =>
+    searched.some(({ folder }) => folder !== '' && folder === folderOf(path));
+  const files = omitApplicationFiles(root, allFiles, isSearched, notes);
+  // Spring Boot also searches the folder `config` of a class path.
+  const addsConfig = isClassPath(root) && !searched.some(({ folder }) => folder === 'config');
+  const locations: readonly Location[] = addsConfig ? [...searched, { folder: 'config' }] : searched;
   const propertyFiles = locations.flatMap((location) =>
     files
       .filter(({ path }) => folderOf(path) === location.folder && isPropertyFile(path))
