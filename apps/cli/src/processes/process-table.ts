@@ -61,6 +61,9 @@ function readEntry(pid: number): ProcessEntry | undefined {
 /** Whether the process was started with this environment variable. Linux only. */
 export const hasVariable = (pid: number, name: string): boolean => readProc(pid, 'environ').includes(`${name}=`);
 
+/** A script has its own name, but its first argument is the interpreter. Linux only. */
+export const isShell = (pid: number): boolean => /^([^\0]*\/)?-?(a|ba|da|k|mk|z)?sh\0/.test(readProc(pid, 'cmdline'));
+
 /** Whether the process has a handler for the signal, or blocks it in order to read it later. Linux only. */
 export const handlesSignal = (pid: number, signal: NodeJS.Signals): boolean => isInMask(pid, signal, 'Cgt|Blk');
 

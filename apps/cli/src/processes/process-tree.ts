@@ -5,7 +5,9 @@ import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { isStopSignal, toShellExitCode } from '../terminal/signals';
 import type { ProcessEntry } from './process-table';
-import { handlesSignal, hasVariable, ignoresSignal, listProcesses } from './process-table';
+import { hasVariable, listProcesses } from './process-table';
+import { findTopmostHandlers, withDescendants } from './signal-targets';
+import { StopSequence } from './stop-sequence';
 
 const pollIntervalMs = 50;
 /** A process that outlives SIGKILL for this long belongs to another user, or is stuck in the kernel. */
@@ -25,7 +27,7 @@ export interface TreeOptions {
 }
 
 export interface StopOptions {
-  /** The time between SIGTERM and SIGKILL. */
+  /** The time between SIGTERM and SIGKILL. After half of it, every process gets SIGTERM, even if its parent handles it. */
   readonly timeoutMs: number;
   /** Leaves processes running if they have started their own session. */
   readonly sparesDaemons?: boolean;
@@ -44,8 +46,8 @@ export class ProcessTree {
   readonly #watchdog: ChildProcess | undefined;
   /** Members that were seen before, with their start times. They stay members when their parent exits. */
   #knownMembers = new Map<number, number>();
-  /** Members that have received a stop signal. A second signal could cut their graceful shutdown short. */
-  readonly #stoppingPids = new Set<number>();
+  readonly #stopSequence = new StopSequence();
+  #resumeTimer: NodeJS.Timeout | undefined;
   #hasReceivedStopSignal = false;
 
   constructor(name: string, args: readonly string[], { env, stdio, sharesTerminal }: TreeOptions) {
@@ -62,12 +64,14 @@ export class ProcessTree {
     if (this.#isFromTerminal(signal, table)) {
       if (!isStopSignal(signal)) return;
       const group = table?.find(isSelf)?.group;
-      this.#markStopping(
+      this.#stopSequence.markSignaled(
         members.filter((member) => group === undefined || member.group === group),
         signal,
       );
-    } else if (isStopSignal(signal)) this.#signalAll(members, signal);
-    else {
+    } else if (isStopSignal(signal)) {
+      this.#signal(this.#stopSequence.begin(members, signal), members, signal);
+      this.#resumeLater(signal);
+    } else {
       const handlers = findTopmostHandlers(members, signal);
       if (handlers.length === 0) this.child.kill(signal);
       for (const { pid } of handlers) send(pid, signal);
@@ -90,17 +94,19 @@ export class ProcessTree {
   /** Sends SIGTERM, then SIGKILL, and waits until all processes have exited. Resolves with the PIDs that survive SIGKILL. */
   async stop({ timeoutMs, sparesDaemons = false, onTimeout }: StopOptions): Promise<readonly number[]> {
     const killAt = performance.now() + timeoutMs;
+    const overdueAt = killAt - timeoutMs / 2;
     for (let giveUpAt = Infinity, isFirst = true; ; isFirst = false) {
       const table = listProcesses();
       const members = this.#findMembers(table).filter((member) => !(sparesDaemons && this.#isDaemon(member, table)));
       if (members.length === 0 || performance.now() > giveUpAt) return members.map(({ pid }) => Math.abs(pid));
-      if (isFirst || performance.now() < killAt) this.#terminate(members);
+      if (isFirst || performance.now() < killAt)
+        this.#signal(this.#stopSequence.terminate(members, performance.now() >= overdueAt), members, 'SIGTERM');
       else {
         if (giveUpAt === Infinity) {
           giveUpAt = performance.now() + killTimeoutMs;
           onTimeout?.();
         }
-        this.#signalAll(members, 'SIGKILL');
+        this.#signal(members, members, 'SIGKILL');
       }
       await wait(pollIntervalMs);
     }
@@ -113,30 +119,27 @@ export class ProcessTree {
 
   /** Stops supervising. Members that are still running are left alone, even when `cg` exits. */
   async release(): Promise<void> {
+    clearTimeout(this.#resumeTimer);
     const watchdog = this.#watchdog;
     if (watchdog?.pid !== undefined && watchdog.kill('SIGKILL')) await once(watchdog, 'exit');
   }
 
-  #terminate(members: readonly ProcessEntry[]): void {
-    if (this.#stoppingPids.size === 0) return this.#signalAll(members, 'SIGTERM');
-    // Processes started by a stopping member are part of its shutdown.
-    const stopping = withDescendants(members, ({ pid }) => this.#stoppingPids.has(pid));
-    const unsignaledMembers = members.filter((member) => !stopping.includes(member));
-    this.#markStopping(unsignaledMembers, 'SIGTERM');
-    for (const { pid } of unsignaledMembers) send(pid, 'SIGTERM');
+  /** Passes a forwarded signal on to the deferred members, because the command may be waiting for one of them. */
+  #resumeLater(signal: NodeJS.Signals): void {
+    clearTimeout(this.#resumeTimer);
+    if (!this.#stopSequence.hasDeferredMembers) return;
+    this.#resumeTimer = setTimeout(() => {
+      const members = this.#findMembers(listProcesses());
+      this.#signal(this.#stopSequence.resume(members, signal), members, signal);
+      this.#resumeLater(signal);
+    }, pollIntervalMs);
   }
 
-  #signalAll(members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
-    this.#markStopping(members, signal);
+  #signal(targets: readonly ProcessEntry[], members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
     // Signalling the group also reaches a process that was forked after the scan.
-    const group = this.#sharesTerminal ? undefined : this.child.pid;
-    for (const pid of new Set(members.map((member) => (member.group === group ? -group : member.pid))))
+    const group = targets.length === members.length && !this.#sharesTerminal ? this.child.pid : undefined;
+    for (const pid of new Set(targets.map((target) => (target.group === group ? -group : target.pid))))
       send(pid, signal);
-  }
-
-  #markStopping(members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
-    // The background jobs of a shell script ignore SIGINT and SIGQUIT, so they still need SIGTERM.
-    for (const { pid } of members) if (signal === 'SIGTERM' || !ignoresSignal(pid, signal)) this.#stoppingPids.add(pid);
   }
 
   #findMembers(table: readonly ProcessEntry[] | undefined): readonly ProcessEntry[] {
@@ -176,27 +179,6 @@ export class ProcessTree {
 }
 
 const isSelf = ({ pid }: ProcessEntry): boolean => pid === process.pid;
-
-function withDescendants(
-  table: readonly ProcessEntry[],
-  isRoot: (entry: ProcessEntry) => boolean,
-): readonly ProcessEntry[] {
-  const entries = new Set(table.filter(isRoot));
-  // The loop also visits the entries that it adds.
-  for (const { pid } of entries) for (const entry of table) if (entry.parent === pid) entries.add(entry);
-  return [...entries];
-}
-
-/**
- * Returns the topmost members that handle the signal. A signal such as SIGHUP is meant for the service's main process:
- * it would kill the start script above that process, and often the workers below it. npm is skipped, because it only
- * appears to handle SIGUSR1: like any Node program, it would open its debugger.
- */
-function findTopmostHandlers(members: readonly ProcessEntry[], signal: NodeJS.Signals): readonly ProcessEntry[] {
-  const handlers = members.filter(({ pid, name }) => !/^npm\b/.test(name) && handlesSignal(pid, signal));
-  const handlerDescendants = withDescendants(members, ({ parent }) => handlers.some(({ pid }) => pid === parent));
-  return handlers.filter((handler) => !handlerDescendants.includes(handler));
-}
 
 /** Returns false if there is no such process, or if it belongs to another user. */
 function send(pid: number, signal: NodeJS.Signals | 0): boolean {

@@ -95,7 +95,47 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
     });
   });
 
+  describe("the agent lets a worker finish its job, and signals the worker's parent once", () => {
+    const pool = `${server} fork patient`;
+
+    it.each([
+      ['directly', ['--', 'sh', '-c', `exec ${pool}`]],
+      ['behind a start script, which then runs nothing else', script(`${pool}; echo continued`)],
+      ['behind a script with a trap', script(`trap 'exit 143' TERM; ${pool}; echo continued`)],
+      ['behind a pipe', script(`${pool} | cat`)],
+      ['behind npm', ['--', 'npm', 'start', '--silent', 'fork', 'patient']],
+    ])('%s', async (_, command) => {
+      const cg = start(...agentArgs, '--stop-timeout', '10m', ...command);
+      const lifeOf = (value: number): string =>
+        `server has ${value}\nworker has ${value}\nserver SIGTERM\nworker finished its job\n`;
+      await cg.waitForOutput('worker has 1');
+      await fixture.update('app', { VALUE: 2 });
+      await cg.waitForOutput('server SIGTERM');
+      shell.write('finish', '');
+      await cg.waitForOutput('worker has 2');
+      cg.child.kill('SIGTERM');
+      await cg.waitForOutput('worker has 2\nserver SIGTERM');
+      shell.write('finish', '');
+      expect(await cg.exited).toBe(0);
+      await cg.waitForOutput(lifeOf(2));
+      expect([cg.out, processesIn(shell)]).toEqual([lifeOf(1) + lifeOf(2), []]);
+    });
+  });
+
   describe('the agent', () => {
+    it('signals a worker itself, before the timeout, if its parent does not forward the signal', async () => {
+      const cg = start(...agentArgs, '--stop-timeout', '3s', ...script(`${server} fork patient`));
+      await expectRestart(cg, 'worker');
+      expect(cg.err).not.toContain('SIGKILL');
+    });
+
+    it('stops a process that a start script waits for, once the server has exited', async () => {
+      const cg = start(...agentArgs, ...script(`trap 'exit 0' TERM; ${server} & sleep 600`));
+      await cg.waitForOutput('server has 1');
+      await eventually(isSleeping);
+      expect([await cg.stop(), processesIn(shell)]).toEqual([0, []]);
+    });
+
     it('waits for the graceful shutdown of a server whose start script has exited, and signals it once', async () => {
       const cg = start(...agentArgs, ...script(`${server} slow`));
       await cg.waitForOutput('server has 1');
