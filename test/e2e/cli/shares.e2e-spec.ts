@@ -43,7 +43,11 @@ it('two admins link a config with the commands that cg prints, and unsharing adv
     out: '{"password":{"$secret":"login"}}\n',
     err: '',
   });
-  expect(await shell.cg('set', 'kafka#/port', '1')).toMatchObject({ code: 2, err: like(new RegExp(owner.name)) });
+  const replaced = await shell.cg('set', 'kafka#/password', 'typed');
+  expect(replaced).toMatchObject({ code: 2, err: like(new RegExp(owner.name)) });
+  const run = ['run', '--', 'sh', '-c', 'echo "$password"'];
+  expect(await shell.cg(...run)).toMatchObject({ code: 2, out: '', err: like(/^kafka#\/password is a secret/) });
+  expect(await shell.with({ password: 'mine' }, '', ...run)).toEqual({ code: 0, out: 'mine\n', err: '' });
 
   const remove = (name: string) => as(ownerAdmin!, 'share', 'remove', 'kafka', name, '-p', owner.name);
   expect(await remove('misspelled')).toMatchObject({ code: 2, err: like(/Nothing was changed/) });

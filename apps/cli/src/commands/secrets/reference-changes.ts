@@ -17,7 +17,7 @@ import type { Project } from '../../api/find-project';
 import type { SecretReference } from '../shared/secrets';
 import { formatReferencePath, listSecrets, findActiveSecretReferences } from '../shared/secrets';
 
-type CurrentConfig = Pick<StoredConfig, 'key' | 'content'>;
+type CurrentConfig = Pick<StoredConfig, 'key' | 'content' | 'source'>;
 
 async function findReplacedReference(
   api: Context['api'],
@@ -50,6 +50,8 @@ export async function requireReferencesKept(
   current: CurrentConfig,
   newContent: JsonValue,
 ): Promise<void> {
+  // The node rejects every write to a copy, and names its owner.
+  if (current.source) return;
   const replacedReference =
     (await findReplacedReference(api, project, current, newContent)) ?? findInactivePlaceholder(current, newContent);
   // Release 0.3.0 accepts all other replacements without --plain, so scripts may rely on them.

@@ -28,18 +28,22 @@ export interface SecretReference extends SecretReferenceSite {
   readonly key: string;
 }
 
-/** Lists the active secret references in the configs. Content that only looks like a reference is omitted. */
+/**
+ * Lists the active secret references in the configs. Content that only looks like a reference is omitted. A copy of a
+ * shared config uses the secrets of its owner, which the caller may not be able to list, so all its references count.
+ */
 export async function findActiveSecretReferences(
   api: Api,
   project: Pick<Project, 'id'>,
-  configs: readonly Pick<StoredConfig, 'key' | 'content'>[],
+  configs: readonly Pick<StoredConfig, 'key' | 'content' | 'source'>[],
 ): Promise<readonly SecretReference[]> {
   const candidates = configs.flatMap(({ key, content }) =>
     [...findSecretReferences(content)].map((reference) => ({ key, ...reference })),
   );
   if (candidates.length === 0) return [];
   const keysBySecret = new Map((await listSecrets(api, project)).map(({ name, usedBy }) => [name, new Set(usedBy)]));
-  return candidates.filter(({ key, name }) => keysBySecret.get(name)?.has(key) === true);
+  const copiedKeys = new Set(configs.filter(({ source }) => source).map(({ key }) => key));
+  return candidates.filter(({ key, name }) => copiedKeys.has(key) || keysBySecret.get(name)?.has(key) === true);
 }
 
 /** Formats a reference's path, such as `checkout#/password`. */
