@@ -191,7 +191,7 @@ class Session implements ConfigSession {
     if (!initialValues?.isConfirmed) this.#saveMissedChanges();
     this.#startWatching();
     const steps: Promise<void>[] = [];
-    if (missedChanges) steps.push(this.#replayOnce(missedChanges));
+    if (this.#cache && this.values.source === 'live') steps.push(this.#cacheAndReplay(this.#cache, missedChanges));
     if (initialValues?.isConfirmed) {
       // A service that reads its configs only at startup must get the candidates and the warnings too.
       if (this.#candidates) steps.push(this.#candidates.firstStatement);
@@ -249,9 +249,13 @@ class Session implements ConfigSession {
     });
   }
 
-  /** A listener may end the process. If the cache file still had the old values, every start would then end. */
-  async #replayOnce(missedChanges: StoredChanges): Promise<void> {
-    if (await this.#cache?.flush(this.values)) this.values.replay(missedChanges);
+  /**
+   * The first write is not delayed, because a signal may end the process right after `connect`. A listener may end it
+   * too. If the cache file still had the old values, every start would then end.
+   */
+  async #cacheAndReplay(cache: CacheFile, missedChanges: StoredChanges | undefined): Promise<void> {
+    const isWritten = await cache.flush(this.values);
+    if (isWritten && missedChanges) this.values.replay(missedChanges);
   }
 
   /** After a start without confirmed values, the stream delivers the missed changes, which must not recur either. */
@@ -268,7 +272,6 @@ class Session implements ConfigSession {
 
   #startWatching(): void {
     const { values } = this;
-    if (values.source === 'live') this.#cache?.save(values);
     values.onChange(() => {
       this.#cache?.save(values);
       // A finished rollout calls no listener, so the service will not confirm it.

@@ -41,8 +41,10 @@ describe('a process that runs out of work', () => {
 
   it.each([true, false])('writes its pending cache file, with rollouts: %s', async (rollouts) => {
     const cacheFile = join(folder, 'cache.json');
-    await endReader(await startReader({ urls: node.url, cacheFile, rollouts }), 'return');
-    expect(readFileSync(cacheFile, 'utf8')).toContain('"content":1');
+    const reader = await startReader({ urls: node.url, cacheFile, rollouts });
+    reader.once('message', () => node.change({ app: 2 }));
+    expect(await endReader(reader, 'awaitChange')).toBe(0);
+    expect(readFileSync(cacheFile, 'utf8')).toContain('"content":2');
     expect(countGoodbyes()).toBe(rollouts ? 1 : 0);
   });
 

@@ -41,6 +41,11 @@ const endings = {
     config.reject('app', 'bad');
     endings.closeAndExit(config);
   },
+  async awaitChange(config) {
+    const timer = setTimeout(() => process.exit(1), 60_000);
+    config.on('app', () => clearTimeout(timer));
+    process.send('listening');
+  },
   // AWS Lambda waits for `beforeExit` after a callback handler, and then runs the next invocation.
   async resume(config) {
     config.on('app', ({ after }) => process.exit(after));

@@ -80,8 +80,11 @@ class Session:
             self._applied.stop()
         self.signals.ticker.start()
         self._restarts.start(previous._restarts if previous else None)
-        if self._cache:
+        if self._cache and previous:
             self._cache.schedule_write()
+        elif self._cache:
+            # The first write is not delayed, because a signal may end the process right after `connect`.
+            self._cache.write()
         start_thread("watch", self._connection.run)
 
     def wait_for_candidates(self, deadline: float) -> None:

@@ -47,6 +47,15 @@ it('is written in the common format, with exact numbers, only for its owner, and
   expect(readdirSync(pathOf('new-folder'))).toEqual(['cache']);
 });
 
+it('is written before connect returns, so a process that is killed then can start during an outage', async () => {
+  const node = await startNode({ app: 'served' });
+  const cacheFile = pathOf('cache');
+  await sdk.connect({ cacheFile });
+  await crashDriver();
+  await connectDuringOutage(node, { cacheFile, defaults: { app: 'default' } });
+  expect(await sdk.get('app')).toBe('served');
+});
+
 it('comes before the defaults while no node responds, and the stream resumes from its index', async () => {
   const node = await startNode();
   const cacheFile = writeFile('cache', cacheText({}, '9223372036854775809'));
