@@ -69,10 +69,12 @@ it('gives a pending change no verdict until a restart, and then finds it long af
   expect(await suite.healthOf(index)).toMatchObject({ state: 'recovered' });
 });
 
-it('suspects all pending changes of a process that this node has only just met', async () => {
+it('suspects the pending changes of a process that this node has only just met, except an undone one', async () => {
   const { world, fixture } = suite;
   skipSeconds(60);
   const bad = await fixture.update('menu', 'bad');
+  await fixture.update('menu', 'a mistake');
+  await fixture.update('menu', 'bad');
   const harmless = await fixture.update('menu', 'bad and more');
   skipSeconds(3_600);
   const moved = await suite.connect({ instance: 'a' });

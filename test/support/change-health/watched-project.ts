@@ -3,14 +3,11 @@ import { healthOf } from '../../../apps/server/src/delivery/change-health/rule/h
 import type { ChangeHealth } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
 import { NotedChanges } from '../../../apps/server/src/delivery/change-health/rule/noted-changes';
 import { findPendingApps, toRestarts } from '../../../apps/server/src/delivery/change-health/rule/restarts.rules';
+import type { PastChange } from '../../../apps/server/src/delivery/change-health/rule/undos.rules';
 import { stepWatch } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
 import type { WindowLedger } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
 import { counterPeriods, reportMs, watchMs } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
-import type {
-  HealthWindow,
-  NotedChange,
-  Transition,
-} from '../../../apps/server/src/delivery/change-health/rule/window.rules';
+import type { HealthWindow, Transition } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
 import type { Count, Counters } from '../../../apps/server/src/delivery/instances/counters.rules';
 
 type Shares = Readonly<Partial<Record<'errors' | 'refusals', number>>>;
@@ -50,7 +47,7 @@ export class WatchedProject {
   readonly noted = new NotedChanges();
   /** The value of "checkout". */
   content = 'initial';
-  readonly #changes: NotedChange[] = [];
+  readonly #changes: PastChange[] = [];
   #appliedIndex = 0;
 
   constructor() {
@@ -66,7 +63,8 @@ export class WatchedProject {
 
   publish(key = 'checkout', ...otherKeys: string[]): number {
     const change = { index: ++this.#appliedIndex, at: this.now, keys: [key, ...otherKeys] };
-    this.#changes.push(change);
+    const contentIds = { checkout: this.content };
+    this.#changes.push({ ...change, contentIds });
     this.noted.note(change);
     return change.index;
   }

@@ -1,3 +1,5 @@
+// A config is pending in a process that read it only at startup, and has not read its current value. Clients and nodes
+// send such configs as `unreadKeys`, so this file uses that name for them throughout.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
@@ -13,8 +15,9 @@ import { RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
 import type { WindowEvidence } from '../rule/evidence.rules';
 import { maxOfferedKeys } from '../rule/noted-changes';
 import { findPendingApps, toRestarts } from '../rule/restarts.rules';
+import type { PastChange } from '../rule/undos.rules';
 import { maxOpeningDelayMs, maxSuspects, reportMs } from '../rule/window.rules';
-import type { NotedChange, Restart } from '../rule/window.rules';
+import type { Restart } from '../rule/window.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { toNotedChange } from './recent-changes';
 import type { StoredChange } from './recent-changes';
@@ -29,18 +32,28 @@ interface ProjectStarts {
 const startsMethod = 'change-health/starts';
 const historyTimeoutMs = 2_000;
 
-const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", array_agg(pending.key) AS keys
+/** The rank of a content tells equal versions apart from others. One more version shows what the oldest suspect replaced. */
+const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", array_agg(pending.key) AS keys,
+    json_object_agg(pending.key, content_rank) AS "contentIds"
   FROM unnest($2::text[]) AS pending(key), LATERAL (
-    SELECT mod_index, created_at FROM config_revisions
-    WHERE project_id = $1 AND key = pending.key COLLATE "C" AND mod_index <= $3
-    ORDER BY version DESC LIMIT ${maxSuspects}
+    SELECT mod_index, created_at,
+      CASE WHEN content_removed IS NULL THEN dense_rank() OVER (ORDER BY content COLLATE "C") END AS content_rank
+    FROM (
+      SELECT mod_index, created_at, content, content_removed FROM config_revisions
+      WHERE project_id = $1 AND key = pending.key COLLATE "C" AND mod_index <= $3
+      ORDER BY version DESC LIMIT ${maxSuspects + 1}
+    ) AS versions
   ) AS latest
   GROUP BY mod_index ORDER BY mod_index`;
 
-/** Finds the starts of apps that have pending configs. An old process and its successor may use different nodes. */
+/**
+ * Finds the starts of apps that have pending configs. An old process and its successor may use different nodes, so every
+ * node answers `startsMethod`. The leader calls the public methods, in their order here, in each pass over the windows.
+ */
 @Injectable()
 export class RestartSurvey implements OnModuleInit {
-  #pendingKeys: ReadonlyMap<string, readonly string[]> = new Map();
+  /** The result of the last survey, by project. */
+  #unreadKeys: ReadonlyMap<string, readonly string[]> = new Map();
   #surveyedAt = -Infinity;
 
   constructor(
@@ -65,26 +78,26 @@ export class RestartSurvey implements OnModuleInit {
     this.#surveyedAt = this.registry.now;
     const { responses } = await this.nodes.askPeers<readonly ProjectStarts[]>(startsMethod, {});
     const views = [...this.#localStarts(), ...responses.flatMap(([, response]) => response)];
-    const pendingKeys = new Map<string, readonly string[]>();
+    const unreadKeys = new Map<string, readonly string[]>();
     for (const [projectId, own] of groupBy(views, (view) => view.projectId)) {
-      const keys = distinctUnreadKeysOf(own);
+      const keys = distinctKeysOf(own);
       const hasRecentStart = own.some((view) => view.hasRecentStart);
-      if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) pendingKeys.set(projectId, keys);
+      if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) unreadKeys.set(projectId, keys);
     }
-    this.#pendingKeys = pendingKeys;
-    return [...pendingKeys.keys()];
+    this.#unreadKeys = unreadKeys;
+    return [...unreadKeys.keys()];
   }
 
   /** Returns the pending configs of a project that `findProjects` has returned. */
-  keysOf(projectId: string): readonly string[] {
-    return this.#pendingKeys.get(projectId) ?? [];
+  unreadKeysOf(projectId: string): readonly string[] {
+    return this.#unreadKeys.get(projectId) ?? [];
   }
 
   /** An unavailable history must not stop the watch. A later step finds the same starts. */
   async findRestarts(projectId: string, evidence: WindowEvidence): Promise<readonly Restart[]> {
     const apps = findPendingApps(evidence);
     if (apps.length === 0) return [];
-    const keys = new Set(apps.flatMap(({ readAt }) => [...readAt.keys()]));
+    const keys = new Set(apps.flatMap(({ readTimes }) => [...readTimes.keys()]));
     try {
       const changes = await this.#loadLastChanges(projectId, [...keys].slice(0, maxOfferedKeys));
       return apps.flatMap((app) => toRestarts(app, changes));
@@ -94,12 +107,16 @@ export class RestartSurvey implements OnModuleInit {
     }
   }
 
-  async #loadLastChanges(projectId: string, keys: readonly string[]): Promise<readonly NotedChange[]> {
+  async #loadLastChanges(projectId: string, keys: readonly string[]): Promise<readonly PastChange[]> {
     const { appliedIndex } = this.consensus;
     const stored = await this.history.at(appliedIndex, Deadline.after(historyTimeoutMs), (transaction) =>
-      transaction.query<StoredChange[]>(lastChangesSql, [projectId, keys, appliedIndex]),
+      transaction.query<(StoredChange & Required<Pick<PastChange, 'contentIds'>>)[]>(lastChangesSql, [
+        projectId,
+        keys,
+        appliedIndex,
+      ]),
     );
-    return stored.map(toNotedChange);
+    return stored.map((row) => ({ ...toNotedChange(row), contentIds: row.contentIds }));
   }
 
   #localStarts(): readonly ProjectStarts[] {
@@ -107,11 +124,11 @@ export class RestartSurvey implements OnModuleInit {
     return projectIds.flatMap((projectId) => {
       const processes = this.registry.list(projectId);
       const hasRecentStart = processes.some(({ startedAt }) => now - startedAt <= maxOpeningDelayMs);
-      const unreadKeys = distinctUnreadKeysOf(processes);
+      const unreadKeys = distinctKeysOf(processes);
       return hasRecentStart || unreadKeys.length > 0 ? { projectId, hasRecentStart, unreadKeys } : [];
     });
   }
 }
 
-const distinctUnreadKeysOf = (sources: readonly { readonly unreadKeys?: readonly string[] | undefined }[]): string[] =>
+const distinctKeysOf = (sources: readonly { readonly unreadKeys?: readonly string[] | undefined }[]): string[] =>
   [...new Set(sources.flatMap(({ unreadKeys = [] }) => unreadKeys))].slice(0, maxOfferedKeys);

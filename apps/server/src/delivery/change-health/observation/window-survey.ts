@@ -68,10 +68,10 @@ export class WindowSurvey implements OnModuleInit {
     });
   }
 
-  /** Only the leader calls this. It gets the followers of the recently changed configs, and of `pendingKeys`. */
-  async collect(projectId: string, pendingKeys: readonly string[]): Promise<WindowEvidence> {
+  /** Only the leader calls this. It gets the followers of the recently changed configs, and of `unreadKeys`. */
+  async collect(projectId: string, unreadKeys: readonly string[]): Promise<WindowEvidence> {
     const { now } = this.consensus;
-    const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...pendingKeys])], now };
+    const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...unreadKeys])], now };
     const sample = await this.#askForProcesses(query);
     const processes = mergeProcessViews(sample.views);
     const hasGap = sample.hasGap || this.#hasJustTakenOver(projectId);

@@ -237,6 +237,40 @@ describe('a restart', () => {
     expect(statesOf(replaced, current)).toEqual(['unknown', 'no-harm-seen']);
   });
 
+  describe('after a change and its undo', () => {
+    beforeEach(() => {
+      publish('base', 700);
+      [a, b] = [project.restart(a), project.restart(b)];
+      project.run(1_400);
+    });
+
+    it.each([20, 700])('%d s apart has neither as a suspect', (seconds) => {
+      publish('mistake', seconds);
+      publish('base', seconds);
+      const bad = publish('bad', seconds);
+      project.restart(a, { shares: { errors: 1 } });
+      project.run(60);
+      expect(project.healthOf(bad)).toMatchObject({ state: 'worse', suspects: [bad], lessLikely: [] });
+    });
+
+    it('has no suspect if the process that was pending in between has ended', () => {
+      publish('mistake', 700);
+      project.end(a, { hasLeft: true });
+      publish('base', 30);
+      project.start('a', { startupContent: 'base' });
+      project.run(30);
+      expect(project.window.restarts).toBeUndefined();
+    });
+
+    it('still suspects a rotation, which leaves the content as it is', () => {
+      const rotation = publish('base', 700);
+      const bad = publish('bad', 700);
+      project.restart(a, { shares: { errors: 1 } });
+      project.run(60);
+      expect(project.healthOf(bad)?.suspects).toEqual([bad, rotation]);
+    });
+  });
+
   it('gives each window a new ID while an idle app keeps starting processes', () => {
     publish('new', 700);
     for (let round = 0; round < 40; round++) {

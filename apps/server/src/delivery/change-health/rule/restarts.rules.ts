@@ -9,17 +9,25 @@ import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { isBesideOlder, isPendingIn, pendingByInstance } from './pending.rules';
 import { isInRollout } from './stage.rules';
 import type { AppContext, PoolStarts } from './stage.rules';
+import { findUndoneChanges } from './undos.rules';
+import type { PastChange, UndoneChange } from './undos.rules';
 import { isOngoing, maxOpeningDelayMs, maxSuspects, minHealthyMs, reportMs } from './window.rules';
-import type { HealthWindow, NotedChange, Restart, RestartMark, WatchedApp } from './window.rules';
+import type { HealthWindow, Restart, RestartMark, WatchedApp } from './window.rules';
 
 /** The recent starts of an app that has pending configs. */
 export interface PendingApp {
   readonly app: string;
   readonly starts: readonly WatchedProcess[];
-  /** When the oldest process started in which each config is pending. */
-  readonly readAt: ReadonlyMap<string, number>;
+  /** For each pending config, the start times of the processes in which it is pending. */
+  readonly readTimes: ReadonlyMap<string, readonly number[]>;
   /** Whether a process may run with the candidate of a halted rollout, which makes it pending without a change. */
   readonly hasHeldCandidate: boolean;
+}
+
+interface ConfigHistory {
+  readonly key: string;
+  readonly newest: PastChange | undefined;
+  readonly undone: readonly UndoneChange[];
 }
 
 const maxRestartKeys = 500;
@@ -50,14 +58,15 @@ function withoutSuccessors(processes: readonly WatchedProcess[]): readonly Watch
   return processes.filter((process) => pending.includes(process) || !isSuccessor(process));
 }
 
-function findReadTimes(processes: readonly WatchedProcess[]): PendingApp['readAt'] {
+function findReadTimes(processes: readonly WatchedProcess[]): PendingApp['readTimes'] {
   const known = [...groupBy(processes, ({ instance }) => instance).values()].flatMap(withoutSuccessors);
   const pending = pendingByInstance(known);
-  const readAt = new Map<string, number>();
-  for (const process of known)
-    for (const key of pending.get(process.instance) ?? [])
-      if (isPendingIn(process, [key])) readAt.set(key, Math.min(process.startedAt, readAt.get(key) ?? Infinity));
-  return readAt;
+  const reads = known.flatMap((process) => {
+    const keys = pending.get(process.instance)?.filter((key) => isPendingIn(process, [key])) ?? [];
+    return keys.map((key) => ({ key, at: process.startedAt }));
+  });
+  const readsByKey = groupBy(reads, ({ key }) => key);
+  return new Map(Array.from(readsByKey, ([key, own]) => [key, own.map(({ at }) => at)]));
 }
 
 /** Returns the apps that have just started a process, and have a pending config or had one in the last ten minutes. */
@@ -65,32 +74,45 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
   return [...groupBy(processes, ({ app }) => app)].flatMap(([app, own]) => {
     if (!own.some(({ unreadKeys }) => unreadKeys?.length)) return [];
     const starts = findStarts(own, now);
-    const readAt = starts.length > 0 ? findReadTimes(own) : undefined;
+    const readTimes = starts.length > 0 ? findReadTimes(own) : undefined;
     const hasHeldCandidate = own.some(
       ({ unreadKeys, heldCandidateAt }) => unreadKeys?.length && heldCandidateAt !== null,
     );
-    return readAt?.size ? { app, starts, readAt, hasHeldCandidate } : [];
+    return readTimes?.size ? { app, starts, readTimes, hasHeldCandidate } : [];
   });
 }
 
 /**
- * `history` has the changes of the pending configs, oldest first. A start first uses all that followed the old read.
- * That always includes the newest one, because a process can start with older values from its cache.
+ * Returns whether a change of a config is new to a pending process. That is so for all changes that followed its start,
+ * and always for the newest one, because a process can start with older values from its cache.
  */
-export function toRestarts(pendingApp: PendingApp, history: readonly NotedChange[]): readonly Restart[] {
-  const { app, starts, readAt, hasHeldCandidate } = pendingApp;
-  const newestByKey = new Map(history.flatMap((change) => change.keys.map((key) => [key, change] as const)));
-  const isUnread = (key: string, change: NotedChange): boolean => {
-    const time = readAt.get(key);
-    return time !== undefined && (time < change.at || (!hasHeldCandidate && newestByKey.get(key) === change));
-  };
+function isUnread({ readTimes, hasHeldCandidate }: PendingApp, config: ConfigHistory, change: PastChange): boolean {
+  // An undo is nothing new to a process that had not read the undone change either.
+  const undoneAt = config.undone.find(({ undo }) => undo === change)?.change.at ?? -Infinity;
+  const mayFollowStaleCache = !hasHeldCandidate && config.newest === change;
+  const times = readTimes.get(config.key) ?? [];
+  return times.some((readAt) => undoneAt < readAt && (readAt < change.at || mayFollowStaleCache));
+}
+
+/** `history` has the changes of the pending configs, oldest first. A start uses no change that was undone before it. */
+export function toRestarts(pendingApp: PendingApp, history: readonly PastChange[]): readonly Restart[] {
+  const { app, starts, readTimes } = pendingApp;
+  const configs = Array.from(readTimes.keys(), (key): ConfigHistory => ({
+    key,
+    newest: history.findLast(({ keys }) => keys.includes(key)),
+    undone: findUndoneChanges(key, history),
+  }));
   const restarts = history.flatMap((change) => {
-    const keys = change.keys.filter((key) => isUnread(key, change));
+    const { index, at } = change;
+    const unread = configs.filter((config) => change.keys.includes(config.key) && isUnread(pendingApp, config, change));
+    const keys = unread.map(({ key }) => key);
+    const undoTimes = unread.map(({ undone }) => undone.find((pair) => pair.change === change)?.undo.at ?? Infinity);
+    const standsUntil = Math.max(...undoTimes);
     const times = starts
-      .filter((start) => start.startedAt > change.at && !isPendingIn(start, keys))
+      .filter((start) => at < start.startedAt && start.startedAt < standsUntil && !isPendingIn(start, keys))
       .map(({ startedAt }) => startedAt);
-    if (keys.length === 0 || times.length === 0) return [];
-    return { app, change: { ...change, keys }, at: Math.min(...times), lastAt: Math.max(...times) };
+    if (times.length === 0) return [];
+    return { app, change: { index, at, keys }, at: Math.min(...times), lastAt: Math.max(...times) };
   });
   return restarts.slice(-maxSuspects);
 }

@@ -34,7 +34,10 @@ export interface Symptom {
   readonly changes: readonly NotedChange[];
 }
 
-/** Adds the changes of restarts, dated at the first and the last start. Returns all by time. */
+/**
+ * Adds the changes of restarts, dated at the first and the last start. Returns all by time. Restarts have every change of
+ * their configs that they first used, so this leaves out the other earlier ones, such as a change and its undo.
+ */
 export function withRestartChanges(
   changes: readonly NotedChange[],
   restarts: readonly Restart[],
@@ -43,7 +46,11 @@ export function withRestartChanges(
   const dated = restarts.flatMap(({ change, at: firstAt, lastAt }) =>
     [firstAt, lastAt].map((at): NotedChange => ({ ...change, at, isRestart: true })),
   );
-  return [...changes, ...dated].sort((a, b) => a.at - b.at || a.index - b.index);
+  const isRestartChange = ({ index }: NotedChange): boolean => restarts.some(({ change }) => change.index === index);
+  const precedesRestart = ({ at, keys }: NotedChange): boolean =>
+    keys.every((key) => restarts.some((restart) => at < restart.at && restart.change.keys.includes(key)));
+  const published = changes.filter((change) => isRestartChange(change) || !precedesRestart(change));
+  return [...published, ...dated].sort((a, b) => a.at - b.at || a.index - b.index);
 }
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
