@@ -14,7 +14,7 @@ const serverGroups = {
     'replace',
     'retention',
   ],
-  delivery: ['read', 'instances', 'rollouts', 'change-health', 'mirror', 'webhooks'],
+  delivery: ['read', 'instances', 'turns', 'rollouts', 'change-health', 'mirror', 'webhooks'],
   views: ['comparison', 'activity', 'overview', 'value-table'],
   node: ['project-creation', 'deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
 };
@@ -23,6 +23,7 @@ const cliGroups = ['terminal', 'files', 'api', 'processes', 'agent', 'commands']
 const changeRequestFolders = ['rules', 'commands', 'input', 'reading', 'publishing', 'protection', 'comments', 'api'];
 /** The other ordered folders, lowest first. Their tests follow the order too. */
 const orderedFolders = {
+  'apps/server/src/delivery/turns': ['rule', 'log', 'api'],
   'apps/server/src/delivery/rollouts': ['rule', 'evidence', 'commands', 'conductor', 'api'],
   'apps/server/src/delivery/change-health': ['rule', 'log', 'observation', 'api'],
   'apps/console/src': ['json', 'api', 'ui', 'editing', 'shell', 'screens'],

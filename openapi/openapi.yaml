@@ -539,7 +539,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`.
       operationId: watchByHeader
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -611,7 +611,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`.
       operationId: watchByPath
       parameters:
         - $ref: "#/components/parameters/apiKey"
@@ -3708,6 +3708,122 @@ paths:
       summary: Replace the safeguards of a project
       tags:
         - Rollouts
+  /v1/watch/turns:
+    post:
+      description: Waits until the instance may restart its service, for at most 25 seconds. The instances of one app share their turns, and asking again is harmless. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      operationId: askForTurn
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TurnAskDto"
+            examples:
+              A quarter at a time:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  command: 5e1d7c0a9b3f2e48
+                  index: 1234567890
+                  keys:
+                    - checkout
+                  maxUnavailable: 25%
+      responses:
+        "200":
+          description: Whether the instance has a turn
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TurnDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/invalid-api-key"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable-7af60"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/cluster-upgrading"
+      security:
+        - apiKey: []
+      summary: Ask for a turn to restart
+      tags:
+        - Read
+  /v1/watch/turns/results:
+    post:
+      description: Ends a turn, or stops the restarts of the app. An instance that takes turns reports every start, with the values that its service started with. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      operationId: reportRestart
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TurnResultDto"
+            examples:
+              Healthy:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  command: 5e1d7c0a9b3f2e48
+                  index: 1234567890
+                  result: healthy
+                  serviceUptimeMs: 8000
+              Crashed:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  command: 5e1d7c0a9b3f2e48
+                  index: 1234567890
+                  result: failed
+                  failure:
+                    kind: exit
+                    exitCode: 1
+                  serviceUptimeMs: 900
+      responses:
+        "204":
+          description: Recorded
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/invalid-api-key"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable-7af60"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/cluster-upgrading"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - apiKey: []
+      summary: Report the result of a restart
+      tags:
+        - Read
   /v1/projects/{projectId}/protection:
     get:
       description: "`approvals` is 0 if the project is not protected. Requires the `viewer` role."
@@ -11158,6 +11274,9 @@ components:
         acceptsUnreadKeys:
           type: boolean
           description: True if reports may have `unreadKeys`, `startupKeys` and `baseline`.
+        acceptsTurns:
+          type: boolean
+          description: True if instances can ask for turns to restart.
       required:
         - window
     ConfigSourceDto:
@@ -15087,6 +15206,179 @@ components:
         - defaultStages
         - canMakeEmergency
         - blockedSchedules
+    HeldCandidateDto:
+      type: object
+      properties:
+        key:
+          type: string
+          example: env
+        rollout:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The `id` of the rollout.
+        attempt:
+          type: integer
+          format: int64
+          example: 42
+      required:
+        - key
+        - rollout
+        - attempt
+    TurnAskDto:
+      type: object
+      properties:
+        app:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout
+        instance:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout-7d9f
+          description: Identifies this instance among the instances of the service.
+        client:
+          type: string
+          maxLength: 64
+          description: A random value that distinguishes instances with the same name. Must match the stream's X-Config-Client header.
+        command:
+          type: string
+          maxLength: 64
+          example: 5e1d7c0a9b3f2e48
+          description: Equal for instances that run the same program, such as a hash of the command line.
+        index:
+          type: integer
+          format: int64
+          minimum: 0
+          example: 42
+          description: The log index of the published values, or 0 if it is unknown.
+        candidates:
+          maxItems: 200
+          description: The candidates among the values.
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldCandidateDto"
+          x-nullable: true
+        keys:
+          maxItems: 200
+          example:
+            - env
+          description: The configs whose value differs from the one that the service runs with.
+          type: array
+          items:
+            type: string
+        maxUnavailable:
+          type: string
+          pattern: ^(?:[1-9][0-9]{0,5}|(?:[1-9][0-9]?|100)%)$
+          example: 25%
+          description: How many of the app's instances may restart at a time. A percentage is rounded down, to at least one.
+        dropsCandidate:
+          type: boolean
+          description: True if the service runs with a candidate that has been withdrawn.
+        exits:
+          type: boolean
+          description: True if the client's own process exits in order to restart.
+      required:
+        - app
+        - instance
+        - command
+        - index
+        - keys
+        - maxUnavailable
+    TurnDto:
+      type: object
+      properties:
+        status:
+          type: string
+          enum:
+            - granted
+            - waiting
+            - stopped
+          example: granted
+          description: Ask again unless it is `granted`. With `stopped`, an earlier restart has failed.
+        drain:
+          type: boolean
+          description: "With a turn: whether to stop taking traffic for a while before the restart."
+      required:
+        - status
+    RestartFailureDto:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+            - exit
+            - unhealthy
+            - reload
+            - start
+          example: exit
+        exitCode:
+          type: integer
+          example: 1
+          format: int64
+      required:
+        - kind
+    TurnResultDto:
+      type: object
+      properties:
+        app:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout
+        instance:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout-7d9f
+          description: Identifies this instance among the instances of the service.
+        client:
+          type: string
+          maxLength: 64
+          description: A random value that distinguishes instances with the same name. Must match the stream's X-Config-Client header.
+        command:
+          type: string
+          maxLength: 64
+          example: 5e1d7c0a9b3f2e48
+          description: Equal for instances that run the same program, such as a hash of the command line.
+        index:
+          type: integer
+          format: int64
+          minimum: 0
+          example: 42
+          description: The log index of the published values, or 0 if it is unknown.
+        candidates:
+          maxItems: 200
+          description: The candidates among the values.
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldCandidateDto"
+          x-nullable: true
+        result:
+          type: string
+          enum:
+            - healthy
+            - failed
+            - skipped
+          example: healthy
+          description: "`skipped` gives a turn back without a restart."
+        failure:
+          description: Required if the result is `failed`.
+          allOf:
+            - $ref: "#/components/schemas/RestartFailureDto"
+        serviceUptimeMs:
+          type: integer
+          minimum: 0
+          example: 8000
+          description: The time since the service was last started or reloaded.
+          format: int64
+      required:
+        - app
+        - instance
+        - command
+        - index
+        - result
     NamedTeamDto:
       type: object
       properties:
@@ -21063,6 +21355,9 @@ components:
           type: array
           items:
             type: string
+        takesTurns:
+          type: boolean
+          description: True if it restarts its service by itself, in turns with the other instances.
       required:
         - app
         - instance
@@ -21110,6 +21405,109 @@ components:
         - pendingCount
         - instanceCount
         - instances
+    RestartStopDto:
+      type: object
+      properties:
+        instance:
+          type: string
+          example: web-3
+          description: Untrusted text.
+        kind:
+          type: string
+          enum:
+            - exit
+            - unhealthy
+            - reload
+            - start
+            - gone
+            - loop
+          example: exit
+          description: "With `gone`, the instance has not come back, and with `loop` it came back twice without the change. Restart any instance to continue. The other kinds are failures that it reported: undo or fix the change."
+        exitCode:
+          type: integer
+          example: 1
+          format: int64
+        at:
+          type: string
+          format: date-time
+      required:
+        - instance
+        - kind
+        - at
+    AppRestartsDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
+        app:
+          type: string
+          example: web
+          description: Untrusted text.
+        state:
+          type: string
+          enum:
+            - restarting
+            - stopped
+          example: restarting
+        keys:
+          example:
+            - env
+          description: The configs that its instances restart for.
+          type: array
+          items:
+            type: string
+        changes:
+          type: array
+          items:
+            type: integer
+            format: int64
+          example:
+            - 42
+          description: The log indexes of the published changes that the current turns try, newest first. After a stop, only those of the turn that stopped.
+        doneCount:
+          type: integer
+          example: 3
+          description: The instances that have restarted, and are healthy.
+          format: int64
+        waitingCount:
+          type: integer
+          example: 3
+          description: The instances that wait for a turn.
+          format: int64
+        totalCount:
+          type: integer
+          example: 8
+          description: These two, and the instances that hold a turn.
+          format: int64
+        instances:
+          description: The first ten instances that hold a turn. Untrusted text.
+          type: array
+          items:
+            type: string
+        stop:
+          description: Why the restarts have stopped.
+          allOf:
+            - $ref: "#/components/schemas/RestartStopDto"
+        text:
+          type: string
+          example: "Restarting: 3 of 8 done"
+          description: The state, for people. Untrusted text.
+      required:
+        - app
+        - state
+        - keys
+        - changes
+        - doneCount
+        - waitingCount
+        - totalCount
+        - instances
+        - text
     InstancesDto:
       type: object
       properties:
@@ -21146,6 +21544,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PendingRestartDto"
+        restarts:
+          description: The apps that are restarting in turns, or whose restarts have stopped. Includes the apps of consumers.
+          type: array
+          items:
+            $ref: "#/components/schemas/AppRestartsDto"
       required:
         - items
         - index
@@ -22419,6 +22822,12 @@ components:
   responses:
     changeset-not-found:
       description: "`changeset-not-found`: Changeset not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    cluster-upgrading:
+      description: "`cluster-upgrading`: Cluster upgrade in progress. `no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
       content:
         application/problem+json:
           schema:

@@ -14,6 +14,7 @@ import { goldenSteps } from './golden-steps';
 const neverRejected = new Set([
   'rollout.store-evidence@1',
   'health.record-window@1',
+  'restarts.record-turns@1',
   'session.end@1',
   'session.purge-expired@1',
   'api-key.expire@1',

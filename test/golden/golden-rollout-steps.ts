@@ -29,6 +29,7 @@ import {
 } from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
 import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
 import type { RolloutAction } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
+import { recordTurns } from '../../apps/server/src/delivery/turns/log/record-turns.command';
 import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
 import {
@@ -243,6 +244,22 @@ export const healthSteps: readonly GoldenStep[] = [
   step('health-record', recordWindow, rollOver),
   step('health-record-stale', recordWindow, rollOver),
   step('health-record-without-project', recordWindow, { ...rollOver, projectId: 'nothing' }),
+];
+
+const firstTurn = {
+  projectId: 'shop',
+  app: 'web',
+  modIndex: null,
+  round: '{"finishedCount":0}',
+  turns: [{ holder: '["web-1","a"]', summary: '{"instance":"web-1"}' }],
+  endedHolders: ['["web-2","b"]'],
+  stop: '{"app":"web"}',
+};
+
+export const turnSteps: readonly GoldenStep[] = [
+  step('turns-record', recordTurns, firstTurn),
+  step('turns-record-stale', recordTurns, firstTurn),
+  step('turns-record-without-project', recordTurns, { ...firstTurn, projectId: 'nothing' }),
 ];
 
 const working = staged('fleet-working', 8, 5, { requireWork: true });

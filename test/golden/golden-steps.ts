@@ -53,6 +53,7 @@ import { retentionSteps } from './golden-retention-steps';
 import {
   evidenceSteps,
   healthSteps,
+  turnSteps,
   ignoredSignalSteps,
   requiredWorkSteps,
   rolloutRecoverySteps,
@@ -441,4 +442,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...delegationSteps,
   ...sharedRolloutSteps,
   ...renameSteps,
+  ...turnSteps,
 ];

@@ -229,6 +229,9 @@ const bookkeepingTables = new Set<string>([
   'health_windows',
   'closed_windows',
   'health_events',
+  'restart_rounds',
+  'restart_turns',
+  'restart_stops',
   'removed_versions',
   'content_removals',
 ]);

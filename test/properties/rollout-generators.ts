@@ -18,6 +18,8 @@ import {
 } from '../../apps/server/src/delivery/rollouts/commands/conduct-rollout.command';
 import { controlRollout } from '../../apps/server/src/delivery/rollouts/commands/control-rollout.command';
 import { healthWindows } from '../../apps/server/src/delivery/change-health/log/health.table';
+import { recordTurns } from '../../apps/server/src/delivery/turns/log/record-turns.command';
+import { restartRounds } from '../../apps/server/src/delivery/turns/log/turns.table';
 import { recordWindow } from '../../apps/server/src/delivery/change-health/log/record-window.command';
 import { storeEvidence } from '../../apps/server/src/delivery/rollouts/commands/store-evidence.command';
 import {
@@ -173,6 +175,19 @@ export const rolloutGenerators: readonly ProposalGenerator[] = [
       latest: { state: context.pick.of(['open', 'closed'] as const), summary: '{}' },
       closed: context.orNull(() => ({ windowId: 1, summary: '{}' })),
       events: [{ type: context.pick.of(['worsened', 'recovered'] as const), summary: '{}' }],
+    };
+  }),
+  generatorFor(recordTurns, (context) => {
+    const { projectId } = pickProtectedConfig(context);
+    const holders = ['["web-1",""]', '["web-2",""]'];
+    return {
+      projectId,
+      app: 'web',
+      modIndex: context.orNull(() => context.state.of(restartRounds).get(projectId, 'web')?.modIndex ?? null),
+      round: '{}',
+      turns: [{ holder: context.pick.of(holders), summary: '{}' }],
+      endedHolders: [context.pick.of(holders)],
+      stop: context.orNull(() => '{}'),
     };
   }),
   generatorFor(setSafeguards, randomSafeguards),

@@ -26,6 +26,7 @@ async function aRollout(fixture: MatrixFixture): Promise<Call> {
   await instance.leave();
   return { parameters: { requestId } };
 }
+const restart = { app: 'a', instance: 'b', client: 'c', command: 'd', index: 1 };
 
 export const rolloutRowsForApiTokens: Readonly<Record<string, Row>> = {
   getSafeguards: row(may.members),
@@ -53,5 +54,7 @@ export const rolloutRows: Readonly<Record<string, Row>> = {
     () => ({ body: { app: 'a', instance: 'b', client: 'c', window: 1, change: 1, used: [] } }),
     401,
   ),
+  askForTurn: row(may.anybody, () => ({ body: { ...restart, keys: [], maxUnavailable: '1' } }), 401),
+  reportRestart: row(may.anybody, () => ({ body: { ...restart, result: 'healthy' } }), 401),
   reportHealth: row(may.anybody, () => ({ body: report }), 401),
 };

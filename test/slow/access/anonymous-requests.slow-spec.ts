@@ -34,6 +34,8 @@ const routes = [
   'POST /v1/watch/applied',
   'POST /v1/watch/counters',
   'POST /v1/watch/health',
+  'POST /v1/watch/turns',
+  'POST /v1/watch/turns/results',
   'GET /spring/app/default',
 ];
 

@@ -327,7 +327,7 @@ it('asks for nothing and logs nothing with CHANGE_HEALTH=false', async () => {
     await world.app.get(WindowConductor).runPass();
     expect(await suite.healthOf(modIndex, world)).toBeUndefined();
     expect(reporter.stream.events.filter(({ event }) => event === 'health')).toMatchObject([
-      { data: { window: null, acceptsUnreadKeys: true } },
+      { data: { window: null, acceptsUnreadKeys: true, acceptsTurns: true } },
     ]);
     expect(fixture.appliedIndex).toBe(modIndex);
   } finally {

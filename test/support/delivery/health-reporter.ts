@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import type { HealthEventDto } from '../../../apps/server/src/delivery/read/watch/watch-events.dto';
+import type { TurnDto, TurnResultDto } from '../../../apps/server/src/delivery/turns/api/turns.dto';
 import { EventStream } from './event-stream';
 
 export interface ReporterOptions {
   readonly app?: string;
   readonly instance: string;
+  readonly takesTurns?: boolean;
 }
 
 /** An instance that reports its health after changes without the client library, so that a test controls its time. */
@@ -19,14 +21,14 @@ export class HealthReporter {
   private constructor(
     private readonly url: string,
     private readonly apiKey: string,
-    readonly identity: Required<ReporterOptions> & { readonly client: string },
+    readonly identity: { readonly app: string; readonly instance: string; readonly client: string },
     readonly stream: EventStream,
   ) {}
 
   static async connect(
     url: string,
     apiKey: string,
-    { app = 'web', instance }: ReporterOptions,
+    { app = 'web', instance, takesTurns }: ReporterOptions,
   ): Promise<HealthReporter> {
     const client = randomBytes(8).toString('hex');
     const headers = {
@@ -36,6 +38,7 @@ export class HealthReporter {
       'X-Config-Client': client,
       'X-Config-Rollouts': '1',
       'X-Config-Health': '1',
+      ...(takesTurns && { 'X-Config-Turns': '1' }),
     };
     const stream = await EventStream.open(`${url}/v1/watch`, { headers });
     await stream.until('the first heartbeat', () => stream.comments.length > 1);
@@ -70,13 +73,28 @@ export class HealthReporter {
     });
   }
 
-  async post(route: 'counters' | 'applied', fields: object): Promise<number> {
-    const response = await fetch(`${this.url}/v1/watch/${route}`, {
+  /** Resolves when the node responds, which it does early only with a turn. */
+  async askForTurn(fields: object, signal?: AbortSignal): Promise<TurnDto> {
+    const ask = { command: 'web', keys: ['menu'], maxUnavailable: '25%', ...fields };
+    return (await this.#send('turns', ask, signal)).json() as Promise<TurnDto>;
+  }
+
+  reportRestart(result: TurnResultDto['result'], fields: object): Promise<number> {
+    return this.post('turns/results', { command: 'web', result, ...fields });
+  }
+
+  async post(route: 'counters' | 'applied' | 'turns/results', fields: object): Promise<number> {
+    const response = await this.#send(route, fields);
+    await response.arrayBuffer();
+    return response.status;
+  }
+
+  #send(route: string, fields: object, signal: AbortSignal | null = null): Promise<Response> {
+    return fetch(`${this.url}/v1/watch/${route}`, {
       method: 'POST',
       headers: { 'X-API-Key': this.apiKey, 'Content-Type': 'application/json' },
       body: JSON.stringify({ ...this.identity, ...fields }),
+      signal,
     });
-    await response.arrayBuffer();
-    return response.status;
   }
 }

@@ -158,7 +158,7 @@ export const contentFreeOperations: readonly string[] = `
   getProtection setProtection liftProtection getSafeguards setSafeguards previewRollout
   listComments addComment deleteComment previewApprovers getApprovers
   getRetention setRetention eraseVersions
-  pauseRollout resumeRollout haltRollout finishRollout reportHealth reportCounters
+  pauseRollout resumeRollout haltRollout finishRollout reportHealth reportCounters askForTurn reportRestart
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
   getOverview listProjects createProject getProject updateProject restoreProject getProjectPermissions
   listGroupRoles grantGroupRole changeGroupRole revokeGroupRole listRolesOfUser listRoles grantRole changeRole revokeRole

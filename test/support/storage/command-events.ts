@@ -172,6 +172,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'rollout.control': [],
   'rollout.update': [],
   'rollout.store-evidence': [],
+  'restarts.record-turns': ({ isRecorded }) => (isRecorded ? ['restarts.turns-recorded'] : []),
   'health.record-window': ({ isRecorded }) => (isRecorded ? ['health.window-recorded'] : []),
   'rollout.halt': [],
   'delegation.set': (_result, { changes }) =>

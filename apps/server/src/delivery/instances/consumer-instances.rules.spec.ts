@@ -6,6 +6,8 @@ const checkout = { projectId: 'p1', name: 'checkout/production', keys: ['kafka']
 it("shows the owner the states of a consumer's instances, but neither their texts nor their other configs", () => {
   const states = { app: 'web', instance: 'web-1', node: 'n', connectedSince: '', appliedIndex: 7, lost: false };
   const restart = { app: 'web', pendingCount: 1, instanceCount: 1, instances: ['web-1'] };
+  const counts = { doneCount: 0, waitingCount: 0, totalCount: 1 };
+  const turns = { app: 'web', state: 'restarting', changes: [7], instances: ['web-1'], text: '', ...counts } as const;
   const view = toOwnerView(checkout, {
     items: [
       {
@@ -18,12 +20,14 @@ it("shows the owner the states of a consumer's instances, but neither their text
       },
     ],
     pendingRestarts: ['kafka', 'private'].map((key) => ({ ...restart, key })),
+    restarts: [{ ...turns, keys: ['kafka', 'private'] }],
     workingApps: ['web', 'private'],
   });
   const location = { projectId: 'p1', consumer: 'checkout/production' };
   expect(view).toEqual({
     items: [{ ...states, ...location, sdk: '', problem: withheldFromOwner, unreadKeys: ['kafka'] }],
     pendingRestarts: [{ ...restart, ...location, key: 'kafka' }],
+    restarts: [{ ...turns, ...location, keys: ['kafka'] }],
     workingApps: ['checkout/production:web'],
   });
 });

@@ -7,7 +7,7 @@ import type { InstanceDto, InstancesDto } from './instances.dto';
 /** Replaces every reason that a consumer's instance gives. */
 export const withheldFromOwner = "See the instance's log. A consumer's reason is not shown here.";
 
-export type ConsumerInstances = Required<Pick<InstancesDto, 'items' | 'pendingRestarts' | 'workingApps'>>;
+export type ConsumerInstances = Required<Pick<InstancesDto, 'items' | 'pendingRestarts' | 'restarts' | 'workingApps'>>;
 
 /** Takes the consumer's list of the instances that watch its copies. */
 export function toOwnerView(consumer: Consumer, list: ConsumerInstances): ConsumerInstances {
@@ -18,12 +18,18 @@ export function toOwnerView(consumer: Consumer, list: ConsumerInstances): Consum
     pendingRestarts: list.pendingRestarts
       .filter(({ key }) => keys.includes(key))
       .map((restart) => ({ ...restart, projectId, consumer: name })),
+    restarts: list.restarts.map((restarts) => ({
+      ...restarts,
+      keys: restarts.keys.filter((key) => keys.includes(key)),
+      projectId,
+      consumer: name,
+    })),
     workingApps: list.workingApps.filter((app) => apps.has(app)).map((app) => qualifyApp(name, app)),
   };
 }
 
 function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): InstanceDto {
-  const { app, instance, node, connectedSince, appliedIndex, lost, refused, problem } = item;
+  const { app, instance, node, connectedSince, appliedIndex, lost, refused, problem, takesTurns } = item;
   const failures = item.failures?.filter(({ key }) => keys.includes(key)) ?? [];
   const unreadKeys = item.unreadKeys?.filter((key) => keys.includes(key)) ?? [];
   return {
@@ -40,5 +46,6 @@ function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): In
     ...(problem !== undefined && { problem: withheldFromOwner }),
     ...(failures.length > 0 && { failures }),
     ...(unreadKeys.length > 0 && { unreadKeys }),
+    ...(takesTurns && { takesTurns }),
   };
 }

@@ -39,7 +39,7 @@ describe('InstanceRegistry', () => {
     const { registry, time } = aRegistry();
     const shortLived = () => registry.list('p').map(({ isShortLived }) => isShortLived);
     registry.registerStream('p', shop, 'sdk', aStream(5))();
-    registry.registerStream('p', { ...shop, client: '2' }, 'sdk', aStream(5), grant, 'pool');
+    registry.registerStream('p', { ...shop, client: '2' }, 'sdk', aStream(5), grant, { pool: 'pool' });
     time.now += 59 * second;
     registry.registerStream('p', shop, 'sdk', aStream(5));
     expect(shortLived()).toEqual([true, undefined]);

@@ -25,11 +25,17 @@ export interface LimitedWatchers {
   readonly identityKeys: readonly string[];
 }
 
+/** What a stream's headers say about its process. */
+interface ProcessTraits {
+  readonly pool?: string | undefined;
+  readonly takesTurns?: boolean;
+}
+
 interface InstanceEntry extends InstanceIdentity {
   readonly sdk: string;
   connectedSince: string;
   readonly firstSeenAt: number;
-  pool?: string | undefined;
+  traits?: ProcessTraits | undefined;
   stream: InstanceStream | undefined;
   /** The index from the latest report made without a stream. */
   reportedIndex: number;
@@ -81,7 +87,7 @@ export class InstanceRegistry {
     sdk: string,
     stream: InstanceStream,
     grant?: ApiKeyGrant,
-    pool?: string,
+    traits?: ProcessTraits,
   ): () => void {
     const entry = this.#findOrCreate(projectId, identity, sdk);
     // The project has reached its instance limit, so this instance is not listed. Its stream stays open, because
@@ -89,7 +95,7 @@ export class InstanceRegistry {
     if (!entry) return () => undefined;
     entry.stream = stream;
     entry.keys = stream.keys;
-    entry.pool = pool;
+    entry.traits = traits;
     entry.grant = grant;
     entry.hasInvalidKey = false;
     entry.connectedSince = new Date().toISOString();
@@ -167,7 +173,7 @@ export class InstanceRegistry {
       const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, faults } = entry;
       const { problem, failures, unreadKeys: allUnreadKeys = [], baseline } = faults ?? {};
       const unreadKeys = configKeys?.filter((key) => allUnreadKeys.includes(key)) ?? allUnreadKeys;
-      const isShortLived = !entry.pool && this.now() - entry.firstSeenAt < longRunningMs;
+      const isShortLived = !entry.traits?.pool && this.now() - entry.firstSeenAt < longRunningMs;
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
       // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
       // lost.
@@ -189,6 +195,7 @@ export class InstanceRegistry {
         ...(unreadKeys.length > 0 && { unreadKeys }),
         ...(baseline && hasWork(baseline) && { hasWork: true as const }),
         ...(isShortLived && { isShortLived }),
+        ...(entry.traits?.takesTurns && { takesTurns: true as const }),
         ...(configKeys?.every((key) => keys?.has(key) === false) && { ignoresKey: true as const }),
       };
     });

@@ -4,6 +4,9 @@ import type { VersionChain } from '../../storage/consensus/command';
 /** The cluster version from which clients report `unreadKeys`. Older nodes reject the field. */
 export const pendingRestartsFeature = { since: 8 } as const satisfies VersionChain;
 
+/** The cluster version from which clients can restart in turns. */
+export const restartTurnsFeature = { since: 9 } as const satisfies VersionChain;
+
 /** How an instance of a service identifies itself. */
 export interface InstanceIdentity {
   readonly app: string;
@@ -50,6 +53,8 @@ export interface SeenInstance extends InstanceIdentity {
   readonly hasWork?: true;
   /** Set if it is less than a minute old and not a worker of a pool, such as a cron job. */
   readonly isShortLived?: true;
+  /** Set if it restarts its service in turns. */
+  readonly takesTurns?: true;
   /** Set if the list was requested for configs that the instance does not watch. */
   readonly ignoresKey?: true;
 }
@@ -58,6 +63,8 @@ export const maxNameLength = 64;
 const maxSdkLength = 100;
 
 export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string => sdk.slice(0, maxSdkLength);
+
+export const takesTurnsOf = (headers: IncomingHttpHeaders): boolean => headers['x-config-turns'] === '1';
 
 /**
  * Parses the identity from a stream's request headers. Returns undefined if it is missing, or if a report could not

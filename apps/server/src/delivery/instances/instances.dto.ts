@@ -15,6 +15,7 @@ import {
 import { ApiKeyDto } from '../../access/projects/projects.dto';
 import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
 import type { BooleanString } from '../../common/http/validation/boolean-string';
+import { AppRestartsDto } from './app-restarts.dto';
 import { AppLocationDto } from './consumer.dto';
 import { CountersDto, findPeriodProblem } from './counters.dto';
 import { failureKinds, maxNameLength } from './instance';
@@ -229,6 +230,9 @@ export class InstanceDto extends AppLocationDto {
     description: 'The configs whose current value the instance uses only after a restart.',
   })
   readonly unreadKeys?: readonly string[];
+
+  @ApiPropertyOptional({ description: 'True if it restarts its service by itself, in turns with the other instances.' })
+  readonly takesTurns?: boolean;
 }
 
 export class PendingRestartDto extends AppLocationDto {
@@ -279,6 +283,13 @@ export class InstancesDto {
       'The configs that an app read only at startup, and whose value has changed since. Includes the apps of consumers.',
   })
   readonly pendingRestarts?: readonly PendingRestartDto[];
+
+  @ApiPropertyOptional({
+    type: [AppRestartsDto],
+    description:
+      'The apps that are restarting in turns, or whose restarts have stopped. Includes the apps of consumers.',
+  })
+  readonly restarts?: readonly AppRestartsDto[];
 }
 
 class ListedApiKeyDto extends ApiKeyDto {

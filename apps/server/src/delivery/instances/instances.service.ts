@@ -11,6 +11,7 @@ import { defaultKeyName, PermittedConfigs } from '../../access/projects/api-key-
 import { ApiKeys } from '../../access/projects/api-keys';
 import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
+import type { AppRestartsDto } from './app-restarts.dto';
 import { mergeConnections, toNodeConnections } from './connections.rules';
 import type { ApiKeyUse, NodeConnections } from './connections.rules';
 import { toOwnerView } from './consumer-instances.rules';
@@ -19,11 +20,11 @@ import { findConsumers } from './consumers.rules';
 import type { Consumer } from './consumers.rules';
 import type { Counters } from './counters.rules';
 import { DepartedReplicas } from './departed-replicas';
-import { identityKeyOf, identityOf, parseName, sdkOf } from './instance';
+import { identityKeyOf, identityOf, parseName, sdkOf, takesTurnsOf } from './instance';
 import type { InstanceIdentity, SeenInstance, ValueFailure } from './instance';
 import { InstanceRegistry } from './instance-registry';
 import type { InstanceStream, LimitedWatchers } from './instance-registry';
-import type { ConnectionsDto, InstancesDto } from './instances.dto';
+import type { ConnectionsDto, InstanceDto, InstancesDto } from './instances.dto';
 import { mergeInstances } from './merge-instances.rules';
 import type { InstanceAtNode } from './merge-instances.rules';
 import { findPendingRestarts } from './pending-restarts.rules';
@@ -77,6 +78,13 @@ type FetchWorkingApps = (
   projectIds: readonly string[],
 ) => Promise<Readonly<Partial<Record<string, readonly string[]>>>>;
 
+/** Without `keys`, it describes the restarts for all configs. */
+type DescribeRestarts = (
+  projectId: string,
+  instances: readonly InstanceDto[],
+  keys?: readonly string[],
+) => readonly AppRestartsDto[];
+
 type ConnectionsByProject = Readonly<Record<string, NodeConnections>>;
 
 // Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
@@ -90,6 +98,7 @@ export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
   readonly #reportListeners: ((report: AppliedReport) => void)[] = [];
   #fetchWorkingApps: FetchWorkingApps = () => Promise.resolve({});
+  #describeRestarts: DescribeRestarts = () => [];
   #failingAppsOf: (projectId: string) => readonly string[] = () => [];
 
   constructor(
@@ -112,8 +121,8 @@ export class InstancesService implements OnModuleInit {
       const grant = 'apiKeyHash' in credential ? credential : undefined;
       const identity = identityOf(headers);
       if (!identity) return undefined;
-      const pool = parseName(headers['x-config-pool']);
-      return this.#registry.registerStream(credential.projectId, identity, sdkOf(headers), stream, grant, pool);
+      const traits = { pool: parseName(headers['x-config-pool']), takesTurns: takesTurnsOf(headers) };
+      return this.#registry.registerStream(credential.projectId, identity, sdkOf(headers), stream, grant, traits);
     });
     this.streams.onOpened((_stream, _request, credential) =>
       'apiKeyHash' in credential ? this.usage.recordStream(credential) : undefined,
@@ -155,6 +164,10 @@ export class InstancesService implements OnModuleInit {
     this.#fetchWorkingApps = fetchWorkingApps;
   }
 
+  provideRestarts(describeRestarts: DescribeRestarts): void {
+    this.#describeRestarts = describeRestarts;
+  }
+
   isRegistered(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
     return this.#registry.hasStream(projectId, identity, stream);
   }
@@ -168,22 +181,29 @@ export class InstancesService implements OnModuleInit {
     return this.listAcross({ projectId, key });
   }
 
+  /** Like `list`, without the summaries. */
+  async listItems(projectId: string): Promise<readonly InstanceDto[]> {
+    const { views } = await this.#collect({ projectId });
+    return mergeViews(projectId, views).items;
+  }
+
   /** Lists the instances of the project, followed by those of the request's consumers. */
   async listAcross(request: ListRequest): Promise<InstancesDto> {
-    const { projectId, consumers = [] } = request;
+    const { projectId, key, keys = key === undefined ? undefined : [key], consumers = [] } = request;
     const [{ views, unreachable }, working] = await Promise.all([
       this.#collect(request),
       this.#fetchWorkingApps([projectId, ...consumers.map((consumer) => consumer.projectId)]),
     ]);
-    const describe = (id: string, ownViews: readonly NodeView[]): ConsumerInstances => ({
-      ...mergeViews(id, ownViews),
-      workingApps: working[id] ?? [],
-    });
+    const describe = (id: string, ownViews: readonly NodeView[], ownKeys?: readonly string[]): ConsumerInstances => {
+      const { items, pendingRestarts } = mergeViews(id, ownViews);
+      const restarts = this.#describeRestarts(id, items, ownKeys);
+      return { items, pendingRestarts, restarts, workingApps: working[id] ?? [] };
+    };
     const consumerLists = consumers.map((consumer, position) => {
       const ownViews = views.map(([node, view]): NodeView => [node, view.consumers?.[position] ?? { seen: [] }]);
-      return toOwnerView(consumer, describe(consumer.projectId, ownViews));
+      return toOwnerView(consumer, describe(consumer.projectId, ownViews, consumer.keys));
     });
-    const lists = [describe(projectId, views), ...consumerLists];
+    const lists = [describe(projectId, views, keys), ...consumerLists];
     return {
       items: lists.flatMap(({ items }) => items),
       index: this.consensus.appliedIndex,
@@ -191,6 +211,7 @@ export class InstancesService implements OnModuleInit {
       startingNodes: findStartingNodes(views),
       failingApps: this.#failingAppsOf(projectId),
       pendingRestarts: lists.flatMap(({ pendingRestarts }) => pendingRestarts),
+      restarts: lists.flatMap(({ restarts }) => restarts),
       workingApps: lists.flatMap(({ workingApps }) => workingApps),
     };
   }
@@ -321,7 +342,19 @@ function mergeViews(
   const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers ?? []);
   const { restarts, unreadKeysOf } = findRestartsAmong(processes, limitedWatchers);
   const items = processes.map(
-    ({ app, instance, sdk, apiKeyName, node, connectedSince, appliedIndex, presence, problem, failures }) => ({
+    ({
+      app,
+      instance,
+      sdk,
+      apiKeyName,
+      node,
+      connectedSince,
+      appliedIndex,
+      presence,
+      problem,
+      failures,
+      takesTurns,
+    }) => ({
       projectId,
       app,
       instance,
@@ -334,6 +367,7 @@ function mergeViews(
       ...(presence === 'refused' && { refused: true }),
       ...(problem !== undefined && { problem }),
       ...(failures && { failures }),
+      ...(takesTurns && { takesTurns }),
       unreadKeys: unreadKeysOf({ app, instance }),
     }),
   );

@@ -11,6 +11,8 @@ export interface ReportingProcess {
   readonly doesWork: boolean;
   /** Whether it is a minute old, or a worker of a pool. */
   readonly isLongRunning: boolean;
+  /** Whether it restarts the instance's service, and so knows which values that runs with. */
+  readonly takesTurns?: boolean | undefined;
   /** Undefined if it watches every config, or if that is not known. */
   readonly watched?: { has(key: string): boolean } | undefined;
 }
@@ -59,14 +61,15 @@ export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRe
 }
 
 /**
- * Takes the processes of one instance. A config is pending if it is in a process that does the instance's work, or else
- * in all its long-running ones.
+ * Takes the processes of one instance. A config is pending if it is in a process that does the instance's work or
+ * takes its turns, or else in all its long-running ones.
  */
 export function pendingKeysOf(processes: readonly ReportingProcess[]): readonly string[] {
   const reports = processes.map((process) => ({ process, unread: new Set(process.unreadKeys) }));
   const isPending = (key: string): boolean => {
     const followers = reports.filter(({ process, unread }) => unread.has(key) || follows(process, key));
-    if (followers.some(({ process, unread }) => process.doesWork && unread.has(key))) return true;
+    if (followers.some(({ process, unread }) => (process.doesWork || process.takesTurns) && unread.has(key)))
+      return true;
     const longRunning = followers.filter(({ process }) => process.isLongRunning);
     return (longRunning.length > 0 ? longRunning : followers).every(({ unread }) => unread.has(key));
   };

@@ -22,6 +22,7 @@ import { sharesFeature } from '../../content/shares/shares.feature';
 import { ssoFeature } from '../../access/sso/sso.feature';
 import { teamsFeature } from '../../access/teams/teams.feature';
 import { tokensFeature } from '../../access/tokens/tokens.feature';
+import { turnsFeature } from '../../delivery/turns/turns.feature';
 import { usersFeature } from '../../access/users/users.feature';
 import { webhooksFeature } from '../../delivery/webhooks/webhooks.feature';
 
@@ -45,6 +46,7 @@ const features: readonly Feature[] = [
   changesetsFeature,
   environmentsFeature,
   changeRequestsFeature,
+  turnsFeature,
   rolloutsFeature,
   changeHealthFeature,
   retentionFeature,

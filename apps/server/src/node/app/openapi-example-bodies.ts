@@ -244,6 +244,7 @@ const changeRequests: ExampleBodies = {
 
 const instance = { app: 'shop', instance: 'shop-1', client: 'CLIENT_ID' };
 const healthReport = { ...instance, rollout: 'REQUEST_ID', attempt: placeholders.ATTEMPT.value };
+const restartingClient = { ...instance, command: '5e1d7c0a9b3f2e48', index: logIndex };
 
 const delivery: ExampleBodies = {
   previewRollout: { Minimal: { keys: [key] }, 'With your own stages': { keys: [key], stages } },
@@ -272,6 +273,13 @@ const delivery: ExampleBodies = {
       change: logIndex,
       used: ['checkout'],
     },
+  },
+  askForTurn: {
+    'A quarter at a time': { ...restartingClient, keys: ['checkout'], maxUnavailable: '25%' },
+  },
+  reportRestart: {
+    Healthy: { ...restartingClient, result: 'healthy', serviceUptimeMs: 8000 },
+    Crashed: { ...restartingClient, result: 'failed', failure: { kind: 'exit', exitCode: 1 }, serviceUptimeMs: 900 },
   },
   createWebhook: {
     Minimal: { url: webhookUrl },

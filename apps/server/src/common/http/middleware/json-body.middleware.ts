@@ -36,9 +36,13 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/console/session',
   '/console/session/link',
 ]);
-/** This report is public too, but it can list 8 KiB of keys three times. */
-const counterReportPath = '/v1/watch/counters';
-const counterReportLimits = { ...credentialLimits, maxRequestBytes: 32 * 1024 };
+/** These reports are public too, but they can list 8 KiB of keys several times. */
+const longReportPaths: ReadonlySet<string> = new Set([
+  '/v1/watch/counters',
+  '/v1/watch/turns',
+  '/v1/watch/turns/results',
+]);
+const longReportLimits = { ...credentialLimits, maxRequestBytes: 32 * 1024 };
 
 /** The handlers of these routes read the body as a stream. */
 const streamPaths = /^\/v1\/(?:cluster\/restore|projects\/[^/]+\/import)$/;
@@ -65,14 +69,14 @@ export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => 
     maxRequestBytes: Math.max(maxRequestBytes, maxChangesetBytes),
   });
   const readCredentials = bodyReader({ ...limits, ...credentialLimits, outerLevels: 1 });
-  const readCounterReport = bodyReader({ ...limits, ...counterReportLimits, outerLevels: 1 });
+  const readLongReport = bodyReader({ ...limits, ...longReportLimits, outerLevels: 1 });
   return [
     (request, response, next) => {
       if (!methodsWithBody.has(request.method) || !hasBody(request))
         return acceptBody(request, new Uint8Array(), undefined, next);
       const path = request.path.toLowerCase().replace(/\/$/, '');
       if (publicPaths.has(path)) return readCredentials(request, response, next);
-      if (path === counterReportPath) return readCounterReport(request, response, next);
+      if (longReportPaths.has(path)) return readLongReport(request, response, next);
       const read = streamPaths.test(path)
         ? skipBody
         : path.startsWith('/v1/auth/')

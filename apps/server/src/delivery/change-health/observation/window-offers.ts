@@ -5,7 +5,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { pendingRestartsFeature } from '../../instances/instance';
+import { pendingRestartsFeature, restartTurnsFeature } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
@@ -48,7 +48,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   readonly #audiences = new Map<string, Audience>();
   /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
-  /** The streams that have not been sent `acceptsUnreadKeys`, with the cluster version that they last heard of. */
+  /** The streams that have not been sent `acceptsTurns`, with the cluster version that they last heard of. */
   readonly #outdated = new Map<HealthStream, number>();
   #limits = placeLimitsOf(1, 0);
   #leaderClockOffsetMs = 0;
@@ -87,6 +87,10 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
 
   get #acceptsUnreadKeys(): boolean {
     return this.consensus.state.clusterVersion >= pendingRestartsFeature.since;
+  }
+
+  get #acceptsTurns(): boolean {
+    return this.consensus.state.clusterVersion >= restartTurnsFeature.since;
   }
 
   /** Pending restarts need the event even if no change is watched. */
@@ -195,7 +199,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #send(stream: HealthStream, offer: Offer | undefined): void {
     if (offer) this.#reporters.set(stream, offer);
     else this.#reporters.delete(stream);
-    if (this.#acceptsUnreadKeys) this.#outdated.delete(stream);
+    if (this.#acceptsTurns) this.#outdated.delete(stream);
     else this.#outdated.set(stream, this.consensus.state.clusterVersion);
     stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
     const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
@@ -203,7 +207,10 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   }
 
   #toEvent({ follower }: HealthStream, offer: Offer | undefined): HealthEventDto {
-    const features = this.#acceptsUnreadKeys && { acceptsUnreadKeys: true };
+    const features = {
+      ...(this.#acceptsUnreadKeys && { acceptsUnreadKeys: true }),
+      ...(this.#acceptsTurns && { acceptsTurns: true }),
+    };
     if (!offer) return { window: null, ...features };
     return {
       window: {

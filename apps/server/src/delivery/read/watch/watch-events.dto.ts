@@ -120,4 +120,7 @@ export class HealthEventDto {
 
   @ApiPropertyOptional({ description: 'True if reports may have `unreadKeys`, `startupKeys` and `baseline`.' })
   readonly acceptsUnreadKeys?: boolean;
+
+  @ApiPropertyOptional({ description: 'True if instances can ask for turns to restart.' })
+  readonly acceptsTurns?: boolean;
 }

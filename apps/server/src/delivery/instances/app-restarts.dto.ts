@@ -1,0 +1,63 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { AppLocationDto } from './consumer.dto';
+
+const stopKinds = ['exit', 'unhealthy', 'reload', 'start', 'gone', 'loop'] as const;
+
+class RestartStopDto {
+  @ApiProperty({ example: 'web-3', description: 'Untrusted text.' })
+  readonly instance: string;
+
+  @ApiProperty({
+    enum: stopKinds,
+    example: 'exit',
+    description:
+      'With `gone`, the instance has not come back, and with `loop` it came back twice without the change. Restart any ' +
+      'instance to continue. The other kinds are failures that it reported: undo or fix the change.',
+  })
+  readonly kind: (typeof stopKinds)[number];
+
+  @ApiPropertyOptional({ type: 'integer', example: 1 })
+  readonly exitCode?: number | undefined;
+
+  @ApiProperty({ format: 'date-time' })
+  readonly at: string;
+}
+
+export class AppRestartsDto extends AppLocationDto {
+  @ApiProperty({ example: 'web', description: 'Untrusted text.' })
+  readonly app: string;
+
+  @ApiProperty({ enum: ['restarting', 'stopped'], example: 'restarting' })
+  readonly state: 'restarting' | 'stopped';
+
+  @ApiProperty({ type: [String], example: ['env'], description: 'The configs that its instances restart for.' })
+  readonly keys: readonly string[];
+
+  @ApiProperty({
+    type: 'array',
+    items: { type: 'integer', format: 'int64' },
+    example: [42],
+    description:
+      'The log indexes of the published changes that the current turns try, newest first. After a stop, only those of ' +
+      'the turn that stopped.',
+  })
+  readonly changes: readonly number[];
+
+  @ApiProperty({ type: 'integer', example: 3, description: 'The instances that have restarted, and are healthy.' })
+  readonly doneCount: number;
+
+  @ApiProperty({ type: 'integer', example: 3, description: 'The instances that wait for a turn.' })
+  readonly waitingCount: number;
+
+  @ApiProperty({ type: 'integer', example: 8, description: 'These two, and the instances that hold a turn.' })
+  readonly totalCount: number;
+
+  @ApiProperty({ type: [String], description: 'The first ten instances that hold a turn. Untrusted text.' })
+  readonly instances: readonly string[];
+
+  @ApiPropertyOptional({ type: RestartStopDto, description: 'Why the restarts have stopped.' })
+  readonly stop?: RestartStopDto;
+
+  @ApiProperty({ example: 'Restarting: 3 of 8 done', description: 'The state, for people. Untrusted text.' })
+  readonly text: string;
+}

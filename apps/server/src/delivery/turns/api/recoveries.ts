@@ -1,0 +1,78 @@
+import { Injectable } from '@nestjs/common';
+import { Deadline } from '../../../common/deadline';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
+import { configs } from '../../../content/configs/tables/configs.table';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
+import type { AppName } from '../log/stored-turns.rules';
+import type { Change } from '../rule/turn.rules';
+
+type FindOutageOnset = (name: AppName) => number | undefined;
+
+const historyTimeoutMs = 2_000;
+const maxCachedIndexes = 1_000;
+
+/** The log index is the same in the owner of a shared config and in its consumers. */
+const undoSql = `SELECT
+  EXISTS (SELECT FROM changesets WHERE index = $1 AND (reverts IS NOT NULL OR undoes_index IS NOT NULL))
+  OR EXISTS (SELECT FROM config_revisions WHERE project_id = $2 AND mod_index = $1 AND operation = 'rollback')
+  OR EXISTS (
+    SELECT FROM audit_records WHERE index = $1 AND split_part(command, '@', 1) IN ('config.rollback', 'secret.undo')
+  ) AS "isUndo"`;
+
+/** Recognizes the changes that are meant to end a failure, and so must not take as long as ordinary restarts. */
+@Injectable()
+export class Recoveries {
+  readonly #undos = new Map<string, Promise<boolean>>();
+  #findOutageOnset: FindOutageOnset = () => undefined;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+  ) {}
+
+  /** Lets the feature that judges apps, which depends on this one, report since when an app's work has been failing. */
+  provideOutages(findOutageOnset: FindOutageOnset): void {
+    this.#findOutageOnset = findOutageOnset;
+  }
+
+  /** Returns the log indexes of the changes that are undos or rollbacks. */
+  async findUndos(projectId: string, changes: readonly Change[]): Promise<ReadonlySet<number>> {
+    const indexes = new Set(changes.filter(({ rollout }) => rollout === undefined).map(({ index }) => index));
+    for (const index of indexes) if (!(await this.#isUndo(projectId, index))) indexes.delete(index);
+    return indexes;
+  }
+
+  /** A change from before the outage may be its cause, and must not spread faster because of it. */
+  mayEndOutage(name: AppName, { key, rollout }: Change): boolean {
+    const onsetAt = this.#findOutageOnset(name);
+    if (onsetAt === undefined) return false;
+    const { state } = this.consensus;
+    const madeAt =
+      rollout === undefined
+        ? state.of(configs).get(name.projectId, key)?.updatedAt
+        : activeRolloutOf(state, rollout)?.startedAt;
+    return madeAt !== undefined && Date.parse(madeAt) > onsetAt;
+  }
+
+  /** All instances of an app ask about the same change. Without the history, it counts as an ordinary one. */
+  #isUndo(projectId: string, index: number): Promise<boolean> {
+    const cacheKey = `${projectId} ${index}`;
+    const cached = this.#undos.get(cacheKey);
+    if (cached) return cached;
+    if (this.#undos.size >= maxCachedIndexes) this.#undos.clear();
+    const isUndo = this.#loadIsUndo(projectId, index).catch(() => {
+      this.#undos.delete(cacheKey);
+      return false;
+    });
+    this.#undos.set(cacheKey, isUndo);
+    return isUndo;
+  }
+
+  async #loadIsUndo(projectId: string, index: number): Promise<boolean> {
+    const [row] = await this.history.at(index, Deadline.after(historyTimeoutMs), (transaction) =>
+      transaction.query<{ isUndo: boolean }[]>(undoSql, [index, projectId]),
+    );
+    return row?.isUndo ?? false;
+  }
+}

@@ -1,0 +1,79 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
+import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
+import { recordTurns } from '../log/record-turns.command';
+import { loadProjectTurns, loadTurns, toPayload } from '../log/stored-turns.rules';
+import type { AppName } from '../log/stored-turns.rules';
+import { restartTurns } from '../log/turns.table';
+import { describeRestarts } from '../rule/progress.rules';
+import type { ListedInstance } from '../rule/progress.rules';
+import { announceStops, HolderWatch } from '../rule/holder-watch';
+import type { AppTurns } from '../rule/turn.rules';
+import { TurnTakers } from './turn-takers';
+
+const passIntervalMs = 2_000;
+
+const needsWatching = ({ turns }: AppTurns): boolean => turns.some(({ stop }) => !stop?.isAnnounced);
+
+/** The leader's task that notices holders that are gone, and announces stopped restarts. */
+@Injectable()
+export class TurnConductor implements LeaderTask, OnModuleInit {
+  readonly name = 'watch restart turns';
+  #holders = new HolderWatch();
+  #term = -1;
+  #lastPassAt = -Infinity;
+  #pass: Promise<void> | undefined;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly tasks: LeaderTasks,
+    private readonly takers: TurnTakers,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+  }
+
+  /** Starts the work without awaiting it, because an unreachable node would delay the leader's other tasks. */
+  async perform(): Promise<void> {
+    if (performance.now() - this.#lastPassAt >= passIntervalMs) void this.runPass();
+  }
+
+  /** Takes one step for each app that has turns, or joins the pass that is under way. */
+  runPass(): Promise<void> {
+    this.#lastPassAt = performance.now();
+    this.#pass ??= this.#stepAll()
+      .catch((error: unknown) => this.logger.warn({ err: error }, 'failed to watch restart turns; will retry'))
+      .finally(() => (this.#pass = undefined));
+    return this.#pass;
+  }
+
+  async #stepAll(): Promise<void> {
+    const { term } = this.consensus.status();
+    if (term !== this.#term) this.#holders = new HolderWatch();
+    this.#term = term;
+    const projectIds = new Set(Array.from(this.consensus.state.of(restartTurns).all(), (row) => row.projectId));
+    await Promise.all(Array.from(projectIds, (projectId) => this.#stepProject(projectId)));
+  }
+
+  async #stepProject(projectId: string): Promise<void> {
+    const apps = [...loadProjectTurns(this.consensus.state, projectId)].filter(([, turns]) => needsWatching(turns));
+    if (apps.length === 0) return;
+    const takers = await this.takers.survey(projectId);
+    for (const [app] of apps) await this.#stepApp({ projectId, app }, takers.get(app) ?? []);
+  }
+
+  async #stepApp(name: AppName, connected: readonly ListedInstance[]): Promise<void> {
+    const { state, now } = this.consensus;
+    const logged = loadTurns(state, name);
+    const watched = this.#holders.step(logged, connected, now);
+    const { app: next, isNews } = announceStops(watched, now);
+    if (next === logged) return;
+    const stop = isNews ? JSON.stringify(describeRestarts(name.app, next, connected)) : null;
+    await this.consensus.executeAsSystem(recordTurns, { ...toPayload(state, name, next), stop });
+  }
+}

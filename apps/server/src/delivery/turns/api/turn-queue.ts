@@ -1,0 +1,140 @@
+import { setImmediate } from 'node:timers/promises';
+import type { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { maxTurnsPerProject, recordTurns } from '../log/record-turns.command';
+import { currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
+import type { AppName } from '../log/stored-turns.rules';
+import { restartTurns } from '../log/turns.table';
+import { decide } from '../rule/grant.rules';
+import type { Ask, Decision } from '../rule/grant.rules';
+import { recordResult } from '../rule/result.rules';
+import type { Result } from '../rule/result.rules';
+import type { AppTurns } from '../rule/turn.rules';
+
+/** An instance that waits for a turn on this node. */
+export interface Waiter {
+  readonly instance: string;
+  /** Equal for waiters that get the same decision, unless one of them holds a turn. */
+  readonly kind: string;
+  /** Returns its ask, given the current values. */
+  toAsk(): Ask;
+  /** A granted turn is always in the log. Other decisions can be followed by more. */
+  onDecision(status: Decision['status'], ask: Ask): void;
+}
+
+interface QueuedResult {
+  readonly result: Result;
+  readonly resolve: () => void;
+  readonly reject: (error: unknown) => void;
+}
+
+export interface QueueDependencies {
+  readonly consensus: Pick<ConsensusService, 'state' | 'now' | 'executeAsSystem'>;
+  /** Returns the number of the app's instances that take turns. */
+  countInstances(): Promise<number>;
+  onError(error: unknown): void;
+  onIdle(): void;
+}
+
+/**
+ * The asks and results of one app on this node. Each step writes all that have arrived in one command, and only if they
+ * change the app's turns, so waiting costs the log nothing.
+ */
+export class TurnQueue {
+  /** In the order of their arrival. */
+  readonly #waiters = new Set<Waiter>();
+  #results: readonly QueuedResult[] = [];
+  #isStepDue = false;
+  #isRunning = false;
+
+  constructor(
+    private readonly name: AppName,
+    private readonly dependencies: QueueDependencies,
+  ) {}
+
+  /** Returns a function that removes the waiter. */
+  addWaiter(waiter: Waiter): () => void {
+    this.#waiters.add(waiter);
+    this.wake();
+    return () => {
+      this.#waiters.delete(waiter);
+      if (this.#waiters.size === 0) this.wake();
+    };
+  }
+
+  /** Resolves once the result is in the log, or has turned out to change nothing. */
+  addResult(result: Result): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#results = [...this.#results, { result, resolve, reject }];
+      this.wake();
+    });
+  }
+
+  /** Call this when the app's turns or values may have changed. It is safe to call while an entry is being applied. */
+  wake(): void {
+    this.#isStepDue = true;
+    if (!this.#isRunning) void this.#run();
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    while (this.#isStepDue) {
+      await setImmediate();
+      this.#isStepDue = false;
+      const results = this.#results;
+      this.#results = [];
+      await this.#step(results).catch((error: unknown) => {
+        for (const { reject } of results) reject(error);
+        this.dependencies.onError(error);
+      });
+    }
+    this.#isRunning = false;
+    if (this.#waiters.size === 0) this.dependencies.onIdle();
+  }
+
+  async #step(results: readonly QueuedResult[]): Promise<void> {
+    const { consensus } = this.dependencies;
+    const instanceCount = this.#waiters.size > 0 ? await this.dependencies.countInstances() : 0;
+    const { state, now } = consensus;
+    const logged = loadTurns(state, this.name);
+    const values = currentValuesOf(state, this.name.projectId);
+    const afterResults = results.reduce((app, { result }) => recordResult(app, result, values, now), logged);
+    const { next, decisions } = this.#decideAll(afterResults, instanceCount);
+    if (next !== logged) {
+      const { result } = await consensus.executeAsSystem(recordTurns, toPayload(state, this.name, next));
+      // Another node has written first, and this one has now applied that.
+      if (!result.isRecorded) return this.#repeat(results);
+    }
+    for (const { resolve } of results) resolve();
+    for (const { waiter, status, ask } of decisions) waiter.onDecision(status, ask);
+  }
+
+  #repeat(results: readonly QueuedResult[]): void {
+    this.#results = [...results, ...this.#results];
+    this.#isStepDue = true;
+  }
+
+  #decideAll(app: AppTurns, instanceCount: number) {
+    const { state, now } = this.dependencies.consensus;
+    const holders = new Set(app.turns.map(({ instance }) => instance));
+    const projectTurnCount = [...state.of(restartTurns).list('byProject', [this.name.projectId])].length;
+    const maxTurns = app.turns.length + maxTurnsPerProject - projectTurnCount;
+    const decisions: { waiter: Waiter; status: Decision['status']; ask: Ask }[] = [];
+    const refusals = new Map<string, { status: Decision['status']; ask: Ask }>();
+    let next = app;
+    for (const waiter of this.#waiters) {
+      const isHolder = holders.has(waiter.instance);
+      const refusal = refusals.get(waiter.kind);
+      if (!isHolder && next.turns.length >= maxTurns) continue;
+      if (!isHolder && refusal) {
+        decisions.push({ waiter, ...refusal });
+        continue;
+      }
+      const ask = waiter.toAsk();
+      const { status, app: decided } = decide(next, ask, instanceCount, now);
+      next = decided;
+      decisions.push({ waiter, status, ask });
+      if (!isHolder && status !== 'granted') refusals.set(waiter.kind, { status, ask });
+    }
+    return { next, decisions };
+  }
+}

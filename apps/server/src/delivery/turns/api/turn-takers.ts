@@ -1,0 +1,42 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { groupBy } from '../../../common/group-by';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import type { AppRestartsDto } from '../../instances/app-restarts.dto';
+import { InstancesService } from '../../instances/instances.service';
+import { loadProjectTurns } from '../log/stored-turns.rules';
+import { describeRestarts, selectTakingTurns } from '../rule/progress.rules';
+import type { ListedInstance } from '../rule/progress.rules';
+import { noTurns } from '../rule/turn.rules';
+
+export type TakersByApp = ReadonlyMap<string, readonly ListedInstance[]>;
+
+const groupTakers = (instances: readonly ListedInstance[]): TakersByApp =>
+  groupBy(selectTakingTurns(instances), ({ app }) => app);
+
+/** Relates the instance list to the turns in the log. */
+@Injectable()
+export class TurnTakers implements OnModuleInit {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly instances: InstancesService,
+  ) {}
+
+  onModuleInit(): void {
+    this.instances.provideRestarts((projectId, instances, keys) => this.#describe(projectId, instances, keys));
+  }
+
+  /** Returns the connected instances that take turns. Those of an unreachable node are missing. */
+  async survey(projectId: string): Promise<TakersByApp> {
+    return groupTakers(await this.instances.listItems(projectId));
+  }
+
+  #describe(projectId: string, instances: readonly ListedInstance[], keys?: readonly string[]): AppRestartsDto[] {
+    const takers = groupTakers(instances);
+    const turns = loadProjectTurns(this.consensus.state, projectId);
+    return [...new Set([...turns.keys(), ...takers.keys()])]
+      .sort()
+      .flatMap((app) => describeRestarts(app, turns.get(app) ?? noTurns, takers.get(app) ?? []) ?? [])
+      .filter((restarts) => keys?.some((key) => restarts.keys.includes(key)) ?? true);
+  }
+}

@@ -1,0 +1,145 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { Rejected, reject } from '../../../common/problems/rejected';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { DomainEvents } from '../../../storage/consensus/domain-events';
+import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
+import { restartTurnsFeature } from '../../instances/instance';
+import { Watchers } from '../../read/watch/watchers';
+import { currentValuesOf, loadTurns } from '../log/stored-turns.rules';
+import type { AppName } from '../log/stored-turns.rules';
+import { turnsRecorded } from '../log/turns.events';
+import { findChanges } from '../rule/grant.rules';
+import type { Ask } from '../rule/grant.rules';
+import { countInstances } from '../rule/progress.rules';
+import type { Result } from '../rule/result.rules';
+import type { Change } from '../rule/turn.rules';
+import { Recoveries } from './recoveries';
+import { TurnQueue } from './turn-queue';
+import type { Waiter } from './turn-queue';
+import { TurnTakers } from './turn-takers';
+import type { TurnAskDto, TurnDto, TurnResultDto } from './turns.dto';
+
+/** It is below the idle timeout of most proxies. */
+export const maxWaitMs = 25_000;
+const maxCountAgeMs = 5_000;
+
+const queueKeyOf = ({ projectId, app }: AppName): string => JSON.stringify([projectId, app]);
+
+/** Gives turns to the instances that ask this node, and records their results. */
+@Injectable()
+export class TurnsService implements OnModuleInit {
+  readonly #queues = new Map<string, TurnQueue>();
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly events: DomainEvents,
+    private readonly watchers: Watchers,
+    private readonly takers: TurnTakers,
+    private readonly recoveries: Recoveries,
+    private readonly logger: PinoLogger,
+  ) {}
+
+  onModuleInit(): void {
+    this.events.on(turnsRecorded, ({ payload }) => this.#queues.get(queueKeyOf(payload))?.wake());
+  }
+
+  /** Resolves when the instance has a turn, after `maxWaitMs`, or when it has disconnected. */
+  async ask(dto: TurnAskDto, grant: ApiKeyGrant, disconnected: AbortSignal): Promise<TurnDto> {
+    this.#requireSupport();
+    const name = { projectId: grant.projectId, app: dto.app };
+    const toAsk = await this.#prepareAsk(dto, grant);
+    if (disconnected.aborted) return { status: 'waiting' };
+    const { instance, keys, candidates, maxUnavailable, dropsCandidate } = dto;
+    const kind = JSON.stringify([keys, candidates, maxUnavailable, dropsCandidate, grant.name]);
+    const cleanups: (() => void)[] = [];
+    return new Promise<TurnDto>((resolve, fail) => {
+      let response: TurnDto = { status: 'waiting' };
+      const onDecision: Waiter['onDecision'] = (status, { isRecovery }) => {
+        if (status === 'granted') resolve({ status, drain: !isRecovery });
+        else response = { status };
+      };
+      // A change releases a stopped turn without a command, and the heartbeat retries a step that has failed.
+      const wake = (): void => this.#queues.get(queueKeyOf(name))?.wake();
+      cleanups.push(this.watchers.add({ kind: 'poll', credential: grant, wake, sendHeartbeat: wake, end: fail }));
+      cleanups.push(this.#queueOf(name).addWaiter({ instance, kind, toAsk, onDecision }));
+      const timer = setTimeout(() => resolve(response), maxWaitMs);
+      cleanups.push(() => clearTimeout(timer));
+      disconnected.addEventListener('abort', () => resolve(response));
+    }).finally(() => {
+      for (const cleanup of cleanups) cleanup();
+    });
+  }
+
+  report(dto: TurnResultDto, { projectId }: ApiKeyGrant): Promise<void> {
+    this.#requireSupport();
+    return this.#queueOf({ projectId, app: dto.app }).addResult(toResult(dto, this.consensus.now));
+  }
+
+  #requireSupport(): void {
+    if (this.consensus.state.clusterVersion < restartTurnsFeature.since)
+      reject('cluster-upgrading', { retryAfterSeconds: 5 });
+  }
+
+  async #prepareAsk(dto: TurnAskDto, { projectId, permitted }: ApiKeyGrant): Promise<() => Ask> {
+    const { app, instance, client = '', command, maxUnavailable, exits = false, dropsCandidate = false } = dto;
+    const keys = dto.keys.filter((key) => permitted?.has(key) ?? true);
+    const findCurrentChanges = (): Pick<Ask, 'changes' | 'hasForeignChanges'> => {
+      const found = findChanges(keys, dto.candidates ?? [], currentValuesOf(this.consensus.state, projectId));
+      return keys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
+    };
+    const undos = await this.recoveries.findUndos(projectId, findCurrentChanges().changes);
+    const recovers = (change: Change): boolean =>
+      undos.has(change.index) || this.recoveries.mayEndOutage({ projectId, app }, change);
+    return () => {
+      const { changes, hasForeignChanges } = findCurrentChanges();
+      const isFix = !hasForeignChanges && changes.length > 0 && changes.every(recovers);
+      // A corrected rollout can start before the holders of the halted one have restarted.
+      const followsHalt = dropsCandidate && changes.every(({ rollout }) => rollout === undefined);
+      const isRecovery = followsHalt || isFix;
+      return { instance, client, command, changes, hasForeignChanges, exits, maxUnavailable, isRecovery };
+    };
+  }
+
+  #queueOf(name: AppName): TurnQueue {
+    const key = queueKeyOf(name);
+    const queue =
+      this.#queues.get(key) ??
+      new TurnQueue(name, {
+        consensus: this.consensus,
+        countInstances: this.#createCounter(name),
+        onError: (error) => {
+          if (!(error instanceof Rejected)) this.logger.warn({ err: error }, 'failed to record restart turns');
+        },
+        onIdle: () => this.#queues.delete(key),
+      });
+    this.#queues.set(key, queue);
+    return queue;
+  }
+
+  /** Only the first count is awaited, because an unreachable node delays each survey. */
+  #createCounter(name: AppName): () => Promise<number> {
+    let count: number | undefined;
+    let surveyedAt = -Infinity;
+    const refresh = async (): Promise<number> => {
+      surveyedAt = performance.now();
+      const takers = await this.takers.survey(name.projectId);
+      count = countInstances(loadTurns(this.consensus.state, name), takers.get(name.app) ?? []);
+      return count;
+    };
+    return async () => {
+      if (count === undefined) return refresh();
+      if (performance.now() - surveyedAt > maxCountAgeMs)
+        refresh().catch((error: unknown) => this.logger.warn({ err: error }, 'failed to count instances'));
+      return count;
+    };
+  }
+}
+
+function toResult(dto: TurnResultDto, now: number): Result {
+  const { instance, client = '', command, index, candidates = [], result, failure, serviceUptimeMs = 0 } = dto;
+  const start = { instance, client, command, values: { index, candidates }, startedAt: now - serviceUptimeMs };
+  if (result !== 'failed') return { ...start, result };
+  return { ...start, result, failure: { kind: failure?.kind ?? 'start', exitCode: failure?.exitCode } };
+}

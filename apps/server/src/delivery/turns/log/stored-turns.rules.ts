@@ -1,0 +1,71 @@
+// Converts between the rows in the replicated state and the objects of the rules.
+import type { StateView } from '../../../storage/consensus/state/state';
+import { configs, configTombstones } from '../../../content/configs/tables/configs.table';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
+import { noTurns, withoutReleased } from '../rule/turn.rules';
+import type { AppTurns, CurrentValues, Round, Turn } from '../rule/turn.rules';
+import type { RecordTurns } from './record-turns.command';
+import { restartRounds, restartTurns } from './turns.table';
+
+export interface AppName {
+  readonly projectId: string;
+  readonly app: string;
+}
+
+/** Rows are immutable, and each step reads all turns of its app. */
+const parsedRows = new WeakMap<object, unknown>();
+
+function parse<Summary>(row: { readonly summary: string }): Summary {
+  if (!parsedRows.has(row)) parsedRows.set(row, JSON.parse(row.summary));
+  return parsedRows.get(row) as Summary;
+}
+
+export const holderOf = ({ instance, client }: Turn): string => JSON.stringify([instance, client]);
+
+export function currentValuesOf(state: StateView, projectId: string): CurrentValues {
+  const lastIndexOf = (key: string): number | undefined =>
+    (state.of(configs).get(projectId, key) ?? state.of(configTombstones).get(projectId, key))?.modIndex;
+  const isRunning = (rollout: string, attempt: number): boolean => activeRolloutOf(state, rollout)?.attempt === attempt;
+  return {
+    changeOf(key, candidates) {
+      const index = lastIndexOf(key);
+      if (index === undefined) return undefined;
+      const candidate = candidates.find((held) => held.key === key && isRunning(held.rollout, held.attempt));
+      return candidate ? { key, index: candidate.attempt, rollout: candidate.rollout } : { key, index };
+    },
+    isCurrent: ({ key, index, rollout }) =>
+      rollout === undefined ? lastIndexOf(key) === index : isRunning(rollout, index),
+  };
+}
+
+/** Leaves out the turns that a later change has released. Their rows are deleted with the app's next step. */
+export function loadTurns(state: StateView, { projectId, app }: AppName): AppTurns {
+  const round = state.of(restartRounds).get(projectId, app);
+  if (!round) return noTurns;
+  const turns = Array.from(state.of(restartTurns).list('byApp', [projectId, app]), parse<Turn>);
+  turns.sort((a, b) => a.grantedAt - b.grantedAt);
+  return withoutReleased({ turns, round: parse<Round>(round) }, currentValuesOf(state, projectId));
+}
+
+/** Returns the turns of each app of the project that has ever taken one. */
+export const loadProjectTurns = (state: StateView, projectId: string): ReadonlyMap<string, AppTurns> =>
+  new Map(
+    Array.from(state.of(restartRounds).list('byProject', [projectId]), (row) => [row.app, loadTurns(state, row)]),
+  );
+
+/** `next` must derive from `loadTurns` on the same state. */
+export function toPayload(state: StateView, { projectId, app }: AppName, next: AppTurns): RecordTurns {
+  const rows = [...state.of(restartTurns).list('byApp', [projectId, app])];
+  const stored = new Set(rows.map(parse<Turn>));
+  const holders = new Set(next.turns.map(holderOf));
+  const changed = next.turns.filter((turn) => !stored.has(turn));
+  return {
+    projectId,
+    app,
+    modIndex: state.of(restartRounds).get(projectId, app)?.modIndex ?? null,
+    round: JSON.stringify(next.round),
+    turns: changed.map((turn) => ({ holder: holderOf(turn), summary: JSON.stringify(turn) })),
+    endedHolders: rows.map(({ holder }) => holder).filter((holder) => !holders.has(holder)),
+    stop: null,
+  };
+}

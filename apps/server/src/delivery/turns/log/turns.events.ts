@@ -1,0 +1,6 @@
+import { defineEvent } from '../../../storage/consensus/domain-event';
+
+export const turnsRecorded = defineEvent('restarts.turns-recorded')<{
+  readonly projectId: string;
+  readonly app: string;
+}>();

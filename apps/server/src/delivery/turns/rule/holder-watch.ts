@@ -1,0 +1,72 @@
+// Handles the turns for which no result arrives. Only the leader runs this.
+import { groupBy } from '../../../common/group-by';
+import type { ListedInstance } from './progress.rules';
+import { replaceTurn, withoutTurn } from './turn.rules';
+import type { AppTurns, Turn } from './turn.rules';
+
+/**
+ * - absent: no process of the holder's instance is connected.
+ * - restarting: it is connected, and is not yet healthy with the values.
+ * - settled: its service runs with the latest values. It never learned of its turn, or its result was lost.
+ */
+type HolderState = 'absent' | 'restarting' | 'settled';
+
+/** A client needs 15 s to leave a dead node, and a few more to report to the next one. */
+const graceMs = 30_000;
+/** An orchestrator replaces a process within this time, even on a new machine. */
+const graceAfterExitMs = 180_000;
+/** The connection of a lost machine can stay open for a long time. */
+const maxTurnMs = 900_000;
+/** By then, the other instances have reported that they wait, and a rollout has halted, which releases its turns. */
+const announcementDelayMs = 3_000;
+
+function stateOf({ exits, changes }: Turn, processes: readonly ListedInstance[] | undefined): HolderState {
+  if (!processes) return 'absent';
+  // An application reports its values as applied before it is ready, and the configs of other projects are never listed.
+  const showsRestart = !exits && changes.length > 0;
+  const isSettled = ({ appliedIndex, unreadKeys, problem }: ListedInstance): boolean =>
+    appliedIndex > 0 && unreadKeys === undefined && problem === undefined;
+  return showsRestart && processes.every(isSettled) ? 'settled' : 'restarting';
+}
+
+/** Remembers for how long each holder has been in its state. A new leader starts these times again. */
+export class HolderWatch {
+  /** A turn is a new object whenever its row changes. */
+  readonly #states = new WeakMap<Turn, { readonly state: HolderState; readonly since: number }>();
+
+  /** `connected` has the app's instances that take turns. Returns the same object if nothing has changed. */
+  step(app: AppTurns, connected: readonly ListedInstance[], now: number): AppTurns {
+    const byInstance = groupBy(connected, ({ instance }) => instance);
+    let next = app;
+    for (const turn of app.turns.filter(({ stop }) => !stop)) {
+      const state = stateOf(turn, byInstance.get(turn.instance));
+      const durationMs = this.#measure(turn, state, now);
+      const hasStayedAway = state === 'absent' && durationMs >= (turn.exits ? graceAfterExitMs : graceMs);
+      if (state === 'settled' && durationMs >= graceMs) next = withoutTurn(next, turn);
+      else if (hasStayedAway || now - turn.grantedAt >= maxTurnMs) next = recordGone(next, turn, now);
+    }
+    return next;
+  }
+
+  #measure(turn: Turn, state: HolderState, now: number): number {
+    const known = this.#states.get(turn);
+    if (known?.state === state) return now - known.since;
+    this.#states.set(turn, { state, since: now });
+    return 0;
+  }
+}
+
+/** A holder that a healthy instance has replaced stops nothing. */
+const recordGone = (app: AppTurns, turn: Turn, now: number): AppTurns =>
+  turn.hasSuccessor ? withoutTurn(app, turn) : replaceTurn(app, turn, { ...turn, stop: { kind: 'gone', at: now } });
+
+/** Marks the stops that are due. Only the first stop of an app is news. */
+export function announceStops(app: AppTurns, now: number): { readonly app: AppTurns; readonly isNews: boolean } {
+  let next = app;
+  for (const turn of app.turns) {
+    const { stop } = turn;
+    if (stop && !stop.isAnnounced && now - stop.at >= announcementDelayMs)
+      next = replaceTurn(next, turn, { ...turn, stop: { ...stop, isAnnounced: true } });
+  }
+  return { app: next, isNews: next !== app && !app.turns.some(({ stop }) => stop?.isAnnounced) };
+}

@@ -1,0 +1,86 @@
+// Describes how far the restarts of an app have come.
+import { formatCount } from '@config-guardian/values';
+import type { AppRestartsDto } from '../../instances/app-restarts.dto';
+import type { InstanceDto } from '../../instances/instances.dto';
+import type { AppTurns, Stop, Turn } from './turn.rules';
+
+export type ListedInstance = Pick<
+  InstanceDto,
+  'app' | 'instance' | 'appliedIndex' | 'lost' | 'problem' | 'takesTurns' | 'unreadKeys'
+>;
+
+const maxListedInstances = 10;
+
+const namesOf = (items: readonly { readonly instance: string }[]): readonly string[] => [
+  ...new Set(items.map(({ instance }) => instance)),
+];
+
+export const selectTakingTurns = (instances: readonly ListedInstance[]): readonly ListedInstance[] =>
+  instances.filter(({ takesTurns, lost }) => takesTurns && !lost);
+
+/** Counts the connected instances of one app, and the holders that are away. */
+export const countInstances = ({ turns }: AppTurns, connected: readonly ListedInstance[]): number =>
+  namesOf([...connected, ...turns]).length;
+
+/** Returns undefined unless an instance restarts, or waits to. `connected` has the app's instances that take turns. */
+export function describeRestarts(
+  app: string,
+  state: AppTurns,
+  connected: readonly ListedInstance[],
+): AppRestartsDto | undefined {
+  const { turns, round } = state;
+  const holders = namesOf(turns);
+  const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !holders.includes(instance));
+  const waitingCount = namesOf(waiting).length;
+  if (holders.length + waitingCount === 0) return undefined;
+
+  // An instance still looks pending for a moment after its turn, and must not count twice.
+  const doneCount = Math.min(round.finishedCount, countInstances(state, connected) - holders.length - waitingCount);
+  const counts = { doneCount, waitingCount, totalCount: doneCount + holders.length + waitingCount };
+  const stopped = turns.find(({ stop }) => stop !== undefined);
+  const changes = (stopped ? [stopped] : turns).flatMap((turn) => turn.changes);
+  const published = changes.filter(({ rollout }) => rollout === undefined);
+  const keys = [...changes.map(({ key }) => key), ...waiting.flatMap(({ unreadKeys = [] }) => unreadKeys)];
+  return {
+    app,
+    state: stopped ? 'stopped' : 'restarting',
+    keys: [...new Set(keys)].sort(),
+    changes: [...new Set(published.map(({ index }) => index))].sort((a, b) => b - a),
+    ...counts,
+    instances: holders.slice(0, maxListedInstances),
+    ...(stopped?.stop
+      ? describeStop(stopped, stopped.stop, counts)
+      : { text: `Restarting: ${doneCount} of ${counts.totalCount} done` }),
+  };
+}
+
+function describeStop(
+  { instance }: Turn,
+  stop: Stop,
+  { waitingCount, totalCount }: Pick<AppRestartsDto, 'waitingCount' | 'totalCount'>,
+): Pick<AppRestartsDto, 'stop' | 'text'> {
+  const { kind, exitCode, at } = stop;
+  const cause = `Restarts stopped after ${totalCount - waitingCount} of ${totalCount}: ${instance} ${describeCause(stop)}.`;
+  const rest = `${formatCount(waitingCount, 'instance')} ${waitingCount === 1 ? 'has' : 'have'} not restarted.`;
+  return {
+    stop: { instance, kind, exitCode, at: new Date(at).toISOString() },
+    text: waitingCount > 0 ? `${cause} ${rest}` : cause,
+  };
+}
+
+function describeCause({ kind, exitCode }: Stop): string {
+  switch (kind) {
+    case 'exit':
+      return exitCode === undefined ? 'exited' : `exited with code ${exitCode}`;
+    case 'unhealthy':
+      return 'did not become healthy';
+    case 'reload':
+      return 'failed to reload';
+    case 'start':
+      return 'failed to start';
+    case 'gone':
+      return 'has not come back';
+    case 'loop':
+      return 'came back twice without the change';
+  }
+}

@@ -1,0 +1,300 @@
+import { decide, findChanges } from './grant.rules';
+import type { Ask, Decision } from './grant.rules';
+import { announceStops, HolderWatch } from './holder-watch';
+import { describeRestarts } from './progress.rules';
+import type { ListedInstance } from './progress.rules';
+import { recordResult } from './result.rules';
+import type { Result } from './result.rules';
+import { noTurns, withoutReleased } from './turn.rules';
+import type { AppTurns, CurrentValues, HeldCandidate } from './turn.rules';
+
+interface AskOptions extends Partial<Ask> {
+  readonly keys?: readonly string[];
+  readonly candidates?: readonly HeldCandidate[];
+}
+
+/** An app of eight instances with the configs `env` and `other`. A client is named like its instance by default. */
+class App implements CurrentValues {
+  now = 0;
+  index = 10;
+  readonly attempts = new Set<number>();
+  readonly #indexes = new Map([
+    ['env', 10],
+    ['other', 5],
+  ]);
+  readonly #watch = new HolderWatch();
+  #state = noTurns;
+
+  get state(): AppTurns {
+    return withoutReleased(this.#state, this);
+  }
+
+  get holders(): readonly string[] {
+    return this.state.turns.map(({ instance, stop }) => (stop ? `${instance} ${stop.kind}` : instance));
+  }
+
+  changeOf: CurrentValues['changeOf'] = (key, candidates) => {
+    const index = this.#indexes.get(key);
+    const candidate = candidates.find((held) => held.key === key && this.attempts.has(held.attempt));
+    if (candidate) return { key, index: candidate.attempt, rollout: candidate.rollout };
+    return index === undefined ? undefined : { key, index };
+  };
+
+  isCurrent: CurrentValues['isCurrent'] = ({ key, index, rollout }) =>
+    rollout === undefined ? this.#indexes.get(key) === index : this.attempts.has(index);
+
+  publish(key: string): void {
+    this.#indexes.set(key, ++this.index);
+  }
+
+  startRollout(): readonly HeldCandidate[] {
+    this.attempts.add(++this.index);
+    return [{ key: 'env', rollout: 'r', attempt: this.index }];
+  }
+
+  ask(instance: string, { keys = ['env'], candidates = [], ...fields }: AskOptions = {}): Decision['status'] {
+    const defaults = { instance, client: instance, command: 'web', exits: false, isRecovery: false };
+    const ask = { ...defaults, maxUnavailable: '25%', ...findChanges(keys, candidates, this), ...fields };
+    const { status, app } = decide(this.state, ask, 8, ++this.now);
+    this.#state = app;
+    return status;
+  }
+
+  askAll(instances: string, options?: AskOptions): readonly string[] {
+    return Array.from(instances).filter((instance) => this.ask(instance, options) === 'granted');
+  }
+
+  report(instance: string, result: Result['result'], fields: Partial<Result> = {}): void {
+    const values = { index: this.index, candidates: [] };
+    const start = { instance, client: instance, command: 'web', values, startedAt: ++this.now };
+    const report = { ...start, result, failure: { kind: 'exit' }, ...fields } as Result;
+    this.#state = recordResult(this.state, report, this, ++this.now);
+  }
+
+  /** Lets the leader see these instances for some time. */
+  watch(seconds: number, connected: readonly ListedInstance[]): void {
+    this.#state = this.#watch.step(this.state, connected, this.now);
+    this.now += seconds * 1_000;
+    this.#state = this.#watch.step(this.state, connected, this.now);
+  }
+
+  /** Lets `a` restart with the current values. */
+  prove(options?: AskOptions): this {
+    this.ask('a', options);
+    this.report('a', 'healthy');
+    return this;
+  }
+}
+
+const listed = (instance: string, unreadKeys?: readonly string[]): ListedInstance => ({
+  app: 'web',
+  instance,
+  appliedIndex: 9,
+  lost: false,
+  takesTurns: true,
+  ...(unreadKeys && { unreadKeys }),
+});
+const oldValues = { values: { index: 9, candidates: [] } };
+
+describe('granting turns', () => {
+  it.each([
+    ['25%', 2],
+    ['49%', 3],
+    ['1%', 1],
+    ['5', 5],
+  ])('gives one turn until the values have worked, and then %s of eight: %i', (maxUnavailable, count) => {
+    const app = new App();
+    expect(app.askAll('abcdefgh', { maxUnavailable })).toEqual(['a']);
+    app.report('a', 'healthy');
+    expect(app.askAll('bcdefgh', { maxUnavailable })).toHaveLength(count);
+  });
+
+  it('gives half of the instances a turn for a recovery, without a first proof', () => {
+    expect(new App().askAll('abcdefgh', { isRecovery: true })).toHaveLength(4);
+  });
+
+  it('keeps the turns of instances that are down when the config changes again', () => {
+    const app = new App().prove();
+    app.askAll('bc');
+    app.publish('env');
+    expect(app.askAll('defgh')).toEqual([]);
+  });
+
+  it('lets only one of two draining holders try a newer change', () => {
+    const app = new App().prove();
+    app.askAll('bc');
+    app.publish('env');
+    expect(app.askAll('bc')).toEqual(['c']);
+    expect(app.holders).toEqual(['c']);
+  });
+
+  it('restarts one at a time for the configs of another project', () => {
+    const options = { keys: ['env', 'foreign'] };
+    expect(new App().prove(options).askAll('bcd', options)).toEqual(['b']);
+  });
+
+  it('does not take a candidate for proof of the published value', () => {
+    const app = new App();
+    const candidates = app.startRollout();
+    app.ask('a');
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    expect(app.askAll('bcd')).toEqual(['b']);
+  });
+
+  it('frees a turn that is skipped, without a proof', () => {
+    const app = new App();
+    app.ask('a');
+    app.report('a', 'skipped');
+    expect(app.askAll('bcd')).toEqual(['b']);
+  });
+
+  it('does not end a turn with the late report of an earlier start', () => {
+    const app = new App();
+    app.ask('a');
+    app.report('a', 'healthy', { ...oldValues, startedAt: -1 });
+    expect(app.holders).toEqual(['a']);
+  });
+});
+
+describe('a failed restart', () => {
+  let app: App;
+  beforeEach(() => {
+    app = new App();
+    app.ask('a');
+    app.report('a', 'failed');
+  });
+
+  it('stops the restarts through a crash loop, a replacement and unrelated changes', () => {
+    for (const [instance, client] of ['a a2', 'new n1'].map((names) => names.split(' '))) {
+      app.publish('other');
+      app.report(instance!, 'failed', { client: client! });
+    }
+    expect(app.ask('b', { keys: ['other'], isRecovery: true })).toBe('stopped');
+    expect(app.holders).toEqual(['a exit']);
+  });
+
+  it('is released by a change of its config, which one instance then tries', () => {
+    app.publish('env');
+    expect(app.askAll('bcd')).toEqual(['b']);
+  });
+
+  it.each([
+    ['the holder, late', 'a', {}, 2],
+    ['an instance that is restarted by hand', 'h', {}, 2],
+    ['another program', 'h', { command: 'worker' }, 0],
+    ['an instance with the old values', 'h', oldValues, 0],
+    ['a successor with the old values', 'a', { ...oldValues, client: 'a2' }, 0],
+    ['an instance that started before the failure', 'h', { startedAt: 2 }, 0],
+  ])('frees this many turns when %s is healthy', (_name, instance, fields, count) => {
+    app.report(instance, 'healthy', fields);
+    expect(app.askAll('bcd')).toHaveLength(count);
+  });
+
+  it('lets a fix in stages reach its holders, but no other instance restart', () => {
+    const candidates = app.startRollout();
+    expect([app.ask('b'), app.ask('c', { candidates }), app.ask('d', { candidates })]).toEqual([
+      'stopped',
+      'granted',
+      'waiting',
+    ]);
+  });
+
+  it('is announced once, after a delay', () => {
+    expect(announceStops(app.state, app.now).isNews).toBe(false);
+    const announced = announceStops(app.state, app.now + 3_000);
+    expect(announced.isNews).toBe(true);
+    expect(announceStops(announced.app, app.now + 9_000).isNews).toBe(false);
+  });
+
+  it('is described with the instances that wait, even if the holder has left', () => {
+    expect(describeRestarts('web', app.state, [listed('b', ['env'])])?.text).toBe(
+      'Restarts stopped after 1 of 2: a exited. 1 instance has not restarted.',
+    );
+  });
+});
+
+it('keeps the restarts stopped when another holder is healthy, even if it reports that twice', () => {
+  const app = new App().prove();
+  app.askAll('bc');
+  app.report('b', 'failed');
+  app.report('c', 'healthy');
+  app.report('c', 'healthy');
+  expect(app.holders).toEqual(['b exit']);
+});
+
+it('blames the values that the holder has started with, although it asked for older ones', () => {
+  const app = new App();
+  app.ask('a');
+  app.publish('env');
+  app.report('a', 'failed');
+  expect(app.ask('b')).toBe('stopped');
+});
+
+it('releases a failed turn when its rollout halts', () => {
+  const app = new App();
+  const candidates = app.startRollout();
+  app.ask('a', { candidates });
+  app.report('a', 'failed', { values: { index: app.index, candidates } });
+  expect(app.holders).toEqual(['a exit']);
+  app.attempts.clear();
+  expect(app.holders).toEqual([]);
+});
+
+describe('a holder without a result', () => {
+  it.each([
+    ['is away for 29 s', 29, [], ['a']],
+    ['is away for 30 s', 30, [], ['a gone']],
+    ['is still starting', 600, [listed('a', ['env'])], ['a']],
+    ['stays connected without starting', 900, [listed('a', ['env'])], ['a gone']],
+    ['has never learned of its turn', 30, [listed('a')], []],
+  ])('%s', (_name, seconds, connected, holders) => {
+    const app = new App();
+    app.ask('a');
+    app.watch(seconds, connected);
+    expect(app.holders).toEqual(holders);
+  });
+
+  it('stops nothing if a new pod has become healthy in its place', () => {
+    const app = new App();
+    app.ask('a');
+    app.report('new', 'healthy');
+    expect(app.holders).toEqual(['a']);
+    app.watch(30, []);
+    expect(app.holders).toEqual([]);
+  });
+});
+
+describe('a holder that exits in order to restart', () => {
+  const exits = true;
+
+  it('may be away for three minutes', () => {
+    const app = new App();
+    app.ask('a', { exits });
+    app.watch(179, []);
+    expect(app.holders).toEqual(['a']);
+    app.watch(1, []);
+    expect(app.holders).toEqual(['a gone']);
+  });
+
+  it('passes one turn to each process that starts with the values, preferably by name', () => {
+    const app = new App().prove();
+    app.askAll('bcd', { exits, maxUnavailable: '3' });
+    app.report('c', 'healthy', { client: 'c2' });
+    expect(app.holders).toEqual(['b', 'd']);
+    app.report('new', 'healthy');
+    app.report('new', 'healthy');
+    expect(app.holders).toEqual(['d']);
+    app.report('newer', 'failed');
+    expect(app.holders).toEqual(['d exit']);
+  });
+
+  it('gets one retry if it comes back without the values', () => {
+    const app = new App();
+    app.ask('a', { exits });
+    app.report('a', 'healthy', { ...oldValues, client: 'a2' });
+    expect(app.ask('a', { exits, client: 'a2' })).toBe('granted');
+    app.report('a', 'healthy', { ...oldValues, client: 'a3' });
+    expect([app.ask('a', { exits, client: 'a3' }), app.ask('b', { exits })]).toEqual(['stopped', 'stopped']);
+    expect(app.holders).toEqual(['a loop']);
+  });
+});

@@ -1,0 +1,118 @@
+// The state of an app's restarts in the log. An instance needs a turn before it restarts a healthy service, so the
+// number of turns limits how many instances are down. Times are in milliseconds since the epoch.
+import type { InstanceIdentity } from '../../instances/instance';
+
+/** Identifies a value of a config without revealing it. */
+export interface Change {
+  readonly key: string;
+  /** The log index of the published version, or the attempt of the rollout. */
+  readonly index: number;
+  /** Set for a candidate. */
+  readonly rollout?: string | undefined;
+}
+
+export interface HeldCandidate {
+  readonly key: string;
+  readonly rollout: string;
+  readonly attempt: number;
+}
+
+/** The values of a service: those that were published up to a log index, with some replaced by candidates. */
+export interface Values {
+  readonly index: number;
+  readonly candidates: readonly HeldCandidate[];
+}
+
+/** The failures that a holder reports itself. */
+export const restartFailureKinds = ['exit', 'unhealthy', 'reload', 'start'] as const;
+
+export interface RestartFailure {
+  readonly kind: (typeof restartFailureKinds)[number];
+  readonly exitCode?: number | undefined;
+}
+
+export interface Stop {
+  /** `gone`: the holder has not come back. `loop`: it has come back twice without the values. */
+  readonly kind: RestartFailure['kind'] | 'gone' | 'loop';
+  readonly exitCode?: number | undefined;
+  readonly at: number;
+  /** Whether webhooks have been notified. */
+  readonly isAnnounced?: true | undefined;
+}
+
+export interface Client extends Omit<InstanceIdentity, 'app'> {
+  /** Equal for instances that run the same program. */
+  readonly command: string;
+}
+
+export interface Turn extends Client {
+  /** The values that the holder restarts for. */
+  readonly changes: readonly Change[];
+  readonly grantedAt: number;
+  /** Set if the holder exits in order to restart, so that another process ends the turn. */
+  readonly exits?: true | undefined;
+  /** Set if the holder has come back once without the values. */
+  readonly isRetry?: true | undefined;
+  /** Set if an instance without a turn has since started with the values, and so may have replaced the holder. */
+  readonly hasSuccessor?: true | undefined;
+  readonly stop?: Stop | undefined;
+}
+
+/** The progress of the restarts for the latest change. */
+export interface Round {
+  readonly startedAt: number;
+  readonly finishedCount: number;
+  readonly lastFinishedAt?: number | undefined;
+  /** The latest value of each config with which a turn has ended healthy. It outlives the round. */
+  readonly proven: readonly Change[];
+  /** The clients whose starts have ended turns most recently, so that a repeated report ends no second one. */
+  readonly finishers: readonly string[];
+}
+
+export interface AppTurns {
+  /** Oldest first. */
+  readonly turns: readonly Turn[];
+  readonly round: Round;
+}
+
+/** The current values of a project. */
+export interface CurrentValues {
+  /** Returns the latest value for an instance that holds these candidates, or undefined for an unknown config. */
+  changeOf(key: string, candidates: Values['candidates']): Change | undefined;
+  /** Returns false once the config has changed again, or has lost that candidate. */
+  isCurrent(change: Change): boolean;
+}
+
+export const noTurns: AppTurns = { turns: [], round: { startedAt: 0, finishedCount: 0, proven: [], finishers: [] } };
+
+export const isSameClient = (a: Client, b: Client): boolean => a.instance === b.instance && a.client === b.client;
+
+export const isSameChange = (a: Change, b: Change): boolean => a.key === b.key && a.index === b.index;
+
+export const haveSameChanges = (a: readonly Change[], b: readonly Change[]): boolean =>
+  a.length === b.length && a.every((change) => b.some((other) => isSameChange(change, other)));
+
+export const hasReportedFailure = ({ stop }: Turn): boolean => restartFailureKinds.some((kind) => kind === stop?.kind);
+
+export function includesChange({ index, candidates }: Values, change: Change): boolean {
+  const candidate = candidates.find(({ key }) => key === change.key);
+  if (change.rollout !== undefined) return candidate?.attempt === change.index;
+  return candidate === undefined && index >= change.index;
+}
+
+export const withoutTurn = (app: AppTurns, turn: Turn | undefined): AppTurns =>
+  turn ? { ...app, turns: app.turns.filter((other) => other !== turn) } : app;
+
+export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => ({
+  ...app,
+  turns: app.turns.map((other) => (other === turn ? next : other)),
+});
+
+/**
+ * A later change releases only a turn that has stopped. The holder of any other is still down, so a series of changes
+ * would otherwise take all instances down.
+ */
+export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns {
+  const turns = app.turns.filter(({ stop, changes }) => !stop || changes.every((change) => current.isCurrent(change)));
+  return turns.length === app.turns.length ? app : { ...app, turns };
+}

@@ -1,0 +1,17 @@
+import { Module } from '@nestjs/common';
+import { ProjectsModule } from '../../access/projects/projects.module';
+import { InstancesModule } from '../instances/instances.module';
+import { ReadModule } from '../read/read.module';
+import { Recoveries } from './api/recoveries';
+import { TurnConductor } from './api/turn-conductor';
+import { TurnTakers } from './api/turn-takers';
+import { TurnsController } from './api/turns.controller';
+import { TurnsService } from './api/turns.service';
+
+@Module({
+  imports: [InstancesModule, ProjectsModule, ReadModule],
+  controllers: [TurnsController],
+  providers: [Recoveries, TurnConductor, TurnsService, TurnTakers],
+  exports: [Recoveries],
+})
+export class TurnsModule {}

@@ -1,0 +1,59 @@
+import type { AppRestartsDto } from '../../apps/server/src/delivery/instances/app-restarts.dto';
+import { HealthSuite } from '../support/delivery/health-suite';
+import { TurnTakers } from '../support/delivery/turn-takers';
+
+const suite = new HealthSuite();
+let app: TurnTakers;
+beforeEach(async () => (app = await TurnTakers.connect(suite, 8)));
+afterEach(() => app.stopAsking());
+
+async function readRestarts(): Promise<readonly AppRestartsDto[]> {
+  const { world, fixture } = suite;
+  return (await world.asAdmin('get', fixture.path('instances?key=menu')).expect(200)).body.restarts;
+}
+
+it('restarts one instance first, then a quarter at a time, and half at a time after an undo', async () => {
+  const index = await suite.publish('harmless');
+  await app.ask(index);
+  const [first] = await app.takeGrants(1);
+  expect(first?.drain).toBe(true);
+  expect(await readRestarts()).toMatchObject([
+    { app: 'web', state: 'restarting', changes: [index], waitingCount: 7, text: 'Restarting: 0 of 8 done' },
+  ]);
+
+  await app.finish(first!, index);
+  const pair = await app.takeGrants(2);
+  expect(await readRestarts()).toMatchObject([{ waitingCount: 5, text: 'Restarting: 1 of 8 done' }]);
+  for (const grant of pair) await app.finish(grant, index);
+  for (let count = 3; count < 8; count++) await app.finish((await app.takeGrants(1))[0]!, index);
+  expect(await readRestarts()).toEqual([]);
+
+  const undo = await suite.world.asAdmin('post', `/v1/activity/${index}/undo`).send({}).expect(200);
+  await app.ask(Number(undo.headers['x-config-index']));
+  expect(await app.takeGrants(4)).toMatchObject(Array.from({ length: 4 }, () => ({ drain: false })));
+  expect(await readRestarts()).toMatchObject([{ waitingCount: 4, text: 'Restarting: 0 of 8 done' }]);
+});
+
+it('stops at the first failure, until the config that caused it changes', async () => {
+  const bad = await suite.publish('bad');
+  await app.ask(bad);
+  const [holder] = await app.takeGrants(1);
+  const { instance } = holder!;
+  await instance.reportRestart('failed', { index: bad, failure: { kind: 'exit', exitCode: 1 } });
+  await instance.post('applied', { index: bad - 1, leaving: true });
+  await suite.crash([instance]);
+  await suite.fixture.create('unrelated');
+  expect(await readRestarts()).toMatchObject([
+    {
+      state: 'stopped',
+      changes: [bad],
+      stop: { kind: 'exit', exitCode: 1 },
+      text: `Restarts stopped after 1 of 8: ${instance.identity.instance} exited with code 1. 7 instances have not restarted.`,
+    },
+  ]);
+  expect(app.grants).toEqual([]);
+
+  const fix = await suite.publish('fixed');
+  await app.takeGrants(1);
+  expect(await readRestarts()).toMatchObject([{ state: 'restarting', changes: [fix], waitingCount: 6 }]);
+});

@@ -1,0 +1,60 @@
+import { eventually } from '../common/eventually';
+import type { HealthReporter } from './health-reporter';
+import type { HealthSuite } from './health-suite';
+
+export interface Grant {
+  readonly instance: HealthReporter;
+  readonly drain: boolean | undefined;
+}
+
+/** The instances of one app, which ask for turns as agents do. The test decides how each restart ends. */
+export class TurnTakers {
+  /** The turns that have been granted, and that the test has not ended. */
+  readonly grants: Grant[] = [];
+  #asks = new AbortController();
+
+  private constructor(readonly instances: readonly HealthReporter[]) {}
+
+  static async connect(suite: HealthSuite, count: number, apiKey?: string): Promise<TurnTakers> {
+    const instances: HealthReporter[] = [];
+    for (let number = 1; number <= count; number++)
+      instances.push(await suite.connect({ instance: `web-${number}`, takesTurns: true }, apiKey));
+    return new TurnTakers(instances);
+  }
+
+  /** Lets all instances report that `menu` is pending, and wait for a turn. */
+  async ask(index: number, fields: object = {}): Promise<void> {
+    for (const instance of this.instances) {
+      instance.pendingKeys = ['menu'];
+      await instance.post('applied', { index: index - 1, unreadKeys: ['menu'] });
+    }
+    for (const instance of this.instances) void this.#askUntilGranted(instance, { index, ...fields });
+  }
+
+  /** Ends the waits, as an undo does. */
+  stopAsking(): void {
+    this.#asks.abort();
+    this.#asks = new AbortController();
+  }
+
+  /** Waits for this many turns, and removes them from `grants`. */
+  async takeGrants(count: number): Promise<readonly Grant[]> {
+    await eventually(() => this.grants.length >= count);
+    return this.grants.splice(0, count);
+  }
+
+  async finish({ instance }: Grant, index: number): Promise<void> {
+    instance.pendingKeys = undefined;
+    await instance.post('applied', { index });
+    await instance.reportRestart('healthy', { index });
+  }
+
+  async #askUntilGranted(instance: HealthReporter, fields: object): Promise<void> {
+    const { signal } = this.#asks;
+    while (!signal.aborted) {
+      const response = await instance.askForTurn(fields, signal).catch(() => undefined);
+      if (response?.status === 'granted') return void this.grants.push({ instance, drain: response.drain });
+      if (response?.status !== 'waiting' && response?.status !== 'stopped') return;
+    }
+  }
+}
