@@ -12,9 +12,6 @@ final class AppliedReporter {
   private static final long TIMEOUT_MS = 5000;
   private static final long RETRY_DELAY_MS = 10_000;
 
-  /** A service that reads on every request needs a moment to read a new value. */
-  private static final long MIN_PENDING_MS = 3000;
-
   private static final long BASELINE_INTERVAL_MS = 300_000;
   private static final long BASELINE_WARM_UP_MS = 30_000;
   private static final long BASELINE_LENGTH_MS = 600_000;
@@ -53,7 +50,7 @@ final class AppliedReporter {
   }
 
   void checkUnreadKeys() {
-    List<String> keys = unreadKeys();
+    List<String> keys = session.settledUnreadKeys();
     LastReport last = lastReport;
     boolean isBaselineOld =
         !keys.isEmpty() && session.clock.nowMs() - last.atMs() >= BASELINE_INTERVAL_MS;
@@ -68,7 +65,7 @@ final class AppliedReporter {
     if (acceptsFailures) {
       Session.putUnlessEmpty(report, "failures", session.store.applied.describeFailures());
     }
-    List<String> keys = unreadKeys();
+    List<String> keys = session.settledUnreadKeys();
     lastReport = new LastReport(keys, session.clock.nowMs());
     if (!keys.isEmpty()) {
       report.put("unreadKeys", keys);
@@ -105,10 +102,6 @@ final class AppliedReporter {
       // Older nodes do not have this route.
       return e.isFromNode() && e.status == 404;
     }
-  }
-
-  private List<String> unreadKeys() {
-    return session.unreadKeys(session.store.usages.usedKeys(), MIN_PENDING_MS);
   }
 
   /**

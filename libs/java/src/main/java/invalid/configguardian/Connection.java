@@ -21,6 +21,11 @@ final class Connection {
   private static final long REJECTION_TIMEOUT_MS = 3000;
   private static final long REJECTION_RETRY_DELAY_MS = 1000;
 
+  /** The nodes wait this long for a process that restarts. */
+  private static final long MAX_RESTART_MS = 180_000;
+
+  private static final int MAX_FAILURE_REPORTS = 3;
+
   private final Session session;
   private final Store store;
   private final Clock clock;
@@ -29,6 +34,7 @@ final class Connection {
   private final Optional<CacheFile> cache;
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile Optional<Restarter> restarter = Optional.empty();
   private volatile Clock.Timer startupTimer = () -> {};
 
   Connection(Settings settings, Store store, Meter meter, Clock clock, Log log) {
@@ -70,6 +76,9 @@ final class Connection {
       cache.ifPresent(file -> store.dispatcher.beforeListeners(file::saveIfChanged));
     }
 
+    if (session.settings.turns.isPresent()) {
+      session.meter.ignoreProbesUntil(clock.nowMs() + MAX_RESTART_MS);
+    }
     startTimers();
     store.applied.onChange(reporters.applied()::request);
     Watcher watcher = new Watcher(session, reporters, defaultsCheck);
@@ -78,7 +87,10 @@ final class Connection {
       return;
     }
     // A service that reads only at startup must get the candidates and the warnings too.
-    long waitMs = Math.min(MAX_EXTRA_WAIT_MS, deadlineMs - clock.nowMs());
+    // One that restarts itself would otherwise restart again for a candidate that comes late.
+    long remainingMs = deadlineMs - clock.nowMs();
+    long waitMs =
+        session.settings.turns.isPresent() ? remainingMs : Math.min(MAX_EXTRA_WAIT_MS, remainingMs);
     CompletableFuture<Void> ready = defaultsCheck.checkPermitted();
     if (session.settings.takesRollouts) {
       ready = CompletableFuture.allOf(ready, watcher.candidatesKnown);
@@ -100,6 +112,31 @@ final class Connection {
         });
     // The startup begins now, because the service cannot read while the client waits for a node.
     startupTimer = clock.schedule(STARTUP_MS, store::endStartup);
+  }
+
+  synchronized void startRestarter(Values startedWith, Integration.Restartable service) {
+    Optional<TurnSettings> turns = session.settings.turns;
+    if (turns.isPresent() && restarter.isEmpty()) {
+      session.meter.resumeCountingProbes();
+      restarter = Optional.of(new Restarter(session, turns.get(), startedWith, service));
+      var unused = background.submit(restarter.get()::run);
+    }
+  }
+
+  void reportFailedStart(Values startedWith, String program) {
+    Optional<TurnSettings> turns = session.settings.turns;
+    if (turns.isEmpty() || !session.acceptsTurns) {
+      return;
+    }
+    TurnRequests requests = new TurnRequests(session, turns.get(), program, startedWith);
+    for (int attempt = 0; attempt < MAX_FAILURE_REPORTS; attempt++) {
+      try {
+        requests.reportFailedStart();
+        return;
+      } catch (NodeException e) {
+        // Without this report, the restarts stop all the same, because the turn never ends.
+      }
+    }
   }
 
   void close() {
@@ -127,6 +164,7 @@ final class Connection {
       // Dropping the candidates would change the list of pending configs.
       Map<String, Object> goodbye = reporters.applied().describe();
       background.stop();
+      restarter.ifPresent(Restarter::returnUnusedTurn);
       // Without a goodbye, the loss of this instance halts the rollout instead of the rejection.
       if (saysGoodbye && !owesRejection) {
         reporters.applied().sayGoodbye(goodbye);

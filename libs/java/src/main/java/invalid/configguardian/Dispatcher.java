@@ -24,12 +24,14 @@ final class Dispatcher {
   private final ThreadPoolExecutor executor;
   private volatile Runnable beforeListeners = () -> {};
   private volatile Attachment attachment;
+  private volatile Values delivered;
   private int unfinishedTasks;
 
   Dispatcher(Store store, Clock clock, Log log) {
     this.store = store;
     this.clock = clock;
     this.log = log;
+    delivered = store.values();
     executor =
         new ThreadPoolExecutor(
             1,
@@ -68,6 +70,7 @@ final class Dispatcher {
           Set<String> failedKeys = deliverAll(values, changes);
           // After a stop the listeners are skipped, so the update must not be reported as applied.
           if (!isStopped()) {
+            delivered = values;
             store.applied.clearFailures(
                 key -> !failedKeys.contains(key) && values.hasChangedSince(earlier, key));
             store.applied.advance(values.published().index(), hasNewConfigs);
@@ -82,6 +85,11 @@ final class Dispatcher {
     } else {
       runAfterListeners(task);
     }
+  }
+
+  /** Returns the latest values that the handler and all listeners have accepted or rejected. */
+  Values delivered() {
+    return delivered;
   }
 
   void reportInvalidValue(String key) {
@@ -187,15 +195,15 @@ final class Dispatcher {
   }
 
   /** Blames a value by what it is now, because a rollout may have ended while the listener ran. */
-  void blame(String key, Values delivered, String problem) {
+  void blame(String key, Values values, String problem) {
     log.warn("A listener of " + key + " failed. " + problem);
-    Trial trial = delivered.trial(key);
+    Trial trial = values.trial(key);
     store.update(
         () -> {
           Values current = store.values();
           if (trial != null && trial.equals(current.trial(key))) {
             trial.reject(key + ": A listener failed. " + problem);
-          } else if (trial == null || delivered.text(key).equals(current.publishedText(key))) {
+          } else if (trial == null || values.text(key).equals(current.publishedText(key))) {
             store.applied.fail(key, Applied.Failure.LISTENER);
           }
         });

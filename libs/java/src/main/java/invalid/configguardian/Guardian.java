@@ -28,7 +28,7 @@ public sealed class Guardian permits TestGuardian {
   Guardian(Store store, Meter meter, Optional<Connection> connection) {
     this.store = store;
     this.meter = meter;
-    this.integration = new Integration(store);
+    this.integration = new Integration(store, connection);
     this.connection = connection;
   }
 

@@ -1,12 +1,15 @@
 package invalid.configguardian;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Lets a framework, such as the Spring Boot starter, bind all configs itself. The framework starts
@@ -15,14 +18,21 @@ import java.util.TreeSet;
  */
 public final class Integration {
   private final Store store;
+  private final Optional<Connection> connection;
 
-  Integration(Store store) {
+  /** The values of the first snapshot. */
+  private final AtomicReference<Values> startedWith = new AtomicReference<>();
+
+  Integration(Store store, Optional<Connection> connection) {
     this.store = store;
+    this.connection = connection;
   }
 
   /** Returns the current configs, with candidates and overrides. This does not count as a read. */
   public Snapshot snapshot() {
-    return new Snapshot(store.values().texts());
+    Values values = store.values();
+    startedWith.compareAndSet(null, values);
+    return new Snapshot(values.texts());
   }
 
   /**
@@ -33,6 +43,43 @@ public final class Integration {
    */
   public void attach(Snapshot running, Handler handler) {
     store.attach(Objects.requireNonNull(running), Objects.requireNonNull(handler));
+  }
+
+  /**
+   * Reports that the service is ready with the first {@link #snapshot}, and lets the client restart
+   * it from now on. It does nothing without {@link Options#restartInTurns}, or when called again.
+   */
+  public void ready(Restartable service) {
+    connection.ifPresent(open -> open.startRestarter(valuesAtStart(), service));
+  }
+
+  /**
+   * Reports that the service could not start with the first {@link #snapshot}, which stops the
+   * restarts of the other instances. Call {@link Guardian#abort} afterwards.
+   *
+   * @param program as {@link Restartable#program} would return it
+   */
+  public void startFailed(String program) {
+    connection.ifPresent(open -> open.reportFailedStart(valuesAtStart(), program));
+  }
+
+  private Values valuesAtStart() {
+    return Objects.requireNonNull(startedWith.get(), "Start the service from a snapshot first.");
+  }
+
+  /** A service that a supervisor starts again after it exits. One background thread calls it. */
+  public interface Restartable {
+    /** Returns a name that is equal for all instances that run the same program. */
+    String program();
+
+    /** Fails the readiness probes but keeps serving, because these configs need a restart. */
+    void refuseTraffic(List<String> keys);
+
+    /** Reverts {@link #refuseTraffic}, because the restart is canceled or postponed. */
+    void acceptTraffic();
+
+    /** Begins an orderly shutdown on another thread, which closes the client and then exits. */
+    void exit();
   }
 
   /**

@@ -25,6 +25,7 @@ final class Meter {
   private static final long MAX_LATENCY_MICROS = 10_000_000;
 
   private static final long PROBE_FAILURE_MS = 10_000;
+  private static final long MAX_PROBE_DURATION_MS = 1000;
   private static final long JOB_STALL_MS = 10_000;
 
   /** Some code implements a timeout by canceling. Only the wait tells that from a hedged call. */
@@ -64,6 +65,7 @@ final class Meter {
   private long countedUntilMs;
   private boolean isProbed;
   private long probeFailedUntilMs;
+  private long probesIgnoredUntilMs;
 
   Meter(Clock clock, Log log) {
     this.clock = clock;
@@ -91,6 +93,16 @@ final class Meter {
 
   IncomingRequest beginProbe() {
     return begin(RequestKind.PROBE);
+  }
+
+  /** A service that restarts in turns fails its readiness probes on purpose. */
+  synchronized void ignoreProbesUntil(long timeMs) {
+    probesIgnoredUntilMs = timeMs;
+  }
+
+  /** Still ignores the probes that are under way, because they may have seen the earlier state. */
+  void resumeCountingProbes() {
+    ignoreProbesUntil(clock.nowMs() + MAX_PROBE_DURATION_MS);
   }
 
   private IncomingRequest begin(RequestKind kind) {
@@ -223,6 +235,9 @@ final class Meter {
   }
 
   private void countProbe(int status) {
+    if (clock.nowMs() < probesIgnoredUntilMs) {
+      return;
+    }
     countTime();
     isProbed = true;
     if (status >= 400) {

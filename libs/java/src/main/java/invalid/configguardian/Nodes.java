@@ -125,12 +125,32 @@ final class Nodes {
 
   void post(String node, String path, Map<String, Object> report, long timeoutMs)
       throws NodeException {
+    discard(node, sendJson(node, path, report, timeoutMs, 204));
+  }
+
+  Json.Obj postForObject(String node, String path, Map<String, Object> body, long timeoutMs)
+      throws NodeException {
+    try (Exchange response = sendJson(node, path, body, timeoutMs, 200)) {
+      if (Json.parse(new String(response.readAllBytes(), UTF_8)) instanceof Json.Obj object) {
+        return object;
+      }
+      throw new NodeException(node + ": " + NodeException.NOT_A_NODE);
+    } catch (Json.SyntaxException e) {
+      throw new NodeException(node + ": " + NodeException.NOT_A_NODE);
+    } catch (IOException e) {
+      throw NodeException.ofFailure(node, e);
+    }
+  }
+
+  private Exchange sendJson(
+      String node, String path, Map<String, Object> body, long timeoutMs, int success)
+      throws NodeException {
     HttpRequest.Builder request =
         newRequest(node, path)
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(Json.from(report).toString()));
+            .POST(HttpRequest.BodyPublishers.ofString(Json.from(body).toString()));
     Exchange.Limits limits = new Exchange.Limits(timeoutMs, clock.nowMs() + timeoutMs);
-    discard(node, send(node, request, limits, Set.of(204)));
+    return send(node, request, limits, Set.of(success));
   }
 
   /** Tries each node once, with a fresh report, and returns the report that was accepted. */

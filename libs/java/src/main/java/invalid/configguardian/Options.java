@@ -26,6 +26,7 @@ public final class Options {
   Duration waitFor = Duration.ofSeconds(5);
   Path overridesFile;
   boolean rollouts = true;
+  TurnSettings turns;
   Path caFile;
   Path certFile;
   Path certKeyFile;
@@ -116,6 +117,18 @@ public final class Options {
    */
   public Options rollouts(boolean rollouts) {
     this.rollouts = rollouts;
+    return this;
+  }
+
+  /**
+   * Lets a framework restart the process in turns when a change needs that. It takes effect with
+   * {@link Integration#ready}.
+   *
+   * @param maxUnavailable how many of the app's instances may restart together: "2" or "25%"
+   * @param unreadyFor how long the service refuses traffic before it exits
+   */
+  public Options restartInTurns(String maxUnavailable, Duration unreadyFor) {
+    this.turns = new TurnSettings(maxUnavailable, unreadyFor);
     return this;
   }
 

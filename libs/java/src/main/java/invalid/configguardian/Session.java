@@ -6,12 +6,16 @@ import java.util.Map;
 
 /** The parts of a connection that its watcher and its reporters share. */
 final class Session {
+  /** A service that reads on every request needs a moment to read a new value. */
+  private static final long MIN_PENDING_MS = 3000;
+
   final Settings settings;
   final Identity identity;
   final Credentials credentials;
   final Transport transport;
   final Nodes nodes;
   final Store store;
+  final Meter meter;
   final History history;
   final Background background;
   final Clock clock;
@@ -21,9 +25,13 @@ final class Session {
   /** This is false for older nodes, which reject the fields about pending restarts. */
   volatile boolean acceptsUnreadKeys;
 
+  /** This is false once a stream has shown that the cluster is too old for restart turns. */
+  volatile boolean acceptsTurns = true;
+
   Session(Settings settings, Store store, Meter meter, Clock clock, Log log) {
     this.settings = settings;
     this.store = store;
+    this.meter = meter;
     this.clock = clock;
     this.log = log;
     identity = settings.newIdentity();
@@ -46,6 +54,11 @@ final class Session {
     List<String> pendingKeys =
         store.usages.pendingKeys(keys, store.state(), clock.nowMs(), minAgeMs);
     return acceptsUnreadKeys ? pendingKeys : List.of();
+  }
+
+  /** Returns all configs that wait for a restart, once the service has had time to read them. */
+  List<String> settledUnreadKeys() {
+    return unreadKeys(store.usages.usedKeys(), MIN_PENDING_MS);
   }
 
   /** Reports omit empty lists, so that older nodes accept them. */

@@ -30,6 +30,7 @@ final class Settings {
   final long waitMs;
   final boolean takesRollouts;
   final boolean isOptional;
+  final Optional<TurnSettings> turns;
 
   private final Options options;
   private final Log log;
@@ -46,6 +47,12 @@ final class Settings {
     cacheFile = Optional.ofNullable(options.cacheFile);
     waitMs = options.waitFor.toMillis();
     takesRollouts = options.rollouts && overridesFile.isEmpty();
+    turns = Optional.ofNullable(takesRollouts ? options.turns : null);
+    if (options.turns != null && !takesRollouts) {
+      log.warn(
+          "This process will not restart itself, because it has overrides or takes no part in"
+              + " rollouts.");
+    }
 
     if (keys.size() > MAX_KEYS) {
       throw invalidOption(

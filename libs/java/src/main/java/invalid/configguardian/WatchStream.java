@@ -102,6 +102,9 @@ final class WatchStream {
       headers.put("X-Config-Rollouts", "1");
       headers.put("X-Config-Health", "1");
     }
+    if (session.settings.turns.isPresent()) {
+      headers.put("X-Config-Turns", "1");
+    }
     return headers;
   }
 
@@ -166,6 +169,7 @@ final class WatchStream {
     if (!sawHealth) {
       reporters.window().leave();
       session.acceptsUnreadKeys = false;
+      session.acceptsTurns = false;
     }
     reporters.rollouts().confirm(currentAtMs);
     reporters.window().confirm(currentAtMs);

@@ -61,6 +61,7 @@ final class WindowReporter {
   void handleEvent(String data) {
     Json event = Json.parse(data);
     session.acceptsUnreadKeys = event.get("acceptsUnreadKeys").isTrue();
+    session.acceptsTurns = event.get("acceptsTurns").isTrue();
     if (event.get("window").isNull()) {
       leave();
     } else {

@@ -9,6 +9,7 @@ import invalid.configguardian.testing.RecordingLogger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 
 /** Gives each test a fake node, a simulated clock and a log, and closes its clients. */
@@ -25,6 +26,10 @@ abstract class ConnectedTest {
   }
 
   Guardian connect() {
+    return connect(options -> {});
+  }
+
+  Guardian connect(Consumer<Options> configure) {
     Guardian client =
         Guardian.connect(
             options -> {
@@ -35,6 +40,7 @@ abstract class ConnectedTest {
                   .logger(logger)
                   .variables(name -> null);
               options.clock = clock;
+              configure.accept(options);
             });
     clients.add(client);
     return client;

@@ -3,6 +3,7 @@ package invalid.configguardian.spring;
 import invalid.configguardian.Guardian;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import org.apache.commons.logging.Log;
 import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.StringUtils;
 
 /**
@@ -34,7 +36,10 @@ final class ConnectionSettings {
           "cg.cert-key",
           "cg.overrides");
 
-  private static final List<String> OPTIONS = List.of("cg.cache-file", "cg.wait", "cg.rollouts");
+  private static final List<String> OPTIONS =
+      List.of("cg.cache-file", "cg.wait", "cg.rollouts", "cg.max-unavailable", "cg.unready-for");
+
+  private static final Duration DEFAULT_UNREADY_FOR = Duration.ofSeconds(10);
 
   private final Binder binder;
   private final boolean isOptional;
@@ -98,7 +103,22 @@ final class ConnectionSettings {
           binder.bind("cg.cache-file", String.class).map(Path::of).ifBound(options::cacheFile);
           binder.bind("cg.wait", Duration.class).ifBound(options::waitFor);
           binder.bind("cg.rollouts", Boolean.class).ifBound(options::rollouts);
+          if (values.containsKey("cg.max-unavailable")) {
+            options.restartInTurns(values.get("cg.max-unavailable"), unreadyFor());
+          }
         });
+  }
+
+  /** Spring's default unit would turn a plain 10 into milliseconds, and so drain nothing. */
+  private Duration unreadyFor() {
+    String text = values.get("cg.unready-for");
+    try {
+      return text == null
+          ? DEFAULT_UNREADY_FOR
+          : DurationStyle.detectAndParse(text, ChronoUnit.SECONDS);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalStateException("cg.unready-for must be a duration, such as 10s.", e);
+    }
   }
 
   private String variable(String name) {

@@ -1,6 +1,8 @@
 package invalid.configguardian.spring;
 
+import invalid.configguardian.Guardian;
 import java.util.Optional;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
@@ -39,7 +41,12 @@ final class GuardianApplicationListener
     } else if (event instanceof ApplicationFailedEvent && environment != null) {
       connection
           .or(() -> Connection.claimFrom(environment))
-          .ifPresent(claimed -> claimed.guardian().abort());
+          .ifPresent(claimed -> endFailedStart(claimed.guardian(), event.getSpringApplication()));
     }
+  }
+
+  private static void endFailedStart(Guardian guardian, SpringApplication application) {
+    guardian.integration().startFailed(RestartableContext.programOf(application));
+    guardian.abort();
   }
 }

@@ -26,6 +26,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
   private final BindingCollector collector;
   private final RefreshScopedBeans refreshScoped;
   private volatile ConfigUsage usage;
+  private volatile String program = "";
   private volatile boolean isReady;
   private volatile boolean isClosing;
 
@@ -60,11 +61,16 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
         followChanges();
       }
     } else if (event instanceof ApplicationReadyEvent ready) {
-      isReady |= ready.getApplicationContext() == context;
+      if (ready.getApplicationContext() == context) {
+        program = RestartableContext.programOf(ready.getSpringApplication());
+        isReady = true;
+      }
     } else if (event instanceof AvailabilityChangeEvent<?> change) {
       // Spring Boot sends this after the last listener of ApplicationReadyEvent has returned.
       if (isReady && change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
         connection.reads().setStartingThread(null);
+        RestartableContext service = new RestartableContext(context, program, () -> isClosing);
+        connection.guardian().integration().ready(service);
       }
     } else if (event instanceof ContextClosedEvent closed) {
       isClosing |= closed.getApplicationContext() == context;

@@ -3,6 +3,8 @@ package invalid.configguardian.spring;
 import static invalid.configguardian.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.boot.availability.ReadinessState.ACCEPTING_TRAFFIC;
+import static org.springframework.boot.availability.ReadinessState.REFUSING_TRAFFIC;
 
 import invalid.configguardian.Guardian;
 import invalid.configguardian.Integration.Use;
@@ -19,18 +21,22 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
+import org.springframework.util.ObjectUtils;
 
 @ExtendWith(OutputCaptureExtension.class)
 class StartupTest {
@@ -194,6 +200,45 @@ class StartupTest {
             assertThat(node.openConnectionCount()).isZero();
           });
       assertThat(node.reports("applied").toString()).doesNotContain("leaving");
+    }
+  }
+
+  private static String[] argumentsWithTurns(FakeNode node) {
+    return ObjectUtils.addObjectToArray(
+        ObjectUtils.addObjectToArray(argumentsFor(node), "--cg.max-unavailable=25%"),
+        "--cg.unready-for=1h");
+  }
+
+  @Test
+  void reportsAFailedStartToTheRestartTurns() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{\"db.port\": \"x\"}"))) {
+      assertThatThrownBy(
+              () -> TestApplication.application(Application.class).run(argumentsWithTurns(node)))
+          .isInstanceOf(RuntimeException.class);
+
+      assertThat(node.reports("turns/results"))
+          .singleElement()
+          .asString()
+          .contains("\"result\":\"failed\"", "\"kind\":\"start\"");
+    }
+  }
+
+  @Import({Application.class, ApplicationAvailabilityBean.class})
+  static class WithAvailability {}
+
+  @Test
+  void refusesTrafficDuringItsTurnUntilTheChangeIsUndone() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{\"retries\": 1}"));
+        ConfigurableApplicationContext context =
+            TestApplication.application(WithAvailability.class).run(argumentsWithTurns(node))) {
+      ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
+      node.respondToTurns("{\"status\":\"granted\",\"drain\":true}");
+
+      node.publish(Map.of("shop", "{\"retries\": 2}"));
+      eventually(() -> assertThat(availability.getReadinessState()).isEqualTo(REFUSING_TRAFFIC));
+
+      node.publish(Map.of("shop", "{\"retries\": 1}"));
+      eventually(() -> assertThat(availability.getReadinessState()).isEqualTo(ACCEPTING_TRAFFIC));
     }
   }
 

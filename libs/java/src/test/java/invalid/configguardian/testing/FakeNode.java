@@ -39,6 +39,8 @@ public final class FakeNode implements AutoCloseable {
   private long streamCount;
   private String rollouts = "[]";
   private String window = "null";
+  private boolean acceptsTurns = true;
+  private String turnResponse = "{\"status\":\"waiting\"}";
   private volatile boolean isSilent;
 
   /** Starts a node with the JSON text of each config. */
@@ -90,9 +92,18 @@ public final class FakeNode implements AutoCloseable {
     broadcast(healthEvent());
   }
 
-  /**
-   * Returns the bodies that were posted to {@code /v1/watch/ROUTE}: applied, health or counters.
-   */
+  /** Sets the body of the responses to requests for a turn. Null makes them fail. */
+  public synchronized void respondToTurns(String json) {
+    turnResponse = json;
+  }
+
+  /** Plays a cluster from before restart turns. */
+  public synchronized void refuseTurns() {
+    acceptsTurns = false;
+    broadcast(healthEvent());
+  }
+
+  /** Returns the bodies that were posted to {@code /v1/watch/ROUTE}, such as applied or turns. */
   public List<Json> reports(String route) {
     return reports.stream()
         .filter(report -> report.route().equals(route))
@@ -201,6 +212,15 @@ public final class FakeNode implements AutoCloseable {
         String resync = "id: " + index + "\nevent: resync\ndata: " + listing + "\n\n";
         writeEvents(socket, resync + healthEvent() + candidatesEvent());
       }
+      case "/v1/watch/turns" -> {
+        reports.add(new Report("turns", Json.parse(body)));
+        write(
+            socket,
+            turnResponse == null
+                ? "HTTP/1.1 503 Unavailable\r\nContent-Length: 0\r\n\r\n"
+                : "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s"
+                    .formatted(turnResponse.length(), turnResponse));
+      }
       default -> {
         reports.add(new Report(path.substring("/v1/watch/".length()), Json.parse(body)));
         write(socket, "HTTP/1.1 204 No Content\r\n\r\n");
@@ -213,7 +233,8 @@ public final class FakeNode implements AutoCloseable {
   }
 
   private String healthEvent() {
-    return "event: health\ndata: {\"acceptsUnreadKeys\":true,\"window\":" + window + "}\n\n";
+    return "event: health\ndata: {\"acceptsUnreadKeys\":true,\"acceptsTurns\":%b,\"window\":%s}\n\n"
+        .formatted(acceptsTurns, window);
   }
 
   private static String items(Map<String, String> jsonByKey) {

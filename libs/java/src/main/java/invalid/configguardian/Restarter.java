@@ -1,0 +1,203 @@
+package invalid.configguardian;
+
+import invalid.configguardian.Integration.Restartable;
+import invalid.configguardian.TurnRequests.Response;
+import invalid.configguardian.TurnRequests.Restart;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Ends the process when a change needs a restart and the nodes have granted a turn. Its supervisor
+ * then starts it again. One background thread runs the loop, from the time that the service is
+ * ready.
+ *
+ * <p>The next process may have no cache to start from, so in any doubt this one keeps running:
+ *
+ * <ul>
+ *   <li>It does not ask while a published value is rejected, because that would fail the start.
+ *   <li>It exits only if a node confirms the turn after the drain, for the latest values.
+ *   <li>Otherwise it takes traffic again, and keeps asking while the restart is needed.
+ * </ul>
+ */
+final class Restarter {
+  private static final long POLL_INTERVAL_MS = 200;
+
+  /** A node responds to a waiting client after 25 s. */
+  private static final long ASK_TIMEOUT_MS = 30_000;
+
+  /** The service takes no traffic during a confirmation, so it must not wait for another turn. */
+  private static final long CONFIRMATION_TIMEOUT_MS = 5000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Session session;
+  private final Store store;
+  private final Clock clock;
+  private final TurnSettings settings;
+  private final TurnRequests requests;
+  private final Restartable service;
+
+  /** The candidates that the process has started with, until they are published. */
+  private final Map<String, Values.Candidate> unpublishedCandidates;
+
+  private boolean hasReportedHealthy;
+  private boolean hasUnansweredAsk;
+  private long repeatSkipAtMs = NEVER;
+
+  /** The nodes may have granted a turn that this process has neither used nor returned. */
+  private volatile boolean mayHoldTurn;
+
+  Restarter(Session session, TurnSettings settings, Values startedWith, Restartable service) {
+    this.session = session;
+    this.store = session.store;
+    this.clock = session.clock;
+    this.settings = settings;
+    this.service = service;
+    requests = new TurnRequests(session, settings, service.program(), startedWith);
+    unpublishedCandidates = new HashMap<>(startedWith.candidates());
+  }
+
+  void run() throws InterruptedException {
+    Backoff backoff = new Backoff(clock);
+    while (!session.background.isStopped()) {
+      try {
+        if (step()) {
+          return;
+        }
+        backoff.reset();
+        clock.sleep(POLL_INTERVAL_MS);
+      } catch (NodeException e) {
+        warnUnlessStopped("Cannot take part in restart turns, and will retry. " + e.getMessage());
+        clock.sleep(backoff.nextDelayMs());
+      } catch (RuntimeException e) {
+        warnUnlessStopped("Cannot restart, and will retry. The service threw " + Log.describe(e));
+        clock.sleep(backoff.nextDelayMs());
+      }
+    }
+  }
+
+  /** A process that something else shuts down may not come back, so others must not wait for it. */
+  void returnUnusedTurn() {
+    try {
+      if (mayHoldTurn) {
+        requests.reportSkipped();
+      }
+    } catch (NodeException e) {
+      session.log.warn("Cannot return the turn to restart. " + e.getMessage());
+    }
+  }
+
+  /** Returns whether the process is exiting. */
+  private boolean step() throws NodeException, InterruptedException {
+    if (!session.acceptsTurns) {
+      session.log.warnOnce(
+          "older-cluster",
+          "The cluster is too old for restart turns, so this process will not restart itself."
+              + " Upgrade the nodes, or restart it by hand after a change.");
+      return false;
+    }
+    if (!hasReportedHealthy) {
+      requests.reportHealthy();
+      hasReportedHealthy = true;
+    }
+    Optional<Restart> restart = findRestart();
+    if (restart.isEmpty()) {
+      skipTurn();
+      return false;
+    }
+    if (!isCurrent(restart.get())) {
+      return false;
+    }
+    Response response = ask(restart.get(), ASK_TIMEOUT_MS);
+    // The values may have changed during the wait.
+    boolean isStillNeeded = findRestart().filter(restart.get()::hasSameEffectAs).isPresent();
+    return response != Response.WAIT && isStillNeeded && useTurn(restart.get(), response);
+  }
+
+  private Optional<Restart> findRestart() {
+    Values values = store.dispatcher.delivered();
+    unpublishedCandidates
+        .entrySet()
+        .removeIf(entry -> entry.getValue().text().equals(values.publishedText(entry.getKey())));
+    List<String> keys = session.settledUnreadKeys();
+    if (keys.isEmpty() || !store.applied.describeFailures().isEmpty()) {
+      return Optional.empty();
+    }
+    boolean dropsCandidate = keys.stream().anyMatch(key -> runsWithWithdrawnCandidate(key, values));
+    return Optional.of(new Restart(keys, values, dropsCandidate));
+  }
+
+  private boolean runsWithWithdrawnCandidate(String key, Values values) {
+    Values.Candidate candidate = unpublishedCandidates.get(key);
+    return candidate != null && !candidate.equals(values.candidates().get(key));
+  }
+
+  /** Returns false while the service has not yet accepted or rejected the latest change. */
+  private boolean isCurrent(Restart restart) {
+    return restart.values().texts().equals(store.values().texts());
+  }
+
+  private Response ask(Restart restart, long timeoutMs) throws NodeException {
+    mayHoldTurn = true;
+    repeatSkipAtMs = NEVER;
+    try {
+      return requests.ask(restart, timeoutMs);
+    } catch (NodeException e) {
+      hasUnansweredAsk = true;
+      throw e;
+    }
+  }
+
+  private void skipTurn() throws NodeException {
+    if (mayHoldTurn || clock.nowMs() >= repeatSkipAtMs) {
+      requests.reportSkipped();
+      // A node may still grant a request whose response was lost.
+      repeatSkipAtMs = hasUnansweredAsk ? clock.nowMs() + ASK_TIMEOUT_MS : NEVER;
+      hasUnansweredAsk = false;
+      mayHoldTurn = false;
+    }
+  }
+
+  private boolean useTurn(Restart restart, Response response)
+      throws NodeException, InterruptedException {
+    boolean isExiting = false;
+    session.meter.ignoreProbesUntil(NEVER);
+    try {
+      service.refuseTraffic(restart.keys());
+      drain(response == Response.DRAIN_AND_RESTART ? settings.unreadyFor().toMillis() : 0);
+      if (confirmTurn()) {
+        mayHoldTurn = false;
+        service.exit();
+        isExiting = true;
+      }
+      return isExiting;
+    } finally {
+      if (!isExiting && !session.background.isStopped()) {
+        session.meter.resumeCountingProbes();
+        service.acceptTraffic();
+      }
+    }
+  }
+
+  private void drain(long durationMs) throws InterruptedException {
+    long startedAtMs = clock.nowMs();
+    while (clock.nowMs() - startedAtMs < durationMs && findRestart().isPresent()) {
+      clock.sleep(POLL_INTERVAL_MS);
+    }
+  }
+
+  private boolean confirmTurn() throws NodeException {
+    Optional<Restart> restart = findRestart();
+    return restart.isPresent()
+        && ask(restart.get(), CONFIRMATION_TIMEOUT_MS) != Response.WAIT
+        && isCurrent(restart.get());
+  }
+
+  private void warnUnlessStopped(String message) {
+    if (!session.background.isStopped()) {
+      session.log.warnOnce("restarter", message);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package invalid.configguardian;
+
+import invalid.configguardian.internal.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Asks the nodes for a turn to restart, and reports the results of restarts. */
+final class TurnRequests {
+  private static final long RESULT_TIMEOUT_MS = 3000;
+
+  /** A node's response to a request for a turn. */
+  enum Response {
+    WAIT,
+    DRAIN_AND_RESTART,
+    RESTART_IMMEDIATELY
+  }
+
+  /**
+   * A restart that would change the service's values.
+   *
+   * @param keys the configs that wait for it
+   * @param values the values that the next process would start with
+   */
+  record Restart(List<String> keys, Values values, boolean dropsCandidate) {
+    boolean hasSameEffectAs(Restart other) {
+      return keys.equals(other.keys)
+          && keys.stream()
+              .allMatch(key -> Objects.equals(values.text(key), other.values.text(key)));
+    }
+  }
+
+  private final Session session;
+  private final TurnSettings settings;
+  private final String command;
+  private final Values startedWith;
+
+  /** Each failure moves the next request to another node. */
+  private final AtomicInteger failureCount = new AtomicInteger();
+
+  TurnRequests(Session session, TurnSettings settings, String program, Values startedWith) {
+    this.session = session;
+    this.settings = settings;
+    this.command = Sha256.hex(program);
+    this.startedWith = startedWith;
+  }
+
+  Response ask(Restart restart, long timeoutMs) throws NodeException {
+    Map<String, Object> request = describe(restart.values());
+    request.put("keys", restart.keys());
+    request.put("maxUnavailable", settings.maxUnavailable());
+    request.put("exits", true);
+    if (restart.dropsCandidate()) {
+      request.put("dropsCandidate", true);
+    }
+    Json.Obj response =
+        onNextNode(
+            node -> session.nodes.postForObject(node, "/v1/watch/turns", request, timeoutMs));
+    if (!response.get("status").equals(Json.from("granted"))) {
+      return Response.WAIT;
+    }
+    boolean skipsDrain = response.get("drain").equals(Json.from(false));
+    return skipsDrain ? Response.RESTART_IMMEDIATELY : Response.DRAIN_AND_RESTART;
+  }
+
+  void reportHealthy() throws NodeException {
+    report(Map.of("result", "healthy"));
+  }
+
+  void reportFailedStart() throws NodeException {
+    report(Map.of("result", "failed", "failure", Map.of("kind", "start")));
+  }
+
+  void reportSkipped() throws NodeException {
+    report(Map.of("result", "skipped"));
+  }
+
+  private void report(Map<String, Object> result) throws NodeException {
+    Map<String, Object> report = describe(startedWith);
+    report.putAll(result);
+    report.put("serviceUptimeMs", session.uptimeMs());
+    onNextNode(
+        node -> {
+          session.nodes.post(node, "/v1/watch/turns/results", report, RESULT_TIMEOUT_MS);
+          return node;
+        });
+  }
+
+  private interface Request<T> {
+    T sendTo(String node) throws NodeException;
+  }
+
+  private <T> T onNextNode(Request<T> request) throws NodeException {
+    List<String> urls = session.nodes.startingAt(session.nodes.current());
+    try {
+      return request.sendTo(urls.get(failureCount.get() % urls.size()));
+    } catch (NodeException e) {
+      failureCount.incrementAndGet();
+      throw e;
+    }
+  }
+
+  private Map<String, Object> describe(Values values) {
+    Map<String, Object> report = session.identity.newReport();
+    report.put("command", command);
+    report.put("index", values.published().index());
+    List<Map<String, Object>> candidates =
+        new TreeMap<>(values.candidates())
+            .entrySet().stream()
+                .map(entry -> describeCandidate(entry.getKey(), entry.getValue().trial()))
+                .toList();
+    Session.putUnlessEmpty(report, "candidates", candidates);
+    return report;
+  }
+
+  private static Map<String, Object> describeCandidate(String key, Trial trial) {
+    return Map.of("key", key, "rollout", trial.rolloutId, "attempt", trial.attempt);
+  }
+}
