@@ -330,6 +330,26 @@ func TestTransportCountsTimeoutsButNotHedgedCalls(t *testing.T) {
 	}
 }
 
+func TestTransportCountsATimeoutAfterTheHeaders(t *testing.T) {
+	for cause, want := range map[string]signals.Count{"timed out": {All: 1, Bad: 1}, "enough": {All: 1}} {
+		t.Run(cause, func(t *testing.T) {
+			c, _, counts := measuredClient(t)
+			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				w.(http.Flusher).Flush()
+				<-r.Context().Done()
+			}))
+			defer server.Close()
+			ctx, cancel := context.WithCancelCause(t.Context())
+			client := &http.Client{Transport: c.Transport(nil)}
+			response := must(client.Do(must(http.NewRequestWithContext(ctx, "GET", server.URL, nil))))
+			cancel(errors.New(cause))
+			_, _ = io.ReadAll(response.Body)
+			response.Body.Close()
+			expectEqual(t, counts().Calls, want)
+		})
+	}
+}
+
 type roundTripFunc func(*http.Request) (*http.Response, error)
 
 func (f roundTripFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }

@@ -7,6 +7,7 @@ import type { ServerHttp2Stream } from 'node:http2';
 import { connect as connectSocket } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { finished } from 'node:stream/promises';
+import { eventually } from '../../../test/support/common/eventually';
 import { itUnless } from '../../../test/support/runner/skip-reasons';
 import { NodeRequests } from '../src/http/node-requests';
 import { ProcessSignals } from '../src/signals/process-signals';
@@ -309,14 +310,28 @@ describe.each([
     expect(signals.read().calls).toEqual({ all: 1, bad: 1 });
   });
 
-  it('count once if an error follows the headers', async () => {
+  it('fail if an error follows the headers', async () => {
     const called = call(url);
     const response = await nextResponse();
     response.write('part');
     const readBody = await called;
     response.socket?.resetAndDestroy();
     await readBody().catch(ignore);
-    expect(signals.read().calls).toEqual({ all: 1, bad: 0 });
+    expect(signals.read().calls).toEqual({ all: 1, bad: 1 });
+  });
+
+  it.each<[string, number, unknown]>([
+    ['no reason', 0, undefined],
+    ['a TimeoutError', 1, new DOMException('ended', 'TimeoutError')],
+  ])('whose body is aborted with %s count as %i failures', async (_, bad, reason) => {
+    const controller = new AbortController();
+    const called = call(url, controller.signal);
+    (await nextResponse()).write('part');
+    const body = (await called)().catch(ignore);
+    clock.advance(5_000);
+    controller.abort(reason);
+    await body;
+    expect(signals.read().calls).toEqual({ all: 1, bad });
   });
 
   it.each([
@@ -345,6 +360,27 @@ describe.each([
     controller.abort(reason);
     await called;
     expect(signals.read().calls).toEqual({ all: failures, bad: failures });
+  });
+});
+
+describe('outgoing calls with node:http', () => {
+  it('fail if the service gives up on a silent body', async () => {
+    const request = get(url).on('error', ignore);
+    (await nextResponse()).write('part');
+    await once(request, 'response');
+    await once(
+      request.setTimeout(1, () => request.destroy()),
+      'close',
+    );
+    expect(signals.read().calls).toEqual({ all: 1, bad: 1 });
+  });
+
+  it('count even if the service never reads the body', async () => {
+    const request = get(url, { agent: false }, ignore);
+    (await nextResponse()).end('whole');
+    await eventually(() => signals.read().calls?.all === 1);
+    request.destroy();
+    expect(signals.read().calls).toEqual({ all: 1, bad: 0 });
   });
 });
 

@@ -1,4 +1,4 @@
-import type { ClientRequest } from 'node:http';
+import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { Clock } from '../common/clock';
 import { userAgentPrefix } from '../http/node-requests';
 import type { Subscribers } from './channels';
@@ -8,7 +8,7 @@ import { Tally } from './tally';
 
 interface ResponseMessage<Request> {
   readonly request: Request;
-  readonly response: { readonly statusCode: number };
+  readonly response: { readonly statusCode?: number | undefined };
 }
 
 interface ErrorMessage<Request> {
@@ -24,8 +24,10 @@ const timeoutPattern = /time(d )?out/i;
 /** Counts the requests that this process sends with `node:http`, `node:https` and `fetch`. */
 export class OutgoingCalls {
   readonly #calls = new Tally();
-  /** Only a request's first result counts, although an error can follow the response headers or another error. */
+  /** Only a request's first result counts, although an error can follow a failed status or another error. */
   readonly #settledRequests = new WeakSet<object>();
+  /** These requests have a good status. They count when their body ends, because it can still time out. */
+  readonly #answeredRequests = new WeakSet<object>();
   readonly #startTimes = new WeakMap<object, number>();
 
   /** The listeners for `node:diagnostics_channel`, by channel name. Undici is the library behind `fetch`. */
@@ -33,14 +35,17 @@ export class OutgoingCalls {
     // Node 20 has only the second channel, which misses a request whose body is still being written.
     'http.client.request.created': ({ request }: { request: ClientRequest }) => this.#onStart(request),
     'http.client.request.start': ({ request }: { request: ClientRequest }) => this.#onStart(request),
-    'http.client.response.finish': (message: ResponseMessage<ClientRequest>) => {
-      if (isServiceCall(message.request)) this.#onResponse(message);
+    'http.client.response.finish': (message: { request: ClientRequest; response: IncomingMessage }) => {
+      if (!isServiceCall(message.request)) return;
+      this.#onResponse(message);
+      this.#followBody(message.request, message.response);
     },
     'http.client.request.error': (message: ErrorMessage<ClientRequest>) => {
       if (isServiceCall(message.request)) this.#onError(message, isHttpAbort(message));
     },
     'undici:request:create': ({ request }: { request: object }) => this.#onStart(request),
     'undici:request:headers': (message: ResponseMessage<object>) => this.#onResponse(message),
+    'undici:request:trailers': ({ request }: { request: object }) => this.#onBodyEnd(request),
     'undici:request:error': (message: ErrorMessage<object>) => this.#onError(message, isFetchAbort(message)),
   };
 
@@ -54,9 +59,25 @@ export class OutgoingCalls {
     if (!this.#startTimes.has(request)) this.#startTimes.set(request, this.clock.now());
   }
 
-  #onResponse({ request, response: { statusCode } }: ResponseMessage<object>): void {
+  #onResponse({ request, response: { statusCode = 0 } }: ResponseMessage<object>): void {
     const isInformational = statusCode < 200;
-    if (!isInformational) this.#countOnce(request, isFailedCall(statusCode));
+    if (isInformational) return;
+    if (isFailedCall(statusCode)) this.#countOnce(request, true);
+    else this.#answeredRequests.add(request);
+  }
+
+  /** `node:http` has no channel for the end of a body. These listeners do not consume it. */
+  #followBody(request: ClientRequest, response: IncomingMessage): void {
+    if (!this.#answeredRequests.has(request)) return;
+    // A response that the service never reads is never closed.
+    setImmediate(() => response.complete && this.#onBodyEnd(request));
+    response.once('close', () => this.#onBodyEnd(request));
+    // The event only reports silence. It is a timeout if one of the service's listeners then gives up.
+    request.once('timeout', () => process.nextTick(() => request.socket?.destroyed && this.#countOnce(request, true)));
+  }
+
+  #onBodyEnd(request: object): void {
+    if (this.#answeredRequests.has(request)) this.#countOnce(request, false);
   }
 
   /** A call that the service cancels is not counted, but a timeout is a failure. */
@@ -64,8 +85,10 @@ export class OutgoingCalls {
     const now = this.clock.now();
     const waitedMs = now - (this.#startTimes.get(request) ?? now);
     const namesTimeout = [error, error?.cause].some((reason) => timeoutPattern.test(String(reason)));
-    const isCanceled = isAbort && !namesTimeout && waitedMs < minTimeoutMs;
-    if (isCanceled) this.#settledRequests.add(request);
+    const isDeliberate = isAbort && !namesTimeout;
+    // A service may stop reading a download or a stream at any time.
+    if (isDeliberate && this.#answeredRequests.has(request)) this.#countOnce(request, false);
+    else if (isDeliberate && waitedMs < minTimeoutMs) this.#settledRequests.add(request);
     else this.#countOnce(request, true);
   }
 

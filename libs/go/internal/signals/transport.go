@@ -2,8 +2,10 @@ package signals
 
 import (
 	"context"
+	"io"
 	"net/http"
 	"regexp"
+	"sync"
 	"time"
 )
 
@@ -29,10 +31,51 @@ func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err != nil && isCanceled(r.Context()) && m.clock.Now()-startedAt < minTimeout {
 		return response, err
 	}
+	hasFailed := err != nil || response == nil || isFailedCall(response.StatusCode)
+	if hasFailed || !awaitsBody(response) {
+		m.countCall(hasFailed)
+	} else {
+		response.Body = &countedBody{ReadCloser: response.Body, meter: m, ctx: r.Context()}
+	}
+	return response, err
+}
+
+func (m *Meter) countCall(hasFailed bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.totals.calls.add(err != nil || response == nil || isFailedCall(response.StatusCode))
-	return response, err
+	m.totals.calls.add(hasFailed)
+}
+
+// awaitsBody excludes an upgraded connection, whose body must stay writable.
+func awaitsBody(response *http.Response) bool {
+	_, isConnection := response.Body.(io.Writer)
+	return response.Body != nil && response.Body != http.NoBody && !isConnection
+}
+
+// countedBody counts a call when its body ends, because a call can still time out after its headers.
+type countedBody struct {
+	io.ReadCloser
+	meter *Meter
+	ctx   context.Context
+	once  sync.Once
+}
+
+func (b *countedBody) Read(p []byte) (int, error) {
+	n, err := b.ReadCloser.Read(p)
+	if err != nil {
+		// A service may stop reading a download or a stream at any time.
+		b.count(err != io.EOF && !isCanceled(b.ctx))
+	}
+	return n, err
+}
+
+func (b *countedBody) Close() error {
+	b.count(false)
+	return b.ReadCloser.Close()
+}
+
+func (b *countedBody) count(hasFailed bool) {
+	b.once.Do(func() { b.meter.countCall(hasFailed) })
 }
 
 // CloseIdleConnections keeps the method of that name working on an http.Client.

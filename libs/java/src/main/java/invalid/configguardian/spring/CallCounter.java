@@ -35,11 +35,20 @@ record CallCounter(Guardian guardian) implements ObservationHandler<Observation.
     }
     String text = status.getValue();
     if (text.length() == 3 && text.chars().allMatch(Character::isDigit)) {
-      call.end(Integer.parseInt(text));
+      end(call, Integer.parseInt(text), context.getError() != null);
     } else if (context.getError() != null) {
       call.fail();
     } else {
       call.cancel();
+    }
+  }
+
+  /** Clients throw for a status from 400 on. With a lower one, the body has failed or timed out. */
+  private static void end(OutgoingCall call, int status, boolean hasThrown) {
+    if (hasThrown && status < 400) {
+      call.fail();
+    } else {
+      call.end(status);
     }
   }
 }

@@ -15,20 +15,28 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.HttpHandler;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.mock.http.client.MockClientHttpRequest;
+import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.http.server.reactive.MockServerHttpResponse;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.test.web.client.MockRestServiceServer;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestTemplate;
 import reactor.core.publisher.Mono;
@@ -41,7 +49,7 @@ class CountingTest {
   @BeforeEach
   void connect() {
     guardian = Guardian.connect(it -> it.urls(node.url()).apiKey(FakeNode.API_KEY).app("shop"));
-    counter = new RequestCounter(guardian, new MockEnvironment());
+    counter = new RequestCounter(guardian, new MockEnvironment(), List::of);
     node.offer(Map.of("shop", "{\"a\": 1}"));
     eventually(() -> assertThat(node.reports("health")).isNotEmpty());
   }
@@ -143,5 +151,86 @@ class CountingTest {
     }
 
     assertCounts("calls", 3, 2);
+  }
+
+  @Test
+  void countsACallThatTimesOutAfterItsHeadersAsFailed() {
+    ObservationRegistry registry = ObservationRegistry.create();
+    registry.observationConfig().observationHandler(new CallCounter(guardian));
+    InputStream silentBody =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            throw new SocketTimeoutException();
+          }
+
+          @Override
+          public int read(byte[] target, int offset, int length) throws IOException {
+            return read();
+          }
+        };
+    RestTemplate template =
+        new RestTemplate(
+            (uri, method) -> {
+              MockClientHttpRequest request = new MockClientHttpRequest(method, uri);
+              request.setResponse(new MockClientHttpResponse(silentBody, HttpStatus.OK));
+              return request;
+            });
+    template.setObservationRegistry(registry);
+
+    assertThatThrownBy(() -> template.getForObject("/orders", String.class))
+        .isInstanceOf(RestClientException.class);
+    assertThatThrownBy(() -> RestClient.create(template).get().retrieve().body(String.class))
+        .isInstanceOf(RestClientException.class);
+
+    assertCounts("calls", 2, 2);
+  }
+
+  @Test
+  void recognizesActuatorWithoutABasePath() throws Exception {
+    MockEnvironment environment =
+        new MockEnvironment()
+            .withProperty("management.endpoints.web.base-path", "/")
+            .withProperty("management.endpoints.web.path-mapping.health", "status");
+    counter = new RequestCounter(guardian, environment, () -> List.of("/metrics", "/status"));
+    for (String path : List.of("/metrics", "/metrics/jvm", "/status/readiness", "/readyz")) {
+      serve(path, (request, response) -> {});
+    }
+    serve("/orders", (request, response) -> ((HttpServletResponse) response).sendError(500));
+
+    assertCounts("responses", 1, 1);
+  }
+
+  static class Jobs {
+    @Async
+    void handOver() {}
+
+    void work() {}
+  }
+
+  @Test
+  void doesNotCountAScheduledMethodThatOnlyHandsItsWorkOver() throws Exception {
+    ScheduledTaskCounter tasks = new ScheduledTaskCounter(guardian);
+    for (String method : List.of("handOver", "work")) {
+      var run =
+          new ScheduledTaskObservationContext(new Jobs(), Jobs.class.getDeclaredMethod(method));
+      tasks.onStart(run);
+      tasks.onStop(run);
+    }
+
+    Json expected = Json.parse("{\"Jobs.work\": {\"all\": 1, \"bad\": 0}}");
+    eventually(() -> assertThat(reported("counters", "since", "outcomes")).isEqualTo(expected));
+  }
+
+  @ImportAutoConfiguration(GuardianAutoConfiguration.class)
+  static class Application {}
+
+  @Test
+  void omitsACounterThatIsTurnedOff() {
+    try (TestApplication app =
+        TestApplication.start(Application.class, "{}", "--cg.count.calls=false")) {
+      assertThat(app.context().getBeansOfType(CallCounter.class)).isEmpty();
+      assertThat(app.context().getBeansOfType(ScheduledTaskCounter.class)).hasSize(1);
+    }
   }
 }
