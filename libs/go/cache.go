@@ -102,6 +102,10 @@ func (c *Client) saveCache() error {
 	if path == "" || s.source != SourceLive || s.scope != key.scope || len(s.unavailable) > 0 {
 		return nil
 	}
+	// A value that a binding rejects would fail the next start.
+	if slices.ContainsFunc(s.bindings, func(b binding) bool { return b.published.err != nil }) {
+		return nil
+	}
 	err := replaceFile(path, c.encodeCache(s, key))
 	if err != nil && !c.cache.isFailing {
 		c.warn("Cannot write the cache file", "file", path, "error", err)

@@ -48,6 +48,9 @@ class CacheFile:
             # The next start would mistake defaults or a partial state for the project's values.
             if published.project != self._api_key.project or published.unavailable or published.source != "live":
                 return
+            # A value that a binding rejects would fail the next start.
+            if "parse" in self._store.failures.copy().values():
+                return
             try:
                 self._replace_file(self._serialize(published))
                 self._is_failing = False

@@ -1,7 +1,18 @@
 import { createHash } from 'node:crypto';
 import { existsSync, linkSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import type { Options } from '../protocol';
-import { advanceUntil, connectDuringOutage, crashDriver, now, pathOf, sdk, startNode, writeFile } from '../scenario';
+import {
+  advanceUntil,
+  passSeconds,
+  reported,
+  connectDuringOutage,
+  crashDriver,
+  now,
+  pathOf,
+  sdk,
+  startNode,
+  writeFile,
+} from '../scenario';
 
 type ScriptedNode = Awaited<ReturnType<typeof startNode>>;
 
@@ -125,6 +136,29 @@ it('is replaced atomically after a change', async () => {
   node.change({ app: 'second' });
   await advanceUntil(() => contains(cacheFile, 'second'));
   expect(contains(pathOf('open-in-a-reader'), 'first')).toBe(true);
+});
+
+it('keeps its content while a published value cannot be parsed', async () => {
+  const node = await startNode({ app: 'first' });
+  node.offerWindow(null);
+  const cacheFile = pathOf('cache');
+  await sdk.connect({ cacheFile });
+  await sdk.bind('app');
+  await advanceUntil(() => contains(cacheFile, 'first'));
+  const publishInvalidValue = async (): Promise<void> => {
+    node.change({ app: 'invalid' });
+    await reported(node, 'applied', { failures: [{ key: 'app', kind: 'parse' }], index: node.index });
+  };
+
+  await publishInvalidValue();
+  await passSeconds(node, 3);
+  expect(contains(cacheFile, 'first')).toBe(true);
+  node.change({ app: 'second' });
+  await advanceUntil(() => contains(cacheFile, 'second'));
+
+  await publishInvalidValue();
+  await sdk.close();
+  expect(contains(cacheFile, 'second')).toBe(true);
 });
 
 // An SDK need not replay the changes that were made while the service was down.

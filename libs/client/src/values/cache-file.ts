@@ -158,6 +158,8 @@ export class CacheFile {
     if (values.project !== project) return undefined;
     // The next start would mistake a partial state for a complete one.
     if (values.unavailable.length > 0) return undefined;
+    // A value that the service cannot parse would fail the next start.
+    if (values.failures.hasInvalidValue) return undefined;
     const items = [...values.configs].map(
       ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
     );

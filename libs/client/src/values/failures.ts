@@ -20,6 +20,11 @@ export class Failures {
     return Array.from(kinds, ([key, kind]) => ({ key, kind })).slice(-maxReportedFailures);
   }
 
+  /** True while this process cannot parse a published value. The agent keeps its service's last valid files itself. */
+  get hasInvalidValue(): boolean {
+    return [...this.#own.values()].includes('parse');
+  }
+
   onChange(callback: () => void): void {
     this.#onChange = callback;
   }

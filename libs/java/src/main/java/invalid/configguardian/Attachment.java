@@ -58,6 +58,7 @@ final class Attachment {
         .candidates()
         .keySet()
         .forEach(key -> putOrRemove(lastGood, key, values.publishedText(key)));
+    store.setAcceptedTexts(lastGood);
   }
 
   void update(Values next) {
@@ -72,6 +73,7 @@ final class Attachment {
       applyChange(changedKeys);
     }
     recordGoodTexts();
+    store.setAcceptedTexts(lastGood);
     store.applied.setHandlerFailures(findFailures());
     readUses();
   }

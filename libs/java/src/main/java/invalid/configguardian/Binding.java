@@ -132,6 +132,10 @@ final class Binding<T> implements Live<T> {
     return Optional.of(new Change(key, isValid, calls));
   }
 
+  boolean isPublishedValueValid() {
+    return published.value() != null;
+  }
+
   Reading toReading(Values values, long generation) {
     return new Reading(current.value(), values.text(key), values.trial(key), generation);
   }

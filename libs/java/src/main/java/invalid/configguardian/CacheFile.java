@@ -84,13 +84,15 @@ final class CacheFile {
 
   /** Returns false after a failure, which it logs. */
   synchronized boolean save() {
-    Published published = session.store.published();
-    Optional<Edition> edition = editionOf(published);
+    // A rejected value would fail the next start. The whole file stays as it is, because its index
+    // would otherwise claim a change that it lacks.
+    Optional<Published> published = session.store.publishedIfAccepted();
+    Optional<Edition> edition = published.flatMap(this::editionOf);
     if (edition.isEmpty()) {
       return true;
     }
     try {
-      replaceFile(encode(published, edition.get().key()));
+      replaceFile(encode(published.get(), edition.get().key()));
       saved = edition;
       isFailing = false;
       removeLeftovers();

@@ -63,7 +63,7 @@ final class Dispatcher {
     boolean hasNewConfigs = values.published().revision() != earlier.published().revision();
     Runnable task =
         () -> {
-          if (hasCalls || (attached.isPresent() && hasNewConfigs)) {
+          if (hasCalls) {
             beforeListeners.run();
           }
           attached.ifPresent(handler -> handler.update(values));

@@ -45,6 +45,9 @@ public sealed class Guardian permits TestGuardian {
     Log log = new Log(options.logger);
     Settings settings = new Settings(options, log);
     Store store = new Store(settings.defaults, settings.overrides, options.clock, log);
+    if (options.cachesAfterAttach) {
+      store.setAcceptedTexts(Map.of());
+    }
     Meter meter = new Meter(options.clock, log);
     if (settings.urls.isEmpty()) {
       log.warn("Started with the defaults, because no URL is set. Set CG_URL to load the configs.");

@@ -26,6 +26,7 @@ public final class Options {
   Duration waitFor = Duration.ofSeconds(5);
   Path overridesFile;
   boolean rollouts = true;
+  boolean cachesAfterAttach;
   TurnSettings turns;
   Path caFile;
   Path certFile;
@@ -85,6 +86,15 @@ public final class Options {
   /** Stores the values in a file, so that the service can start while no node is reachable. */
   public Options cacheFile(Path cacheFile) {
     this.cacheFile = cacheFile;
+    return this;
+  }
+
+  /**
+   * Leaves the cache file alone until a framework has {@linkplain Integration#attach attached} its
+   * handler, so that values that fail the start do not replace good ones.
+   */
+  public Options cacheAfterAttach() {
+    this.cachesAfterAttach = true;
     return this;
   }
 

@@ -30,7 +30,11 @@ final class Store {
     /** One for each binding. */
     final Reading[] readings;
 
+    /** This is false while a binding rejects its published value. */
+    final boolean arePublishedValuesValid;
+
     State(Values values, long generation, List<Binding<?>> bindings) {
+      this.arePublishedValuesValid = bindings.stream().allMatch(Binding::isPublishedValueValid);
       this.values = values;
       this.generation = generation;
       this.readings =
@@ -50,6 +54,9 @@ final class Store {
   private final Log log;
   private volatile State state;
   private volatile boolean isClosed;
+
+  /** The last published texts that a handler has accepted. It is empty without a handler. */
+  private volatile Optional<Map<String, String>> acceptedTexts = Optional.empty();
 
   private final ReentrantLock updateLock = new ReentrantLock();
   private final List<Binding<?>> bindings = new CopyOnWriteArrayList<>();
@@ -75,6 +82,20 @@ final class Store {
 
   Published published() {
     return state.values.published();
+  }
+
+  /** Returns the published configs, unless the service has rejected one or has yet to try it. */
+  Optional<Published> publishedIfAccepted() {
+    State current = state;
+    boolean isAcceptedByHandler =
+        acceptedTexts.map(texts -> texts.equals(current.values.publishedTexts())).orElse(true);
+    return current.arePublishedValuesValid && isAcceptedByHandler
+        ? Optional.of(current.values.published())
+        : Optional.empty();
+  }
+
+  void setAcceptedTexts(Map<String, String> texts) {
+    acceptedTexts = Optional.of(Map.copyOf(texts));
   }
 
   Status status() {

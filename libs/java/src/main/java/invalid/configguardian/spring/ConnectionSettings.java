@@ -100,6 +100,7 @@ final class ConnectionSettings {
     return Guardian.connect(
         options -> {
           options.variables(this::variable).optional(isOptional).logger(new CommonsLogger(log));
+          options.cacheAfterAttach();
           binder.bind("cg.cache-file", String.class).map(Path::of).ifBound(options::cacheFile);
           binder.bind("cg.wait", Duration.class).ifBound(options::waitFor);
           binder.bind("cg.rollouts", Boolean.class).ifBound(options::rollouts);

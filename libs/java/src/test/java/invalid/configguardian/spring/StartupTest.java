@@ -10,15 +10,18 @@ import invalid.configguardian.Guardian;
 import invalid.configguardian.Integration.Use;
 import invalid.configguardian.Live;
 import invalid.configguardian.testing.FakeNode;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -200,6 +203,29 @@ class StartupTest {
             assertThat(node.openConnectionCount()).isZero();
           });
       assertThat(node.reports("applied").toString()).doesNotContain("leaving");
+    }
+  }
+
+  @Test
+  void keepsARejectedValueOutOfTheCacheFileEvenAfterAFailedStart(@TempDir Path folder) {
+    SpringApplication application = TestApplication.application(Application.class);
+    String[] arguments;
+    try (FakeNode node = new FakeNode(Map.of("shop", "{\"db.port\": 1}"))) {
+      String[] connected =
+          ObjectUtils.addObjectToArray(argumentsFor(node), "--cg.cache-file=" + folder + "/cache");
+      arguments = ObjectUtils.addObjectToArray(connected, "--cg.wait=1ms");
+      ConfigurableApplicationContext running = application.run(connected);
+      node.publish(Map.of("shop", "{\"db.port\": 2}"));
+      eventually(() -> assertThat(folder.resolve("cache")).exists().content().contains("port\":2"));
+
+      node.publish(Map.of("shop", "{\"db.port\": \"x\"}"));
+      eventually(() -> assertThat(node.lastReport("applied").toString()).contains("failures"));
+      running.close();
+      assertThatThrownBy(() -> application.run(connected)).hasStackTraceContaining("db.port");
+    }
+
+    try (ConfigurableApplicationContext context = application.run(arguments)) {
+      assertThat(context.getBean(Application.class).database.get().port()).isEqualTo(2);
     }
   }
 
