@@ -32,6 +32,7 @@ final class Connection {
   private final Background background;
   private final Reporters reporters;
   private final Optional<CacheFile> cache;
+  private final RestrictedHeaders restrictedHeaders = new RestrictedHeaders();
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile Optional<Restarter> restarter = Optional.empty();
@@ -109,6 +110,7 @@ final class Connection {
           reporters.applied().checkUnreadKeys();
           reporters.rollouts().tick();
           cache.ifPresent(CacheFile::tick);
+          restrictedHeaders.warnIfChanged(session.log);
         });
     // The startup begins now, because the service cannot read while the client waits for a node.
     startupTimer = clock.schedule(STARTUP_MS, store::endStartup);

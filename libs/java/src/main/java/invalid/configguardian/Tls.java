@@ -60,10 +60,11 @@ record Tls(Optional<String> ca, Optional<String> certificate, Optional<String> k
     return context;
   }
 
+  boolean isEmpty() {
+    return ca.isEmpty() && certificate.isEmpty();
+  }
+
   SSLContext toContext() throws GeneralSecurityException, IOException {
-    if (ca.isEmpty() && certificate.isEmpty()) {
-      return SSLContext.getDefault();
-    }
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(
         certificate.isEmpty() ? null : keyManagers(), ca.isEmpty() ? null : trustManagers(), null);

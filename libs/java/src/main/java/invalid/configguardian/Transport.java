@@ -17,13 +17,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 
 /** Sends HTTP requests through a node's proxy, with the current TLS files. */
 final class Transport {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   /** The settings of an HTTP client. {@code tls} is empty for plain HTTP. */
-  private record Route(Optional<Tls> tls, Optional<InetSocketAddress> proxy) {}
+  private record Route(
+      Optional<Tls> tls, boolean usesDefaultContext, Optional<InetSocketAddress> proxy) {
+    SSLContext toContext() throws GeneralSecurityException, IOException {
+      if (tls.isEmpty()) {
+        return Tls.unusedContext();
+      }
+      return usesDefaultContext ? SSLContext.getDefault() : tls.get().toContext();
+    }
+  }
 
   /**
    * An HTTP client of Java 17 cannot be closed, and keeps its threads until it is collected. All
@@ -37,6 +47,14 @@ final class Transport {
 
   /** These references keep the shared clients from being collected between requests. */
   private final Map<String, HttpClient> clientByNode = new ConcurrentHashMap<>();
+
+  /**
+   * The JVM creates its default TLS context only once, so using it would freeze a trust store that
+   * the service sets later. It is therefore used only for its client certificate, or after a failed
+   * handshake, because the service may have replaced it.
+   */
+  private volatile boolean usesDefaultContext =
+      System.getProperty("javax.net.ssl.keyStore") != null;
 
   Transport(List<String> nodes, Tls.PemFiles pemFiles, Proxies proxies, Clock clock) {
     this.pemFiles = pemFiles;
@@ -59,9 +77,26 @@ final class Transport {
         .map(URI::getUserInfo)
         .map(credentials -> Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)))
         .ifPresent(encoded -> request.header("Proxy-Authorization", "Basic " + encoded));
+    try {
+      return start(node, request.build(), limits);
+    } catch (IOException e) {
+      if (usesDefaultContext || !isTlsFailure(e)) {
+        throw e;
+      }
+      usesDefaultContext = true;
+      return start(node, request.build(), limits);
+    }
+  }
+
+  private Exchange start(String node, HttpRequest request, Exchange.Limits limits)
+      throws IOException {
     HttpClient client = findClient(node);
     clientByNode.put(node, client);
-    return Exchange.start(client, request.build(), limits, clock);
+    return Exchange.start(client, request, limits, clock);
+  }
+
+  private static boolean isTlsFailure(Throwable failure) {
+    return failure instanceof SSLException || (failure != null && isTlsFailure(failure.getCause()));
   }
 
   /** Lets the JVM end the threads and idle connections that no other client uses. */
@@ -77,7 +112,8 @@ final class Transport {
     try {
       Optional<Tls> tls =
           node.startsWith("https:") ? Optional.of(pemFiles.read()) : Optional.empty();
-      return sharedClient(new Route(tls, proxy));
+      return sharedClient(
+          new Route(tls, usesDefaultContext && tls.filter(Tls::isEmpty).isPresent(), proxy));
     } catch (GeneralSecurityException | IOException e) {
       String problem = e instanceof IOException ? e.toString() : e.getMessage();
       throw new IOException("Cannot load the TLS files: " + problem, e);
@@ -103,8 +139,7 @@ final class Transport {
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(CONNECT_TIMEOUT)
-            .sslContext(
-                route.tls().isPresent() ? route.tls().get().toContext() : Tls.unusedContext());
+            .sslContext(route.toContext());
     route.proxy().map(ProxySelector::of).ifPresent(builder::proxy);
     return builder.build();
   }
