@@ -25,8 +25,16 @@
     <spring-boot.version>3.5.16</spring-boot.version>
   </properties>
 
-  <!-- Only the starter uses these, and only if the application has them. -->
   <dependencies>
+    <!-- The annotations for nullness are not needed at run time. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.0</version>
+      <scope>provided</scope>
+    </dependency>
+
+    <!-- Only the starter uses the others, and only if the application has them. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>

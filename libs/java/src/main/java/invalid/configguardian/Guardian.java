@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a project's configs, and keeps them up to date. Create one for each process. All methods
@@ -119,7 +120,7 @@ public sealed class Guardian permits TestGuardian {
    * @param userAgent the header of that name, or null. It identifies health probes, which are
    *     counted separately, and Prometheus, which is not counted
    */
-  public IncomingRequest beginRequest(String userAgent) {
+  public IncomingRequest beginRequest(@Nullable String userAgent) {
     return meter.beginRequest(userAgent);
   }
 

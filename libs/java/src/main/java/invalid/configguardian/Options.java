@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Configures {@link Guardian#connect}. An option that is not set, or is set to null, comes from the
@@ -15,38 +16,38 @@ import java.util.function.UnaryOperator;
  */
 public final class Options {
   List<String> urls = List.of();
-  String apiKey;
-  Path apiKeyFile;
-  String app;
-  String instance;
-  String group;
+  @Nullable String apiKey;
+  @Nullable Path apiKeyFile;
+  @Nullable String app;
+  @Nullable String instance;
+  @Nullable String group;
   List<String> keys = List.of();
-  Path cacheFile;
+  @Nullable Path cacheFile;
   final Map<String, String> defaults = new TreeMap<>();
   Duration waitFor = Duration.ofSeconds(5);
-  Path overridesFile;
+  @Nullable Path overridesFile;
   boolean rollouts = true;
   boolean cachesAfterAttach;
-  TurnSettings turns;
-  Path caFile;
-  Path certFile;
-  Path certKeyFile;
-  URI proxy;
+  @Nullable TurnSettings turns;
+  @Nullable Path caFile;
+  @Nullable Path certFile;
+  @Nullable Path certKeyFile;
+  @Nullable URI proxy;
   boolean isOptional;
   System.Logger logger = Log.defaultLogger();
-  UnaryOperator<String> variables = System::getenv;
+  UnaryOperator<@Nullable String> variables = System::getenv;
   Clock clock = new SystemClock();
 
   Options() {}
 
   /** Sets the nodes, or a load balancer ({@code CG_URL}, separated by commas). Required. */
-  public Options urls(String... urls) {
+  public Options urls(String @Nullable ... urls) {
     this.urls = urls == null ? List.of() : List.of(urls);
     return this;
   }
 
   /** Sets the project's API key ({@code CG_API_KEY}). It or {@link #apiKeyFile} is required. */
-  public Options apiKey(String apiKey) {
+  public Options apiKey(@Nullable String apiKey) {
     this.apiKey = apiKey;
     return this;
   }
@@ -54,25 +55,25 @@ public final class Options {
   /**
    * Sets a file with the API key, which is read again after a rejection ({@code CG_API_KEY_FILE}).
    */
-  public Options apiKeyFile(Path apiKeyFile) {
+  public Options apiKeyFile(@Nullable Path apiKeyFile) {
     this.apiKeyFile = apiKeyFile;
     return this;
   }
 
   /** Names the service ({@code CG_APP}). Required. */
-  public Options app(String app) {
+  public Options app(@Nullable String app) {
     this.app = app;
     return this;
   }
 
   /** Names this instance of the service ({@code CG_INSTANCE}). The default is the host name. */
-  public Options instance(String instance) {
+  public Options instance(@Nullable String instance) {
     this.instance = instance;
     return this;
   }
 
   /** Names a zone or build that rollouts judge separately ({@code CG_GROUP}). */
-  public Options group(String group) {
+  public Options group(@Nullable String group) {
     this.group = group;
     return this;
   }
@@ -84,7 +85,7 @@ public final class Options {
   }
 
   /** Stores the values in a file, so that the service can start while no node is reachable. */
-  public Options cacheFile(Path cacheFile) {
+  public Options cacheFile(@Nullable Path cacheFile) {
     this.cacheFile = cacheFile;
     return this;
   }
@@ -117,7 +118,7 @@ public final class Options {
    * Sets a file of local merge patches by config key, and turns rollouts off ({@code
    * CG_OVERRIDES}).
    */
-  public Options overridesFile(Path overridesFile) {
+  public Options overridesFile(@Nullable Path overridesFile) {
     this.overridesFile = overridesFile;
     return this;
   }
@@ -143,7 +144,7 @@ public final class Options {
   }
 
   /** Trusts the CAs in a PEM file instead of the JVM's ({@code CG_CA}). The file can be rotated. */
-  public Options caFile(Path caFile) {
+  public Options caFile(@Nullable Path caFile) {
     this.caFile = caFile;
     return this;
   }
@@ -155,7 +156,7 @@ public final class Options {
    * @param keyFile an unencrypted PEM key in PKCS#8, PKCS#1 or SEC 1 format. The default is {@code
    *     certFile}
    */
-  public Options clientCertificate(Path certFile, Path keyFile) {
+  public Options clientCertificate(@Nullable Path certFile, @Nullable Path keyFile) {
     this.certFile = certFile;
     this.certKeyFile = keyFile;
     return this;
@@ -166,7 +167,7 @@ public final class Options {
    * the JVM's proxy settings apply. For HTTPS nodes, the JDK sends the proxy's credentials only
    * with {@code -Djdk.http.auth.tunneling.disabledSchemes=}.
    */
-  public Options proxy(URI proxy) {
+  public Options proxy(@Nullable URI proxy) {
     this.proxy = proxy;
     return this;
   }
@@ -187,7 +188,7 @@ public final class Options {
   }
 
   /** Replaces {@link System#getenv(String)}, for a framework that has its own environment. */
-  public Options variables(UnaryOperator<String> variables) {
+  public Options variables(UnaryOperator<@Nullable String> variables) {
     this.variables = Objects.requireNonNull(variables);
     return this;
   }

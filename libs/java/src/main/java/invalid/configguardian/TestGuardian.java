@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A client whose values a test sets. It uses no network, and need not be closed. */
 public final class TestGuardian extends Guardian {
@@ -19,7 +20,7 @@ public final class TestGuardian extends Guardian {
    * @param jsonByKey the JSON text of each changed config, or null to delete it
    * @throws GuardianException if a text is not JSON
    */
-  public synchronized void set(Map<String, String> jsonByKey) {
+  public synchronized void set(Map<String, ? extends @Nullable String> jsonByKey) {
     long index = store.published().index() + 1;
     List<Item> items = new ArrayList<>();
     jsonByKey.forEach((key, json) -> items.add(new Item(key, index, validate(key, json))));
