@@ -21,6 +21,7 @@ interface Slot {
   readonly isCronJob?: true;
   otherRolloutUntil?: number;
   backoffMs?: number;
+  isInCrashLoop?: true;
 }
 
 export interface Pod {
@@ -46,6 +47,7 @@ export class Fleet {
   damagedAt = Infinity;
   #pods: Pod[] = [];
   #startCount = 0;
+  #isHalted = false;
   #roleOf: RoleLookup = () => 'none';
   /** The next one is last. */
   readonly #timers: { readonly at: number; readonly run: () => void }[] = [];
@@ -88,6 +90,12 @@ export class Fleet {
     for (const pod of this.#pods) if (pod.seen.isConnected) this.#offer(pod);
   }
 
+  /** The former holders report again, and no longer omit their warm-up. */
+  halt(roleOf: RoleLookup): void {
+    this.#isHalted = true;
+    this.assign(roleOf);
+  }
+
   /** Restarts a process as an operator would. */
   restart(pod: Pod): void {
     this.#restart(pod, pod.slot.plan.saysGoodbye);
@@ -95,6 +103,10 @@ export class Fleet {
 
   get pods(): readonly Pod[] {
     return this.#pods;
+  }
+
+  get hasCrashLoop(): boolean {
+    return this.#pods.some(({ slot }) => slot.isInCrashLoop && !slot.isRemoved);
   }
 
   get audience(): Audience {
@@ -159,6 +171,7 @@ export class Fleet {
     slot.pod = pod;
     this.#pods.push(pod);
     this.#offer(pod);
+    if (this.#isHalted && slot.isInCrashLoop) this.#take(pod);
     const { cycle, spotLifeMs } = plan;
     if (cycle && number < cycle.count)
       this.#whileRunning(pod, cycle.lifeMs * (0.5 + random.next()), () => this.#restart(pod, cycle.saysGoodbye));
@@ -298,6 +311,7 @@ export class Fleet {
     if (pod.slot.plan.readsAtStartup && pod.seen.startedAt < this.now) pod.isPending = true;
     else if (pod.slot.plan.readPeriodMs) this.#takeAtNextRead(pod, pod.slot.plan.readPeriodMs);
     else this.#take(pod);
+    if (pod.slot.plan.mixedUse && pod.seen.startedAt < this.now) pod.isPending = true;
   }
 
   /** Until its second read, such a process cannot be told from one that reads only at startup. */
@@ -316,13 +330,14 @@ export class Fleet {
     if (damage) this.#inflict(pod, damage);
   }
 
-  #inflict(pod: Pod, { effect, delayMs }: Damage): void {
+  #inflict(pod: Pod, { effect, delayMs, outlastsHalt }: Damage): void {
     this.damagedAt = Math.min(this.damagedAt, this.now);
     if (effect === 'clean-exit') this.#whileRunning(pod, delayMs, () => this.#end(pod, true));
     if (effect === 'liveness') this.#whileRunning(pod, delayMs, () => this.#restartWithBackoff(pod));
     if (!['crash', 'exit', 'hang', 'hang-until-killed'].includes(effect)) return;
     this.#whileRunning(pod, 10 + delayMs * (0.5 + this.random.next()), () => {
       this.victims.push({ instance: pod.seen.instance, at: this.now });
+      if (outlastsHalt) pod.slot.isInCrashLoop = true;
       this.#hang(pod);
       if (effect === 'crash') this.#restart(pod, false);
       if (effect === 'exit') this.#end(pod, false);
@@ -348,11 +363,12 @@ export class Fleet {
   #report({ seen, slot: { plan }, traffic, tookAt, isPending }: Pod, at: number): void {
     const { role, roleSince } = seen;
     if (!reports(role)) return;
-    const { counters, signals } = traffic.report(roleSince, plan);
+    const { counters, signals } = traffic.report(roleSince, plan, this.#isHalted ? 0 : undefined);
+    const hidesRead = isPending && plan.mixedUse === 'unreported';
     seen.report = {
       role,
       status: role === 'holder' ? 'healthy' : 'starting',
-      isUsed: role === 'holder' && plan.reads && tookAt <= this.now,
+      isUsed: role === 'holder' && plan.reads && tookAt <= this.now && !hidesRead,
       unreadKeys: isPending ? ['config'] : undefined,
       reason: null,
       at,

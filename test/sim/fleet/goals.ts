@@ -1,5 +1,6 @@
-import { workFaults } from './scenario';
+import { withLiveHolders, workFaults } from './scenario';
 import type { AppEvent, AppPlan, Change, Scenario } from './scenario';
+import { simulate } from './simulation';
 import type { Result } from './simulation';
 
 interface SeededRun {
@@ -45,6 +46,16 @@ const haltsInMedianOf = (change: Change, seconds: number): Goal => ({
   selects: is(change),
   maxPercent: 50,
   isWrong: (result) => !isCaught(result) || result.exposureMs > seconds * 1_000,
+});
+
+const haltsLikeLiveHolders = (change: Change): Goal => ({
+  name: `${change}: halted later than live`,
+  selects: is(change),
+  maxPercent: 1,
+  isWrong: (result) => {
+    const live = simulate(withLiveHolders(result.scenario));
+    return isCaught(live) && (!isCaught(result) || result.exposureMs > live.exposureMs);
+  },
 });
 
 const finishes = (change: Change, maxPercent: number): Goal => ({
@@ -190,6 +201,14 @@ export const goals: readonly Goal[] = [
     finishes(change, 3),
     neverStalls(change),
   ]),
+  ...(['mixed', 'mixed-unreported'] as const).flatMap((change) => [halts(change, 1), haltsLikeLiveHolders(change)]),
+  {
+    name: 'lasting-crashes: called recovered',
+    selects: is('lasting-crashes'),
+    maxPercent: 0,
+    appliesTo: ({ hidesCrashLoop }) => hidesCrashLoop !== undefined,
+    isWrong: ({ hidesCrashLoop }) => hidesCrashLoop === true,
+  },
   haltsInMedianOf('outage', 30),
   haltsInMedianOf('timeouts', 60),
 ];

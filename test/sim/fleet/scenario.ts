@@ -32,7 +32,8 @@ const mainChanges = [
 const changes = [...mainChanges, ...mainChanges, ...workFaults] as const;
 const poolChanges = ['pool-good', 'pool-good', 'pool-errors', 'pool-crash'] as const;
 const startupChanges = ['startup-bad', 'startup-bad', 'startup-good', 'startup-pool', 'rare-reads'] as const;
-export type Change = (typeof changes | typeof poolChanges | typeof startupChanges)[number];
+const holderChanges = ['mixed', 'mixed-unreported', 'lasting-crashes'] as const;
+export type Change = (typeof changes | typeof poolChanges | typeof startupChanges | typeof holderChanges)[number];
 
 export type AppEvent = { readonly at: number } & (
   | { readonly kind: 'redeploy'; readonly durationMs: number; readonly startsFirst: boolean }
@@ -69,6 +70,11 @@ export interface AppPlan {
   readonly workerLifeMs?: number | undefined;
   /** Set if a process reads the config only when it starts, and so keeps that value. */
   readonly readsAtStartup?: true;
+  /**
+   * Set if a process uses one part of the config immediately, and is pending for another. The Spring starter of 0.8.0
+   * then reports no read.
+   */
+  readonly mixedUse?: 'reported' | 'unreported' | undefined;
   /** Set if a process reads the config when it starts, and then only at this interval. */
   readonly readPeriodMs?: number;
   /** A job that runs beside each instance, under its name. It reads the config, and the change does not harm it. */
@@ -88,6 +94,8 @@ export interface Damage {
     | (typeof workFaults)[number];
   readonly delayMs: number;
   readonly hits: (slot: number) => boolean;
+  /** Set if an instance that the change has crashed keeps crashing after the halt, as with a damaged cache. */
+  readonly outlastsHalt?: true;
 }
 
 export interface Scenario {
@@ -176,6 +184,32 @@ export function drawStartupScenario(seed: number): Scenario {
     operatorDelayMs: needsOperator ? logUniform(random, minute, 30 * minute) : undefined,
   };
 }
+
+/** Draws holders that are both live and pending, or that are in a crash loop at the halt. */
+export function drawHolderScenario(seed: number): Scenario {
+  const change = holderChanges[seed % holderChanges.length]!;
+  const random = new Random(seed).fork().fork();
+  if (change === 'lasting-crashes') {
+    const fleet = drawFleet(seed, 'outage');
+    const app = { ...fleet.apps[0]!, size: random.between(2, 30) };
+    const delayMs = random.happens(0.5) ? 0 : logUniform(random, 1_000, 15_000);
+    // The other holders work well, which must not hide the ones that crash.
+    const damage: Damage = { effect: 'crash', delayMs, hits: (slot) => slot % 2 === 0, outlastsHalt: true };
+    return { ...fleet, change, apps: [app], damage };
+  }
+  const fleet = drawFleet(
+    seed,
+    random.pick(['outage', 'timeouts', 'refusals', 'slowness', 'calls', 'responses'] as const)!,
+  );
+  const mixedUse = change === 'mixed' ? 'reported' : 'unreported';
+  return { ...fleet, change, apps: fleet.apps.with(0, { ...fleet.apps[0]!, client: 'sdk', mixedUse }) };
+}
+
+/** Returns the same fleet and events, with holders that use the whole change immediately. */
+export const withLiveHolders = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  apps: scenario.apps.map((app) => ({ ...app, mixedUse: undefined })),
+});
 
 function drawReads(app: AppPlan, change: Change, random: Random): AppPlan {
   if (change === 'rare-reads') {
@@ -335,6 +369,11 @@ function drawDamage(change: Change, app: AppPlan, random: Random): Damage | unde
     case 'startup-good':
     case 'startup-pool':
     case 'rare-reads':
+      return undefined;
+    // `drawHolderScenario` sets the damage of these.
+    case 'mixed':
+    case 'mixed-unreported':
+    case 'lasting-crashes':
       return undefined;
     case 'startup-bad':
       return drawDamage(random.pick(['outage', 'refusals', 'agent-errors', 'every-holder'] as const)!, app, random);

@@ -5,7 +5,7 @@ import { groupBy } from '../../../apps/server/src/common/group-by';
 import { goals, score } from './goals';
 import { fleetMutants } from './mutants';
 import type { FleetMutant } from './mutants';
-import { drawPoolScenario, drawScenario, drawStartupScenario } from './scenario';
+import { drawHolderScenario, drawPoolScenario, drawScenario, drawStartupScenario } from './scenario';
 import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
@@ -99,6 +99,7 @@ function main(): number {
     ...seeds.map(drawScenario),
     ...poolSeeds.map(drawPoolScenario),
     ...startupSeeds.map(drawStartupScenario),
+    ...startupSeeds.map(drawHolderScenario),
   ].filter(({ change }) => isSelected(change));
   const unstaged = seeds
     .slice(0, values.unstaged ? count : count / 2)

@@ -11,6 +11,7 @@ import { judge } from '../../../apps/server/src/delivery/rollouts/rule/verdict.r
 import type { Outcome } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
 import { Random } from '../random';
 import { Fleet } from './fleet';
+import { isEverRecovered } from './recovery';
 import type { Scenario } from './scenario';
 
 export interface Result {
@@ -33,6 +34,8 @@ export interface Result {
   readonly passedUntried: boolean;
   /** Whether stage 1 later picked an instance that had been running since before the rollout. */
   readonly pickedOlderInstance: boolean;
+  /** Whether the holders were called recovered. Undefined unless one was in a lasting crash loop at the halt. */
+  readonly hidesCrashLoop: boolean | undefined;
 }
 
 /** A real leader judges twice a second, which would make a run 30 times as long. */
@@ -102,19 +105,28 @@ export function simulate(scenario: Scenario): Result {
         hidesLosses,
         passedUntried,
         pickedOlderInstance,
+        hidesCrashLoop:
+          end === 'halted' && fleet.hasCrashLoop ? isEverRecovered(fleet, { ...rollout, apps }) : undefined,
       };
     }
   }
 }
 
-/** Returns a function that restarts one pending holder whenever the rollout has asked for that for long enough. */
+/**
+ * Returns a function that restarts one pending holder whenever the rollout has asked for that for long enough. An operator
+ * knows which instances were scaled in, and does not wait for those to come back.
+ */
 function operatorOf(
   { operatorDelayMs = Infinity }: Scenario,
   fleet: Fleet,
 ): (outcome: Outcome, apps: readonly AppProgress[]) => void {
   let restartAt: number | undefined;
   return (outcome, [app]) => {
-    if (outcome.kind !== 'wait' || outcome.cause !== 'restart') return;
+    if (outcome.kind !== 'wait') return;
+    const isScaledIn = (instance: string): boolean =>
+      fleet.pods.findLast(({ seen, slot }) => seen.instance === instance && !slot.isCronJob)?.slot.isRemoved === true;
+    const awaitsRemovedHolders = outcome.cause === 'health' && app?.restartingHolders?.every(isScaledIn);
+    if (outcome.cause !== 'restart' && !awaitsRemovedHolders) return;
     restartAt ??= fleet.now + operatorDelayMs;
     if (fleet.now < restartAt) return;
     const holder = fleet.pods.find(

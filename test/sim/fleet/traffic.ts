@@ -132,10 +132,10 @@ export class Traffic {
   }
 
   /** Returns the counts that the app's client would send. */
-  report(roleSince: number, plan: AppPlan): Measurements {
+  report(roleSince: number, plan: AppPlan, warmUpMs = periods.warmUpMs): Measurements {
     if (plan.client === 'unmeasured') return {};
     const last = this.#samples.at(-1)!;
-    const warmAt = this.startedAt + periods.warmUpMs;
+    const warmAt = this.startedAt + warmUpMs;
     const earliest = this.#firstFrom(Math.max(warmAt, roleSince - periods.beforeMs));
     const offered = this.#firstFrom(Math.max(warmAt, roleSince));
     if (plan.client !== 'released')
