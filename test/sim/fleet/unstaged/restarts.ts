@@ -42,7 +42,7 @@ const aftermathMs = 30 * minute;
 export function drawRestart(seed: number): RestartScenario {
   const kind = kinds[seed % kinds.length]!;
   const random = new Random(seed).fork().fork();
-  const fleet = drawFleetFor(kind, seed);
+  const fleet = drawFleetFor(kind, seed, new Random(seed));
   const app = toStartupReader(fleet.apps[0]!, random);
   const restartAt = change.at + Math.round(logUniform(random, 15_000, 40 * minute));
   // A later deployment must not raise the suspicion again.
@@ -59,14 +59,17 @@ export function drawRestart(seed: number): RestartScenario {
   };
 }
 
-function drawFleetFor(kind: Kind, seed: number): Scenario {
+function drawFleetFor(kind: Kind, seed: number, random: Random): Scenario {
   switch (kind) {
     case 'startup-outage':
       return drawFleet(seed, 'outage');
     case 'startup-refusals':
       return drawFleet(seed, 'refusals');
-    case 'startup-crash':
-      return { ...drawFleet(seed, 'every-holder'), damage: { effect: 'crash', delayMs: 0, hits: () => true } };
+    case 'startup-crash': {
+      // A late crash looks like a second deployment, until it repeats.
+      const delayMs = random.happens(0.5) ? 0 : logUniform(random, 20_000, 3 * minute);
+      return { ...drawFleet(seed, 'every-holder'), damage: { effect: 'crash', delayMs, hits: () => true } };
+    }
     case 'startup-pool-errors':
       return drawPool(seed, 'pool-errors');
     case 'startup-good':

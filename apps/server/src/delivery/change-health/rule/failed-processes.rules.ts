@@ -66,15 +66,16 @@ function toSymptom(
   return { failure: { signal, onsetAt: Math.min(...endTimes), after }, changes };
 }
 
+const isLossOf = ({ instance, at }: Loss, process: ObservedProcess): boolean =>
+  instance === process.instance && at === heardAtOf(process);
+
 /** Returns the processes of the latest series of losses. A stray loss long before must not date the failure. */
 export function latestLostOf(view: AppView, losses: readonly Loss[]): readonly ObservedProcess[] {
   const start = losses.findLastIndex(
     ({ at }, position) => at - (losses[position - 1]?.at ?? -Infinity) > replacementMs,
   );
   const series = losses.slice(start);
-  return holdersOf(view).filter((holder) =>
-    series.some(({ instance, at }) => instance === holder.instance && at === heardAtOf(holder)),
-  );
+  return holdersOf(view).filter((holder) => series.some((loss) => isLossOf(loss, holder)));
 }
 
 /** Returns the processes that have stopped reporting, but do not count as lost yet. */
@@ -100,6 +101,24 @@ function withoutChangeTimes(view: AppView): AppView {
 }
 
 /**
+ * A second deployment without goodbyes ends the processes that a restart has started, and that is no crash loop yet. So
+ * the first generation is judged like the processes that run at a publication: its losses count only if they are sudden
+ * or stay unreplaced. Those of their successors always count.
+ */
+function excuseFirstRestarted(view: AppView, losses: readonly Loss[]): readonly Loss[] {
+  const firstLossAt = losses.find(({ group }) => group === restartedGroup)?.at ?? -Infinity;
+  const firstGeneration = holdersOf(view).filter(
+    ({ group, startedAt }) => group === restartedGroup && startedAt < firstLossAt,
+  );
+  return losses.map((loss) => {
+    const process = firstGeneration.find((holder) => isLossOf(loss, holder));
+    const isSudden = process !== undefined && loss.at - process.roleSince < earlyMs;
+    const isPermanent = !loss.isReplaced && view.now - loss.at >= replacementMs;
+    return process && !isSudden && !isPermanent ? { ...loss, counts: false } : loss;
+  });
+}
+
+/**
  * A redeployment without goodbyes loses a few processes soon after any change, and no controls show that this is normal.
  * So timing counts only in a mass loss. Other losses must repeat, or stay unreplaced.
  */
@@ -107,14 +126,15 @@ function weighLosses(view: AppView): { losses: readonly Loss[]; findings: readon
   const timed = findLosses(view);
   if (timed.length === 0) return { losses: [], findings: [] };
   const untimedView = withoutChangeTimes(view);
-  const losses = isMassLoss(view, timed) ? timed : findLosses(untimedView);
+  const losses = excuseFirstRestarted(view, isMassLoss(view, timed) ? timed : findLosses(untimedView));
   return { losses, findings: judgeLosses(untimedView, losses) };
 }
 
 export function findEndedProcesses(context: AppContext, view: AppView): readonly Symptom[] {
   const { losses, findings } = weighLosses(view);
   const isConclusive = findings.some((finding) => finding.isConclusive);
-  const isRecent = losses.some(({ at }) => view.now - at <= replacementMs);
+  // After a restart, the suspicion lasts until the successors have had the time to crash too.
+  const isRecent = losses.some(({ at, group }) => group === restartedGroup || view.now - at <= replacementMs);
   if (isConclusive || (findings.length > 0 && isRecent))
     return [{ ...toSymptom('losses', latestLostOf(view, losses), context, view), isConclusive }];
 

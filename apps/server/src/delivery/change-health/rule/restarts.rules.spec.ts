@@ -237,6 +237,23 @@ describe('a restart', () => {
     expect(statesOf(replaced, current)).toEqual(['unknown', 'no-harm-seen']);
   });
 
+  it('is not blamed for one later deployment without goodbyes, but for crashes that repeat', () => {
+    const index = publish('new', 700);
+    const killAndReplace = (): void => {
+      project.endAll({ hasLeft: false });
+      project.run(2);
+      for (const name of 'ab') project.start(name, { startupContent: 'new' });
+    };
+    for (const process of [a, b]) project.restart(process);
+    project.run(240);
+    killAndReplace();
+    project.run(240);
+    expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
+    killAndReplace();
+    project.run(10);
+    expect(statesOf(index)).toEqual(['worse']);
+  });
+
   describe('after a change and its undo', () => {
     beforeEach(() => {
       publish('base', 700);
