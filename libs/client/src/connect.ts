@@ -22,7 +22,7 @@ import { Nodes } from './http/nodes';
 import { hasJustCrashed, onNormalExit } from './connection/normal-exit';
 import type { AnyConfigs, ConnectOptions, Settings } from './options/options';
 import { parseOptions } from './options/options';
-import { PendingRestarts } from './restarts/pending-restarts';
+import { PendingRestarts, toPendingReads } from './restarts/pending-restarts';
 import { ProcessSignals } from './signals/process-signals';
 import { ProjectReads } from './connection/project-reads';
 import { Outcomes } from './signals/outcomes';
@@ -32,16 +32,21 @@ import { SignalHistory } from './signals/signal-history';
 import type { SignalSource } from './signals/signal-source';
 import type { StoredChanges } from './values/config-store';
 import { Trials } from './rollouts/trials';
+import { TurnRoutes } from './restarts/turn-routes';
 import { WindowReports } from './change-health/window-reports';
 
 // The agent implements `ExternalService` with these.
 export type { FailureKind } from './values/failures';
 export { ReadKeys } from './values/read-keys';
+export type { Clock };
+export type { TurnResponse } from './restarts/turn-routes';
 
-/** The parts of a client through which the agent reports the failures of its service. */
+/** The parts of a client through which the agent reports the failures of its service, and takes turns. */
 export interface ServiceClient {
   readonly values: LiveValues;
   readonly windows: Pick<WindowReports, 'usedKeys'>;
+  readonly trials: Pick<Trials, 'all'>;
+  readonly turns: TurnRoutes;
 }
 
 /** The process for which the agent reads the configs. */
@@ -49,6 +54,10 @@ export interface ExternalService {
   /** Whether this config has ever been passed on to the service. */
   hasReceived(key: string): boolean;
   onConnected(client: ServiceClient): void;
+  /** Whether the agent asks this project for turns. */
+  readonly takesTurns?: boolean;
+  /** Returns the configs, of any project, that wait for a turn. */
+  readonly findUnreadKeys?: (() => readonly string[]) | undefined;
 }
 
 /** The contents of the agent's `--fallback` file. */
@@ -98,6 +107,7 @@ class Session implements ConfigSession {
   readonly trials: Trials;
   readonly outcomes: Outcomes;
   readonly windows: WindowReports;
+  readonly turns: TurnRoutes;
   readonly #candidates: CandidateFeed | undefined;
   readonly #health: HealthReports;
   readonly #restarts: PendingRestarts;
@@ -126,7 +136,9 @@ class Session implements ConfigSession {
     this.#defaultsCheck = new DefaultsCheck({ settings, values, requests, nodes, apiKey, clock });
     const backoff = new Backoff(random);
     const applied = (this.#applied = new AppliedIndex(values, settings.reportsApplied));
-    const restarts = (this.#restarts = new PendingRestarts(values.startupReads, clock));
+    const findUnreadKeys = runtime.service?.findUnreadKeys;
+    const pendingReads = findUnreadKeys && toPendingReads(() => findUnreadKeys().filter((key) => values.isUsed(key)));
+    const restarts = (this.#restarts = new PendingRestarts(pendingReads ?? values.startupReads, clock));
     const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied, values.failures, restarts);
     const trials = (this.trials = new Trials(values, warn));
     this.outcomes = new Outcomes(warn);
@@ -138,7 +150,9 @@ class Session implements ConfigSession {
     this.windows = new WindowReports(isUsed, restarts, sender, clock, this.#shutdown.signal);
     trials.onChange(() => this.#health.update());
     this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
-    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, restarts) : undefined;
+    this.turns = new TurnRoutes(identity, requests, nodes, apiKey, sender);
+    const turns = runtime.service?.takesTurns ? this.turns : undefined;
+    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, restarts, turns) : undefined;
     const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports, this.#candidates, healthFeed);
     const onPoll = (): void => reports.scheduleReport();
     // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before
@@ -279,8 +293,9 @@ class Session implements ConfigSession {
     });
     void this.#connection.run(this.#shutdown.signal);
     if (this.settings.rollouts) this.#countSignals();
-    // The agent's reads do not show when its service reads.
-    if (this.settings.rollouts && !this.runtime.service)
+    // The agent's reads do not show when its service reads, so it knows only the configs that wait for a turn.
+    const { service } = this.runtime;
+    if (this.settings.rollouts && (!service || service.findUnreadKeys))
       this.#restarts.start(() => this.#reports.scheduleReport(), this.#shutdown.signal);
     this.#removeExitHandlers = onNormalExit({
       onIdle: () => this.#cache?.flushIfScheduled(values),

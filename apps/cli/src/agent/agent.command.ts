@@ -11,16 +11,16 @@ import { parseSettings, resolveCheckAddress } from './settings/parse-settings';
 import { writeOnce } from './write-once';
 
 const describeUnexpectedArgument = (word: string): string =>
-  `Unexpected argument "${word}". Put the command to run after --, for example: cg agent --safe-env --restart -- ${word} ...`;
+  `Unexpected argument "${word}". Put the command to run after --, for example: cg agent [options] -- ${word} ...`;
 
 export function agentCommand(): Command {
   const command = defineCommand('agent', 'Run a sidecar that keeps config files and a service up to date', [
-    '# Run a service with its configs as environment variables, and restart it on changes',
-    'cg agent --cache-dir cache --safe-env --restart -- npm start',
+    '# Run a service with its configs as environment variables, and restart a quarter of its instances at a time',
+    'cg agent --cache-dir cache --safe-env --restart --max-unavailable 25% --health http://127.0.0.1:3000/health -- npm start',
     '# Keep a file up to date, and signal a process after each change',
     'cg agent --cache-dir cache --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop',
     '# Halt rollouts that make the requests of a service fail or slow down',
-    'cg agent --cache-dir cache --safe-env --metrics http://127.0.0.1:3000/metrics --restart -- ./shop',
+    'cg agent --cache-dir cache --safe-env --restart --max-unavailable 25% --health http://127.0.0.1:3000/health --metrics http://127.0.0.1:3000/metrics -- ./shop',
     '# Write all configs once, as in an init container',
     'cg agent --safe-env --once --write-dir /configs --cache-dir /cache',
     '# Serve configs and feature flags over HTTP',

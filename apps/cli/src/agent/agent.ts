@@ -1,14 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Backoff, parseStored } from '@config-guardian/values';
+import { Backoff } from '@config-guardian/values';
 import { type Signal, withSignalHandler, isStopSignal } from '../terminal/signals';
 import { toConfigVariables } from '../processes/config-variables';
 import { initWarning } from '../processes/init-process';
-import { describeUnsafeVariables } from '../processes/unsafe-variables';
 import { AgentLog } from './agent-log';
 import { formatSeconds } from './delays';
 import { type ConsulPort, openConsulPort } from './consul/consul-port';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
 import { HealthCheck } from './health-check';
+import type { OpenPort } from './http/listener';
 import { openPort } from './http/open-port';
 import { ServiceMetrics } from './metrics/service-metrics';
 import { CommandAction } from './reload/command-action';
@@ -18,7 +18,11 @@ import { SignalAction } from './reload/signal-action';
 import { createValidation } from './reload/validation';
 import { ServedValues } from './served-values';
 import { Service, type ServiceVariables } from './service';
+import { buildServiceVariables } from './service-variables';
 import type { AgentSettings } from './settings/agent-settings';
+import { selectDelivered } from './turns/delivered-configs';
+import { openReadyPort } from './turns/ready-port';
+import { ServiceTurns } from './turns/service-turns';
 import { Wakeup } from './wakeup';
 import { type LogPositions, WatchedProjects } from './watched-projects';
 
@@ -44,6 +48,8 @@ const readingTimeMs = 1_000;
 /** Without `--health`, a service that reads from a port, typically a JVM, gets this long to start. */
 const startupMs = 60_000;
 const validationFailure = '--validate failed for this or another config';
+const noTurnsWarning =
+  'A change restarts all instances within seconds. To restart a few at a time, add --max-unavailable 25% and --health URL.';
 
 /** Runs the agent and resolves with its exit code. */
 export const runAgent = (settings: AgentSettings): Promise<number> => new Agent(settings).run();
@@ -73,6 +79,7 @@ class Agent {
   readonly #validate: Validation | undefined;
   readonly #health: HealthCheck | undefined;
   readonly #metrics: ServiceMetrics | undefined;
+  readonly #turns: ServiceTurns | undefined;
   /**
    * Keeps file writes from running while a finished reload checks whether more reloads are pending. With `--validate`,
    * it also keeps reloads from seeing files that have not passed yet.
@@ -94,19 +101,19 @@ class Agent {
   #loadedAt = -Infinity;
 
   constructor(private readonly settings: AgentSettings) {
-    const { service, restart, stopTimeoutMs, spreadMs, health, metrics } = settings;
+    const { service, restart, stopTimeoutMs, spreadMs, health, metrics, turns } = settings;
     const log = (this.#log = new AgentLog(settings.log));
-    this.#projects = new WatchedProjects(settings, log, (keys) => {
-      for (const key of keys) this.#unwrittenKeys.add(key);
-      this.#hasUpdates = true;
-      this.#consulPort?.notifyChange();
-      this.#wakeup.notify();
-    });
+    const findUnreadKeys = (): readonly string[] => this.#turns?.unreadKeys ?? [];
+    this.#projects = new WatchedProjects(settings, log, (keys) => this.#onChange(keys), findUnreadKeys);
     this.#served = new ServedValues(this.#projects);
-    const variables = (): ServiceVariables => (restart ? this.#buildServiceVariables() : toConfigVariables([], false));
-    const onCrash = (reason: string): void => {
+    const variables = (): ServiceVariables =>
+      restart
+        ? buildServiceVariables(this.#served, this.#projects.failures, settings, log)
+        : toConfigVariables([], false);
+    const onCrash = (reason: string, exitCode: number): void => {
+      this.#turns?.onExit(exitCode);
       this.#projects.failures.onCrash();
-      this.#projects.rejectCandidates(reason);
+      this.#projects.rejectCandidates(reason, this.#triedCandidates);
     };
     this.#service = service && new Service(service, variables, stopTimeoutMs, log, onCrash);
     this.#validate =
@@ -120,9 +127,13 @@ class Agent {
     this.#metrics = metrics && new ServiceMetrics(metrics, log, this.#health);
     const actions = (this.#actions = this.#createActions());
     this.#files = new FileSync(settings, actions.length > 0, log);
+    if (turns && this.#health) {
+      this.#turns = new ServiceTurns(settings, turns, this.#projects, this.#health, log, this.#files.allFilesExist);
+      this.#projects.failures.trackTurns(this.#turns.running);
+    }
     const onDone = (sequence: number): Promise<void> =>
       this.#mutex.runExclusive(async () => this.#onReloaded(sequence));
-    this.#reloads = new ReloadScheduler(actions, { log, spreadMs, random: Math.random, onDone });
+    this.#reloads = new ReloadScheduler(actions, { log, spreadMs, random: Math.random, gate: this.#turns, onDone });
   }
 
   async run(): Promise<number> {
@@ -130,18 +141,20 @@ class Agent {
     return withSignalHandler(
       (received) => this.#handleSignal(received),
       async () => {
-        const { port: portSettings, consul, service, reloadCommands } = this.settings;
-        const warning = initWarning();
-        if (warning !== undefined && (service || reloadCommands.length > 0)) this.#log.warn(warning);
-        const procWarning = describeMissingProc();
-        if (procWarning !== undefined && this.settings.signals.length > 0) this.#log.warn(procWarning);
+        const { port: portSettings, consul } = this.settings;
+        this.#logStartupWarnings();
         // Open the port first, so that health probes get a response before the configs are loaded.
         const onSpringRead = (): void => void (this.#hasSpringClient = true);
         const port = portSettings && (await openPort(portSettings, this.#served, onSpringRead));
         if (port) this.#log.info(`Listening on ${port.address}.`);
         signal.addEventListener('abort', () => this.#wakeup.notify());
-        void this.#service?.ended.then(() => this.#shutdown.abort());
+        void this.#service?.ended.then((exitCode) => {
+          this.#turns?.onExit(exitCode);
+          this.#shutdown.abort();
+        });
+        let readyPort: OpenPort | undefined;
         try {
+          readyPort = await this.#openReadyPort();
           this.#consulPort = consul && (await openConsulPort(consul, this.#served, this.#log));
           if (this.#consulPort) this.#log.info(`Serving Consul KV on ${this.#consulPort.address}.`);
           if (await this.#projects.connect(signal, this.#metrics)) await this.#watch(signal);
@@ -149,10 +162,35 @@ class Agent {
         } finally {
           this.#shutdown.abort();
           await this.#files.waitForCleanup();
-          await Promise.all([port?.close(), this.#consulPort?.close()]);
+          await Promise.all([port?.close(), readyPort?.close(), this.#consulPort?.close()]);
         }
       },
     );
+  }
+
+  #logStartupWarnings(): void {
+    const { service, reloadCommands, signals, restart, turns, overridesFile } = this.settings;
+    const warning = initWarning();
+    if (warning !== undefined && (service || reloadCommands.length > 0)) this.#log.warn(warning);
+    const procWarning = describeMissingProc();
+    if (procWarning !== undefined && signals.length > 0) this.#log.warn(procWarning);
+    if (restart && turns?.maxUnavailable === undefined && overridesFile === undefined) this.#log.warn(noTurnsWarning);
+  }
+
+  async #openReadyPort(): Promise<OpenPort | undefined> {
+    const listen = this.settings.turns?.readyListen;
+    if (listen === undefined) return undefined;
+    const port = await openReadyPort(listen, () => this.#turns?.isReady === true && !this.#isStopping);
+    this.#log.info(`Serving /ready on ${port.address}.`);
+    return port;
+  }
+
+  #onChange(keys: readonly string[]): void {
+    for (const key of keys) this.#unwrittenKeys.add(key);
+    this.#turns?.running.recordChange(keys);
+    this.#hasUpdates = true;
+    this.#consulPort?.notifyChange();
+    this.#wakeup.notify();
   }
 
   async #watch(signal: AbortSignal): Promise<void> {
@@ -166,6 +204,7 @@ class Agent {
     await Promise.all([this.#syncLoop(), this.#reloads.run(signal)]).finally(() => clearInterval(checkTimer));
     if (this.#reloadsAfterEveryChange)
       this.#mayRunStaleCandidate ||= this.#projects.candidatesInUse.length > 0 || !this.#reloads.isDone();
+    await this.#turns?.close();
     // Closing removes the candidates immediately, so the files can be restored while the last reports are sent.
     await Promise.all([this.#projects.close(), this.#restoreFiles()]);
   }
@@ -181,7 +220,9 @@ class Agent {
       this.#mayRunStaleCandidate ||= hasChanged;
     }
     // A child has exited by now, but any other service outlives the agent.
-    if (this.#mayRunStaleCandidate && !this.#service) await this.#reloadOnce(signal);
+    if (this.#service || !this.#mayRunStaleCandidate) return;
+    // A service that has only waited for its turn must not be given the change now.
+    if (this.#turns?.running.mayRunCandidate ?? true) await this.#reloadOnce(signal);
   }
 
   async #reloadOnce(signal: AbortSignal): Promise<void> {
@@ -207,6 +248,7 @@ class Agent {
   }
 
   #handleSignal(signal: Signal): void {
+    if (isStopSignal(signal)) this.#turns?.stop();
     if (this.#service?.isStarted) return this.#service.forwardSignal(signal);
     if (signal === 'SIGWINCH') return;
     if (!isStopSignal(signal) && signal !== 'SIGHUP')
@@ -242,6 +284,7 @@ class Agent {
       this.#service.start();
       this.#loadedAt = performance.now();
       this.#health?.expectStart();
+      this.#turns?.onFirstStart();
       this.#reportApplied();
     }
   }
@@ -281,6 +324,14 @@ class Agent {
       this.#service?.markOutdated();
     const needsReload = this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
     if (result.hasChanged || (hasUpdates && needsReload)) this.#reloads.schedule();
+    this.#turns?.onWritten({
+      configs: selectDelivered(this.#served.inspect(), this.settings, this.#reloadsAfterEveryChange),
+      index: positions[0] ?? 0,
+      unwrittenKeys: this.#unwrittenKeys,
+      hasChangedFiles: result.hasChanged,
+      hasReplacedCandidate: wasMarked && result.hasChanged,
+      needsReload: !this.#reloads.isDone(),
+    });
     if (problem === undefined && validationError === undefined && !result.hasKeptNewerFile) {
       const write = { positions, startedAt, reload: this.#reloads.latestSequence };
       this.#unreportedWrites = [...this.#unreportedWrites, write];
@@ -295,6 +346,9 @@ class Agent {
     if (sequence === this.#reloads.latestSequence) {
       this.#files.clearPendingReload();
       this.#mayRunStaleCandidate = false;
+      // The restart may have been skipped.
+      if (this.#turns) this.#service?.markCurrent();
+      this.#turns?.onUpToDate();
     }
     this.#reportApplied();
   }
@@ -317,12 +371,18 @@ class Agent {
     return !this.#reloadsAfterEveryChange || performance.now() - startedAt >= startupMs;
   }
 
+  /** The candidates in use, except for those that wait for a turn. */
+  get #triedCandidates(): readonly string[] {
+    return this.#projects.candidatesInUse.filter((key) => !this.#turns?.running.isUntried(key));
+  }
+
   get #isStopping(): boolean {
     return this.#shutdown.signal.aborted || (this.#service?.isEnding ?? false);
   }
 
   #onProbe(error: string | undefined): void {
     this.#projects.failures.onProbe(error === undefined);
+    this.#turns?.onProbe(error);
     this.#reportApplied();
     if (error === undefined) {
       this.#log.warnIfNew('health', []);
@@ -333,7 +393,7 @@ class Agent {
     // The report also keeps a service that was never healthy out of rollouts.
     const isWaiting =
       !this.#appliedPositions || this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
-    if (this.#hasFailedValidation || (!isWaiting && this.#projects.candidatesInUse.length === 0)) return;
+    if (this.#hasFailedValidation || (!isWaiting && this.#triedCandidates.length === 0)) return;
     this.#hasReportedFailedProbe = true;
     this.#projects.reportFailure(`--health fails with ${error}`);
   }
@@ -342,9 +402,10 @@ class Agent {
     if (this.#isStopping) return;
     this.#log.warnIfNew('health', [reason]);
     this.#projects.failures.onUnhealthy();
+    this.#turns?.onUnhealthy();
     // Before the reload, the service may not have the candidates. A failed reload counts: a candidate that crashes the
     // service leaves no process to signal.
-    if (this.#reloads.wasAttempted) this.#projects.rejectCandidates(reason);
+    if (this.#reloads.wasAttempted || this.#turns) this.#projects.rejectCandidates(reason, this.#triedCandidates);
   }
 
   /** Reports to the server only versions that the service really has: written, reloaded and healthy, where that applies. */
@@ -408,31 +469,5 @@ class Agent {
         }
       },
     };
-  }
-
-  #buildServiceVariables(): ServiceVariables {
-    const configs = this.#projects.keys().flatMap((key) => {
-      const config = this.#served.peek(key);
-      return config ? [{ key, content: parseStored(config.text) }] : [];
-    });
-    const { safeEnv, keepEnv } = this.settings;
-    const { variables, keyByVariable, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes } =
-      toConfigVariables(configs, safeEnv, keepEnv ? process.env : {});
-    for (const key of new Set(keyByVariable.values())) this.#projects.failures.markReceived(key, true);
-    const describeSkipped = (reason: string, fields: readonly string[]): readonly string[] =>
-      fields.length > 0 ? [`Skipped environment variables because ${reason}: ${fields.join(', ')}.`] : [];
-    this.#log.warnIfNew('variables', [
-      ...describeSkipped('they are already set', overridden),
-      ...describeSkipped('they are nested', nested),
-      ...describeSkipped('their names are invalid', invalidNames),
-      ...describeSkipped('they are too long', tooLong),
-      ...describeSkipped('they contain a NUL character', fieldsWithNul),
-      ...(unsafe.length > 0 ? [describeUnsafeVariables(unsafe, safeEnv)] : []),
-      ...clashes.map(
-        ({ name, firstKey, secondKey }) =>
-          `${firstKey} and ${secondKey} both define ${name}. At a start, ${firstKey} wins.`,
-      ),
-    ]);
-    return { variables, keyByVariable, fieldsWithNul, clashes };
   }
 }

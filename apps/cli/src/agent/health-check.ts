@@ -7,9 +7,9 @@ const intervalMs = 2_000;
 const probeTimeoutMs = 2_000;
 /** A service needs a moment to act on a signal or a changed file. An earlier probe would still see the old state. */
 const settleMs = 500;
-const maxFailures = 3;
+export const maxFailedProbes = 3;
 /** Docker's port proxy accepts a connection to a closed port, and then resets it. */
-const closedPortErrors = ['ECONNREFUSED', 'ECONNRESET'];
+export const isPortClosed = (error: string): boolean => error === 'ECONNREFUSED' || error === 'ECONNRESET';
 
 export interface HealthListener {
   /** Called after each probe. `error` is undefined if the service is healthy. */
@@ -56,16 +56,15 @@ function afterGoodProbe(state: ServiceState, startedAt: number): ServiceState {
 
 /** A timeout does not suggest a restart, because a server such as gunicorn keeps its port open while new workers start. */
 function afterFailedProbe(state: ServiceState, startedAt: number, error: string): ServiceState {
-  const isPortClosed = closedPortErrors.includes(error);
   switch (state.kind) {
     case 'up':
-      return isPortClosed ? { kind: 'interrupted' } : state;
+      return isPortClosed(error) ? { kind: 'interrupted' } : state;
     case 'draining':
       return { kind: 'interrupted' };
     case 'reloading':
-      return isPortClosed ? { kind: 'restarting' } : state;
+      return isPortClosed(error) ? { kind: 'restarting' } : state;
     case 'reloaded': {
-      if (isPortClosed) return { kind: 'starting', since: state.since };
+      if (isPortClosed(error)) return { kind: 'starting', since: state.since };
       const isErrorResponse = error.startsWith('HTTP ') && startedAt >= state.since;
       return isErrorResponse ? { ...state, errorResponses: state.errorResponses + 1 } : state;
     }
@@ -180,10 +179,10 @@ export class HealthCheck {
   #judgeRunningService(startedAt: number, error: string): void {
     const { drainTimeoutMs } = this.settings;
     this.#failingSince ??= startedAt;
-    if (this.#consecutiveFailures < maxFailures) return;
+    if (this.#consecutiveFailures < maxFailedProbes) return;
 
     if (error !== 'ECONNREFUSED')
-      this.listener.onUnhealthy(`The health check failed ${maxFailures} times in a row: ${error}.`);
+      this.listener.onUnhealthy(`The health check failed ${maxFailedProbes} times in a row: ${error}.`);
     else if (startedAt - this.#failingSince >= drainTimeoutMs)
       this.listener.onUnhealthy(`The service has refused connections for ${formatSeconds(drainTimeoutMs)}.`);
     else this.#state = { kind: 'draining' };
@@ -191,8 +190,8 @@ export class HealthCheck {
 
   #judgeLoadingService(startedAt: number, error: string): void {
     const state = this.#state;
-    if (state.kind === 'reloaded' && state.errorResponses >= maxFailures)
-      return this.listener.onUnhealthy(`The health check failed ${maxFailures} times after the reload: ${error}.`);
+    if (state.kind === 'reloaded' && state.errorResponses >= maxFailedProbes)
+      return this.listener.onUnhealthy(`The health check failed ${maxFailedProbes} times after the reload: ${error}.`);
 
     const { timeoutMs } = this.settings;
     const loadedAt = 'since' in state ? state.since : undefined;

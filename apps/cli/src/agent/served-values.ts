@@ -1,5 +1,6 @@
 import type { SpringRequest } from '@config-guardian/protocols';
 import type { AgentConfig, AgentValues } from './agent-values';
+import type { DeliveredConfigs } from './turns/running-values';
 import type { WatchedProjects } from './watched-projects';
 
 /** The values of the ports and the environment variables. They follow the files when `--validate` rejects a config. */
@@ -25,6 +26,16 @@ export class ServedValues implements AgentValues {
   peek(key: string): AgentConfig | undefined {
     const config = this.projects.peek(key);
     return config && (this.#lastValid.get(key) ?? config);
+  }
+
+  /** Returns all configs without counting them as used. */
+  inspect(): DeliveredConfigs {
+    const configs = new Map(this.projects.inspect());
+    for (const [key, { text, version, isCandidate }] of this.#lastValid) {
+      const current = configs.get(key);
+      if (current) configs.set(key, { text, version, candidate: isCandidate && current.candidate });
+    }
+    return configs;
   }
 
   keys(): readonly string[] {

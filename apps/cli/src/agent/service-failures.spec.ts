@@ -2,6 +2,7 @@ import { systemClock } from '../../../../libs/client/src/common/clock';
 import { ConfigValue } from '../../../../libs/client/src/common/config-value';
 import { LiveValues } from '../../../../libs/client/src/values/live-values';
 import { ServiceFailures } from './service-failures';
+import { RunningValues } from './turns/running-values';
 
 describe('the failures of a service', () => {
   let now = 0;
@@ -104,5 +105,51 @@ describe('the failures of a service', () => {
     publish('b');
     failures.onCrash();
     expect(reported()).toEqual(['b crash']);
+  });
+
+  describe('that takes turns', () => {
+    let running: RunningValues;
+
+    function write(texts: Readonly<Record<string, string>>): void {
+      const configs = Object.entries(texts).map(([key, text]) => [key, { text, version: 1 }] as const);
+      running.recordWrite(new Map(configs), new Set());
+    }
+
+    beforeEach(() => {
+      failures = new ServiceFailures(clock);
+      values = connect(['a']);
+      running = new RunningValues(clock.now, () => false);
+      failures.trackTurns(running);
+      write({ a: 'old', b: 'old' });
+      running.recordLoad();
+    });
+
+    it.each([
+      ['waits for its turn', 'new'],
+      ['was undone before its turn', 'old'],
+    ])('name no change that %s', (_case, text) => {
+      publish('a');
+      write({ a: text, b: 'old' });
+      failures.onCrash();
+      expect(reported()).toEqual([]);
+    });
+
+    it('name a change for ten minutes after its turn, also while a candidate waits', () => {
+      publish('b');
+      write({ a: 'old', b: 'new' });
+      now += 3_600_000;
+      running.recordLoad();
+      holdCandidate('a');
+      write({ a: 'candidate', b: 'new' });
+      failures.onCrash();
+      expect(reported()).toEqual(['b crash']);
+    });
+
+    it('name an invalid file without waiting for a turn', () => {
+      publish('b');
+      write({ a: 'old', b: 'new' });
+      failures.onWrite(['b']);
+      expect(reported()).toEqual(['b parse']);
+    });
   });
 });

@@ -1,8 +1,21 @@
 import type { ConfigChange } from '@config-guardian/client';
-import type { ExternalService, FailureKind, Runtime, ServiceClient } from '../../../../libs/client/src/connect';
+import type { FailureKind, Runtime, ServiceClient } from '../../../../libs/client/src/connect';
 import { ReadKeys } from '../../../../libs/client/src/connect';
+import type { RunningValues } from './turns/running-values';
 
-interface Project extends ServiceClient {
+type Client = Pick<ServiceClient, 'values' | 'windows'>;
+
+/** Knows which changes the service has been given. */
+type Running = Pick<RunningValues, 'findTriedAt' | 'isUntried' | 'runsWithdrawnCandidate'>;
+
+/** Without turns, a change reaches the service within seconds. */
+const runsEveryChange: Running = {
+  findTriedAt: (_key, changedAt) => changedAt,
+  isUntried: () => false,
+  runsWithdrawnCandidate: false,
+};
+
+interface Project extends Client {
   /** When each config last got a new published value. */
   readonly changedAt: Map<string, number>;
   /** The version beneath each candidate, which tells a withdrawal from a published change. */
@@ -37,13 +50,14 @@ export class ServiceFailures {
   #suspectsAtFirstBadProbe: readonly Suspect[] | undefined;
   #appliedUpTo = -Infinity;
   #candidateWithdrawnAt = -Infinity;
+  #running = runsEveryChange;
 
   constructor(private readonly clock: Runtime['clock']) {
     this.#startedAt = clock.now();
   }
 
   /** Returns the hooks for a project's client. A later client of the same project replaces it. */
-  serviceFor(projectSettings: object): ExternalService {
+  serviceFor(projectSettings: object): { hasReceived(key: string): boolean; onConnected(client: Client): void } {
     return {
       hasReceived: (key) => this.#received.has(key),
       onConnected: ({ values, windows }) => {
@@ -54,6 +68,11 @@ export class ServiceFailures {
         values.listeners.addGlobal((changes) => this.#recordChanges(project, changes), true);
       },
     };
+  }
+
+  /** From now on, a change that waits for a turn is no suspect. */
+  trackTurns(running: Running): void {
+    this.#running = running;
   }
 
   /** Records that the service was given this config, or asked for it in vain. */
@@ -69,7 +88,9 @@ export class ServiceFailures {
   /** `invalidKeys` are the configs that failed `--validate`, or do not fit the format of their files. */
   onWrite(invalidKeys: readonly string[]): void {
     const earlier = this.#failing.get('write')?.suspects ?? [];
-    const added = this.#findSuspects().filter(({ key }) => !earlier.some((suspect) => suspect.key === key));
+    // A write does not wait for a turn.
+    const current = this.#findSuspects(runsEveryChange);
+    const added = current.filter(({ key }) => !earlier.some((suspect) => suspect.key === key));
     const suspects = [...earlier, ...added].filter(({ key }) => invalidKeys.includes(key));
     this.#failing.set('write', { kind: 'parse', suspects });
     this.#report();
@@ -105,30 +126,35 @@ export class ServiceFailures {
   #recordChanges(project: Project, changes: readonly ConfigChange[]): void {
     const { values, changedAt, candidateVersions } = project;
     const now = this.clock.now();
-    for (const [key, at] of changedAt) if (now - at > suspectForMs) changedAt.delete(key);
+    for (const [key, at] of changedAt)
+      if (now - (this.#running.findTriedAt(key, at) ?? now) > suspectForMs) changedAt.delete(key);
     for (const { key, version } of changes) {
       const isWithdrawal = candidateVersions.get(key) === version;
       candidateVersions.delete(key);
       if (values.isCandidate(key)) candidateVersions.set(key, version);
       else if (!isWithdrawal) changedAt.set(key, now);
-      else if (this.#isUsed(project, key)) this.#candidateWithdrawnAt = now;
+      else if (this.#isUsed(project, key) && !this.#running.isUntried(key)) this.#candidateWithdrawnAt = now;
     }
   }
 
   /** A failure under a candidate halts its rollout, and says nothing about the published values. */
-  #findSuspects(): readonly Suspect[] {
+  #findSuspects(running = this.#running): readonly Suspect[] {
     const projects = [...this.#projects.values()];
-    if (projects.some((project) => this.#usesCandidate(project))) return [];
-    const suspects = projects.flatMap((project) => this.#suspectsIn(project));
+    if (running.runsWithdrawnCandidate || projects.some((project) => this.#usesCandidate(project, running))) return [];
+    const suspects = projects.flatMap((project) => this.#suspectsIn(project, running));
     if (this.clock.now() - this.#candidateWithdrawnAt >= candidateEffectMs) return suspects;
     return suspects.filter(({ changedAt }) => changedAt > this.#candidateWithdrawnAt);
   }
 
   /** The newest come last, because a report holds only the last failures. */
-  #suspectsIn(project: Project): readonly Suspect[] {
-    const times = new Map(project.windows.usedKeys.map((key) => [key, this.#startedAt]));
-    for (const [key, at] of project.changedAt)
-      if (this.clock.now() - at <= suspectForMs && this.#isUsed(project, key)) times.set(key, at);
+  #suspectsIn(project: Project, running: Running): readonly Suspect[] {
+    const windowKeys = project.windows.usedKeys.filter((key) => !running.isUntried(key));
+    const times = new Map(windowKeys.map((key) => [key, this.#startedAt]));
+    for (const [key, at] of project.changedAt) {
+      const triedAt = running.findTriedAt(key, at);
+      if (triedAt === undefined) times.delete(key);
+      else if (this.clock.now() - triedAt <= suspectForMs && this.#isUsed(project, key)) times.set(key, at);
+    }
     const suspects = Array.from(times, ([key, changedAt]) => ({ project, key, changedAt }));
     return suspects.sort((a, b) => a.changedAt - b.changedAt);
   }
@@ -137,8 +163,8 @@ export class ServiceFailures {
     return suspects.filter(({ changedAt }) => changedAt > this.#appliedUpTo);
   }
 
-  #usesCandidate(project: Project): boolean {
-    const keys = [...project.candidateVersions.keys()];
+  #usesCandidate(project: Project, running: Running): boolean {
+    const keys = [...project.candidateVersions.keys()].filter((key) => !running.isUntried(key));
     return keys.some((key) => project.values.isCandidate(key) && this.#isUsed(project, key));
   }
 

@@ -56,7 +56,7 @@ export class Service implements ReloadAction {
     private readonly stopTimeoutMs: number | undefined,
     private readonly log: AgentLog,
     /** Called when the command fails without having been asked to stop. */
-    private readonly onCrash: (reason: string) => void = () => undefined,
+    private readonly onCrash: (reason: string, exitCode: number) => void = () => undefined,
   ) {
     this.#name = command[0] ?? '';
     this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
@@ -82,6 +82,11 @@ export class Service implements ReloadAction {
 
   markOutdated(): void {
     if (this.#instance) this.#instance.hasStaleValues = true;
+  }
+
+  /** Call this once the files and ports have returned to the values that the service was started with. */
+  markCurrent(): void {
+    if (this.#instance) this.#instance.hasStaleValues = false;
   }
 
   /** Whether the values have changed since the service was started. */
@@ -161,7 +166,7 @@ export class Service implements ReloadAction {
     this.#isEnding = true;
     const code = await instance.exitCode;
     this.log.info(`${this.#name} exited with code ${code}.`, { exitCode: code });
-    if (code !== 0 && !this.#stopSignal) this.onCrash(`${this.#name} exited with code ${code}.`);
+    if (code !== 0 && !this.#stopSignal) this.onCrash(`${this.#name} exited with code ${code}.`, code);
     // A command that exits successfully and leaves a daemon behind did so on purpose.
     const sparesDaemons = code === 0 && !this.#stopSignal;
     const survivors = await this.#stop(instance, sparesDaemons);

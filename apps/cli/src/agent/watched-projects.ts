@@ -6,7 +6,12 @@ import { copyFile, readFile, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, join } from 'node:path';
 import { Backoff, formatCount } from '@config-guardian/values';
-import { connectWithRuntime, systemRuntime } from '../../../../libs/client/src/connect';
+import {
+  connectWithRuntime,
+  type ExternalService,
+  type ServiceClient,
+  systemRuntime,
+} from '../../../../libs/client/src/connect';
 import { defaultInstanceName } from '../../../../libs/client/src/options/instance-name';
 import { Overrides } from '../../../../libs/client/src/options/overrides';
 import type { SignalSource } from '../../../../libs/client/src/signals/signal-source';
@@ -22,6 +27,7 @@ import { ServiceFailures } from './service-failures';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access';
 import { createTlsReader, type PemTexts } from './tls-files';
+import type { DeliveredConfig, DeliveredConfigs } from './turns/running-values';
 
 /** How long to wait for a node at startup before falling back to the cache. */
 const cacheFallbackMs = 5_000;
@@ -41,6 +47,7 @@ export type LogPositions = readonly number[];
 export class WatchedProjects implements AgentValues {
   readonly failures = new ServiceFailures(systemRuntime.clock);
   #projects: readonly LiveConfigs[] = [];
+  readonly #clients = new Map<ProjectSettings, ServiceClient>();
   readonly #warnedKeys = new Set<string>();
   /** The projects whose candidates the agent has passed on to the service, by key. Only these can be at fault. */
   readonly #usedCandidates = new Map<string, LiveConfigs>();
@@ -58,6 +65,7 @@ export class WatchedProjects implements AgentValues {
       Partial<AgentSettings>,
     private readonly log: AgentLog,
     private readonly onChange: (keys: readonly string[]) => void,
+    private readonly findUnreadKeys: () => readonly string[] = () => [],
   ) {
     this.#readTls = createTlsReader(settings.tls, log);
   }
@@ -78,6 +86,21 @@ export class WatchedProjects implements AgentValues {
     if (!live.isCandidate(key)) return config;
     this.#usedCandidates.set(key, live);
     return { ...config, isCandidate: true, publishedText: live.publishedText(key) };
+  }
+
+  /** Returns all configs without counting them as used, and without the overrides, which never change. */
+  inspect(): DeliveredConfigs {
+    const configs = new Map<string, DeliveredConfig>();
+    for (const client of this.settings.projects.flatMap((project) => this.#clients.get(project) ?? []))
+      for (const [key, { text, version }] of client.values.configs)
+        if (!configs.has(key)) configs.set(key, { text, version, ...findCandidate(client, key) });
+    return configs;
+  }
+
+  /** Only the first project gives turns. */
+  get firstClient(): ServiceClient | undefined {
+    const [first] = this.settings.projects;
+    return first && this.#clients.get(first);
   }
 
   finishedCandidate(key: string): AgentConfig | undefined {
@@ -105,7 +128,7 @@ export class WatchedProjects implements AgentValues {
   }
 
   /** Rejects candidates that the service was given, which halts their rollouts. */
-  rejectCandidates(reason: string, keys = [...this.#usedCandidates.keys()]): void {
+  rejectCandidates(reason: string, keys: readonly string[] = [...this.#usedCandidates.keys()]): void {
     for (const key of keys) this.#usedCandidates.get(key)?.reject(key, reason);
   }
 
@@ -248,7 +271,7 @@ export class WatchedProjects implements AgentValues {
     const loadKey = async (): Promise<string> => (apiKey = await readKeyFile(project.apiKeyFile));
     const check = createSpringAccessCheck(project.urls, () => apiKey, this.#readTls);
     const fallback = await readFallback(project, this.log);
-    const runtime = { ...this.#runtime, fallback, service: this.failures.serviceFor(project) };
+    const runtime = { ...this.#runtime, fallback, service: this.#serviceFor(project) };
     const live = await connectWithRuntime({ ...options, apiKey: loadKey }, runtime);
     this.#springChecks.set(live, check);
     // With configs missing, a service would start without its variables, a directory would lose a file, and --once
@@ -258,6 +281,20 @@ export class WatchedProjects implements AgentValues {
     if (!needsAllConfigs || missing.length === 0) return live;
     await live.close();
     throw new ConfigError('no-values', `Cannot start: no cached value for ${missing.join(', ')}.`);
+  }
+
+  #serviceFor(project: ProjectSettings): ExternalService {
+    const service = this.failures.serviceFor(project);
+    const takesTurns = this.settings.turns?.maxUnavailable !== undefined && !this.settings.once;
+    return {
+      ...service,
+      takesTurns: takesTurns && project === this.settings.projects[0],
+      findUnreadKeys: takesTurns ? this.findUnreadKeys : undefined,
+      onConnected: (client) => {
+        this.#clients.set(project, client);
+        service.onConnected(client);
+      },
+    };
   }
 
   #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): Omit<ConnectOptions, 'apiKey'> {
@@ -307,6 +344,13 @@ export class WatchedProjects implements AgentValues {
       seen.add(key);
     }
   }
+}
+
+function findCandidate({ values, trials }: ServiceClient, key: string): Partial<DeliveredConfig> {
+  const trial = trials.all.findLast(({ candidates }) => candidates.has(key));
+  const text = trial?.candidates.get(key)?.value.text;
+  if (!trial || text === undefined || !values.isCandidate(key)) return {};
+  return { text, candidate: { key, rollout: trial.offer.id, attempt: trial.offer.attempt } };
 }
 
 /**

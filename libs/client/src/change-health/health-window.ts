@@ -14,6 +14,7 @@ export interface HealthEvent {
   /** Null if there is nothing to report. */
   readonly window: HealthWindow | null;
   readonly acceptsUnreadKeys?: boolean;
+  readonly acceptsTurns?: boolean;
 }
 
 /** Parses the data of a `health` event, and throws if it is invalid. */

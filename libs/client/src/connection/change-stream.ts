@@ -61,7 +61,7 @@ export class ChangeStream {
         'Last-Event-ID': canResume ? String(values.index) : '0',
         ...this.identity.headers,
         ...(this.candidates && { 'X-Config-Rollouts': '1' }),
-        ...(this.health && { 'X-Config-Health': '1' }),
+        ...this.health?.headers,
       },
       timeoutMs: idleTimeoutMs,
       signal,

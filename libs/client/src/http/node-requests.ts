@@ -44,6 +44,8 @@ export interface NodeRequest {
   /** The timeout for the response headers. */
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
+  /** For a POST that returns a body. */
+  readonly successStatus?: 200;
   /** Whether the request keeps the process alive. */
   readonly keepsProcessAlive?: boolean;
 }
@@ -86,7 +88,7 @@ export class NodeRequests {
   async request(node: URL, apiKey: string, request: NodeRequest): Promise<NodeResponse> {
     const response = await this.#send(node, apiKey, request);
     const { statusCode: status = 0, headers } = response;
-    const successStatuses = request.method === 'POST' ? [204] : [200, 304];
+    const successStatuses = request.method === 'POST' ? [request.successStatus ?? 204] : [200, 304];
     const isSuccess = successStatuses.includes(status) && !isWebPage(response);
     const body = await this.#readBody(response, isSuccess ? Infinity : maxProblemBytes);
     if (!isSuccess) throw toResponseError(this.#nameOf(node), response, body);

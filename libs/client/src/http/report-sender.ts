@@ -2,7 +2,7 @@ import type { ApiKey } from '../options/api-key';
 import type { NodeRequests } from './node-requests';
 import type { Nodes } from './nodes';
 
-interface ClientIdentity {
+export interface ClientIdentity {
   readonly app: string;
   readonly instance: string;
   readonly client: string;

@@ -7,6 +7,22 @@ interface UnreadKeys {
   readonly unreadKeys?: readonly string[];
 }
 
+type PendingReads = Pick<
+  StartupReads,
+  'pendingKeys' | 'isPending' | 'isStartupConfig' | 'hasStartupEnded' | 'endStartup'
+>;
+
+/** Describes a service whose reads are unknown, but for which the agent knows the configs that wait for a restart. */
+export const toPendingReads = (findPendingKeys: () => readonly string[]): PendingReads => ({
+  get pendingKeys() {
+    return findPendingKeys();
+  },
+  isPending: (key) => findPendingKeys().includes(key),
+  isStartupConfig: (key) => findPendingKeys().includes(key),
+  hasStartupEnded: false,
+  endStartup: () => undefined,
+});
+
 const startupMs = 60_000;
 /** A service that has just started and reads on every request gets this long for its next request. */
 const minPendingMs = 3_000;
@@ -29,7 +45,7 @@ export class PendingRestarts {
   #cancelCheck: () => void = () => undefined;
 
   constructor(
-    private readonly reads: StartupReads,
+    private readonly reads: PendingReads,
     private readonly clock: Clock,
   ) {
     this.#startedAt = clock.now();
@@ -111,7 +127,7 @@ export class PendingRestarts {
 }
 
 /** Returns the first keys that fit into a report. Keys are ASCII, so their length is their size. */
-function limitKeys(keys: readonly string[]): readonly string[] {
+export function limitKeys(keys: readonly string[]): readonly string[] {
   const fitting: string[] = [];
   let bytes = 0;
   for (const key of keys.slice(0, maxKeys)) {

@@ -278,7 +278,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       await cg.waitForOutput('server SIGUSR1');
       process.kill(initOf(cg), 'SIGTERM');
       expect(await cg.exited).toBe(0);
-      expect(cg.err).not.toMatch(/warning|debugger/i);
+      expect(cg.err).not.toMatch(/warning(?!.*--max-unavailable)|debugger/i);
     });
 
     it('cg run passes through stdin, the exact environment and the exit code', async () => {

@@ -28,6 +28,8 @@ export interface PortHandler {
   readonly maxConnections: number;
   /** Lifts the time limit for receiving a request's body. */
   readonly allowsSlowBodies?: boolean;
+  /** Admits web pages and any Host header, which probes often omit. */
+  readonly servesNoValues?: boolean;
   /** Gets the requests that have passed the guards. */
   respond(request: IncomingMessage, response: ServerResponse): Promise<void> | void;
   /** Formats an error of the guards or of `respond`. */
@@ -54,7 +56,7 @@ export async function openListener({ listen, allowRemote }: PortSettings, handle
   const options = { ...limits, ...(handler.allowsSlowBodies && { requestTimeout: 0 }), requireHostHeader: false };
   const server = createServer({ ...options, keepAlive: true }, (request, response) => {
     try {
-      rejectWebPages(request.headers, onLoopback);
+      if (!handler.servesNoValues) rejectWebPages(request.headers, onLoopback);
       handler.respond(request, response)?.catch((error: unknown) => sendError(handler, response, error));
     } catch (error) {
       void sendError(handler, response, error);

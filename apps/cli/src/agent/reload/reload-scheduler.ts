@@ -12,11 +12,20 @@ export interface ReloadAction {
   run(changedAt: number, signal: AbortSignal): Promise<string>;
 }
 
+/** Decides when the actions run, in place of the random delay. */
+export interface ReloadGate {
+  /** Called once for each batch of changes, but not before a retry. Resolves early if the signal is aborted. */
+  waitForDecision(signal: AbortSignal): Promise<'restart' | 'skip'>;
+  beforeActions(): void;
+  afterActions(hasSucceeded: boolean): void;
+}
+
 export interface ReloadOptions {
   readonly log: AgentLog;
   /** The maximum random delay before the actions run. */
   readonly spreadMs: number;
   readonly random: () => number;
+  readonly gate?: ReloadGate | undefined;
   /** Called once all actions have succeeded for every change up to this sequence number. */
   readonly onDone: (sequence: number) => Promise<void>;
 }
@@ -36,7 +45,7 @@ export class ReloadScheduler {
   #completedSequence = 0;
   #attemptedSequence = 0;
   #changedAt = 0;
-  /** The latest change for which the random delay has already been applied. */
+  /** The latest change for which the random delay, or the gate, has already been passed. */
   #lastDelayedSequence = 0;
 
   constructor(
@@ -78,11 +87,12 @@ export class ReloadScheduler {
 
   /** Resolves with the delay before the next attempt. */
   async #runActions(signal: AbortSignal): Promise<number> {
-    if (this.#lastDelayedSequence < this.#latestSequence)
-      await sleep(this.options.spreadMs * this.options.random(), signal);
+    const decision = this.#lastDelayedSequence < this.#latestSequence ? await this.#delay(signal) : 'restart';
     if (signal.aborted) return Infinity;
     const [targetSequence, changedAt] = [this.#latestSequence, this.#changedAt];
     this.#lastDelayedSequence = targetSequence;
+    if (decision === 'skip') return this.#complete(targetSequence);
+    this.options.gate?.beforeActions();
     const errorMessages: string[] = [];
     for (const action of this.actions)
       if (signal.aborted) return Infinity;
@@ -94,14 +104,26 @@ export class ReloadScheduler {
           errorMessages.push((error as Error).message);
         }
     this.#attemptedSequence = targetSequence;
+    this.options.gate?.afterActions(errorMessages.length === 0);
     if (errorMessages.length > 0) {
       const delayMs = this.#backoff.next();
       for (const reason of errorMessages) this.options.log.warn(`${reason} Retrying in ${formatSeconds(delayMs)}.`);
       return delayMs;
     }
+    return this.#complete(targetSequence);
+  }
+
+  async #delay(signal: AbortSignal): Promise<'restart' | 'skip'> {
+    const { gate, spreadMs, random } = this.options;
+    if (gate) return gate.waitForDecision(signal);
+    await sleep(spreadMs * random(), signal);
+    return 'restart';
+  }
+
+  async #complete(sequence: number): Promise<number> {
     this.#backoff.reset();
-    this.#completedSequence = targetSequence;
-    await this.options.onDone(targetSequence);
+    this.#completedSequence = sequence;
+    await this.options.onDone(sequence);
     return this.isDone() ? Infinity : 0;
   }
 }

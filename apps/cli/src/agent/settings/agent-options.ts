@@ -97,7 +97,22 @@ export const agentOptions = {
   spread: {
     flag: '--spread <duration>',
     variable: 'CG_AGENT_SPREAD',
-    help: 'Maximum random delay before a signal, reload or restart, to stagger instances; defaults to 5s',
+    help: 'Maximum random delay before a signal, reload or restart, unless it waits for a turn; defaults to 5s',
+  },
+  maxUnavailable: {
+    flag: '--max-unavailable <count>',
+    variable: 'CG_AGENT_MAX_UNAVAILABLE',
+    help: "Restart or reload in turns, with at most this many of the app's instances at a time, such as 2 or 25%. Requires --health",
+  },
+  readyListen: {
+    flag: '--ready-listen <address>',
+    variable: 'CG_AGENT_READY_LISTEN',
+    help: "Serve only GET /ready, for a load balancer's probe, on an address such as 0.0.0.0:8017. Requires --health",
+  },
+  unreadyFor: {
+    flag: '--unready-for <duration>',
+    variable: 'CG_AGENT_UNREADY_FOR',
+    help: 'How long /ready fails before a restart or reload; defaults to 10s',
   },
   restart: {
     flag: '--restart',

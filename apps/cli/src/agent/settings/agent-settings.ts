@@ -48,6 +48,15 @@ export interface HealthSettings {
   readonly drainTimeoutMs: number;
 }
 
+export interface TurnSettings {
+  /** A count or a percentage, such as `25%`. Undefined for an agent that drains, but takes no turns. */
+  readonly maxUnavailable: string | undefined;
+  /** The address of the port that serves `/ready`, or undefined if it is disabled. */
+  readonly readyListen: string | undefined;
+  /** How long `/ready` fails before a restart. */
+  readonly drainMs: number;
+}
+
 export interface MetricsSettings {
   readonly url: string;
   /** Further counters to report. Each selector matches the series that count failures. */
@@ -72,6 +81,8 @@ export interface AgentSettings {
   readonly validateCommands: readonly string[];
   readonly health: HealthSettings | undefined;
   readonly metrics: MetricsSettings | undefined;
+  /** Undefined if the agent neither takes turns nor drains. */
+  readonly turns: TurnSettings | undefined;
   /** The maximum random delay between a change and the reload. */
   readonly spreadMs: number;
   /** A reload or validation command is terminated after this time. */

@@ -160,9 +160,23 @@ projects:
     ],
     [{ keys: 'mail' }, 'Cannot write app to /etc/shop/app.json: --keys only includes mail.'],
     [{ restart: true }, '--restart requires a command after --.'],
+    [{ maxUnavailable: '25%', reload: ['x'] }, '--max-unavailable requires --health URL.'],
+    [{ maxUnavailable: '25%', health: valid.url }, 'so it requires --restart, --signal or --reload.'],
+    [{ maxUnavailable: '0' }, '--max-unavailable must be a number of instances from 1 to 9999, or a percentage'],
+    [{ maxUnavailable: '101%' }, '--max-unavailable must be a number of instances'],
+    [{ readyListen: '0.0.0.0:8017' }, '--ready-listen requires --health URL.'],
+    [{ readyListen: '8017' }, '--ready-listen must look like'],
+    [{ unreadyFor: '5s' }, '--unready-for requires --ready-listen ADDRESS.'],
     [{ ca: '/no/such.pem' }, '--ca: cannot read /no/such.pem: no such file or directory.'],
   ])('rejects %j with a helpful message', (overrides, message) => {
     expect(() => parseSettings({ ...valid, ...overrides }, {}, undefined)).toThrow(message);
+  });
+
+  it('drains only with --ready-listen, which may have any address', () => {
+    const flags = { ...valid, reload: ['x'], health: valid.url };
+    expect(parseFile('maxUnavailable: 2\n', flags).turns).toEqual({ maxUnavailable: '2', drainMs: 0 });
+    const readyListen = '0.0.0.0:8017';
+    expect(parseSettings({ ...flags, readyListen }, {}, undefined).turns).toEqual({ readyListen, drainMs: 10_000 });
   });
 
   it('accepts comma-separated files and expands ~ in paths', () => {

@@ -61,6 +61,7 @@ export function parseSettings(
     validateCommands: input.validate ? parseStrings(input.validate, 'a command or a list of commands') : [],
     health: parseHealth(input),
     metrics: parseMetrics(input),
+    turns: parseTurns(input),
     spreadMs: parseDuration(input.spread) ?? 5_000,
     reloadTimeoutMs: parseDuration(input.reloadTimeout) ?? 60_000,
     port: parsePort(input.listen, input.allowRemote),
@@ -96,6 +97,8 @@ function validateCombination(settings: AgentSettings): void {
   if (restart && !service && !once) abortCommand('failed', '--restart requires a command after --.');
   if (signals.length + reloadCommands.length > 0 && !writesFiles && !port && !consul)
     abortCommand('failed', '--signal and --reload require --write KEY=PATH, --listen ADDRESS or --consul ADDRESS.');
+  if (settings.turns?.maxUnavailable !== undefined && !once && !restart && signals.length + reloadCommands.length === 0)
+    abortCommand('failed', '--max-unavailable limits restarts, so it requires --restart, --signal or --reload.');
   if (settings.validateCommands.length > 0 && !writesFiles)
     abortCommand('failed', '--validate checks the files after a change, so it requires --write KEY=PATH.');
   if (!writesFiles && !service && !port && !consul)
@@ -211,6 +214,34 @@ function parseHealth({ health, healthTimeout, drainTimeout }: RawOptions): Agent
     return dependent && abortCommand('failed', `${dependent.source} requires --health URL.`);
   if (!isHttpUrl(url)) rejectOption(health, 'a URL such as http://127.0.0.1:3000/health');
   return { url, timeoutMs, drainTimeoutMs: parseDuration(drainTimeout) ?? 30_000 };
+}
+
+function parseTurns({
+  maxUnavailable,
+  readyListen,
+  unreadyFor,
+  health,
+  overrides,
+}: RawOptions): AgentSettings['turns'] {
+  if (unreadyFor && !readyListen) abortCommand('failed', `${unreadyFor.source} requires --ready-listen ADDRESS.`);
+  const option = maxUnavailable ?? readyListen;
+  if (!option) return undefined;
+  const [limit, address] = [parseMaxUnavailable(maxUnavailable), parseString(readyListen)];
+  if (address !== undefined) parseListenAddress(address, true, readyListen?.source);
+  if (!health) abortCommand('failed', `${option.source} requires --health URL.`);
+  return {
+    // With local overrides, the health of this service proves nothing about the values of the others.
+    maxUnavailable: overrides ? undefined : limit,
+    readyListen: address,
+    drainMs: readyListen ? (parseDuration(unreadyFor) ?? 10_000) : 0,
+  };
+}
+
+function parseMaxUnavailable(input: RawOption | undefined): string | undefined {
+  const text = parseString(input);
+  if (!input || text === undefined) return undefined;
+  if (/^(?:[1-9]\d{0,3}|[1-9]\d?%|100%)$/.test(text)) return text;
+  return rejectOption(input, 'a number of instances from 1 to 9999, or a percentage such as 25%');
 }
 
 function parseMetrics({ metrics, outcome }: RawOptions): AgentSettings['metrics'] {

@@ -45,7 +45,7 @@ function requireSecretValues(secrets: readonly SecretReference[], { name }: Proj
     'failed',
     hangingIndent([
       `${missing.map(formatReferencePath).join(', ')} ${predicate}. Only services can read ${valuePhrase}, using the API key of ${name}.`,
-      'To run a program with secrets resolved, use the agent: cg agent --safe-env --restart',
+      'To run a program with secrets resolved, use the agent: cg agent --safe-env --restart --max-unavailable 25% --health URL',
       ...(variable === undefined || hasMountFile
         ? ['Or use your own values with --overrides FILE, or select only configs without secrets.']
         : [`To use your own value, set the variable ${variable} before running cg run.`]),

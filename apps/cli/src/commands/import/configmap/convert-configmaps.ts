@@ -131,7 +131,7 @@ export function convertConfigMaps(
     if (delivered.length === 0) continue;
     decide(
       path,
-      `Variables: ${delivered.map((entry) => `\`${entry}\``).join(', ')}. Deliver them with \`cg agent --keys ${key} --restart --safe-env --keep-env -- COMMAND\`.`,
+      `Variables: ${delivered.map((entry) => `\`${entry}\``).join(', ')}. Deliver them with \`cg agent --keys ${key} --restart --max-unavailable 25% --health URL --safe-env --keep-env -- COMMAND\`.`,
     );
   }
   return { configs, notes, forms, entryForms, namespaces };

@@ -1,0 +1,32 @@
+import { type OpenPort, openListener } from '../http/listener';
+import { type Reply, sendReply } from '../http/reply';
+
+const maxConnections = 1_000;
+
+/** The port is open to the network, so no client may keep one of its connections. */
+const textReply = (status: number, body: string): Reply => ({
+  status,
+  type: 'text/plain',
+  headers: { Connection: 'close' },
+  body: `${body}\n`,
+});
+
+/**
+ * Serves `/ready` to a load balancer. It accepts any method, because HAProxy probes with OPTIONS unless it is told
+ * otherwise.
+ */
+export function openReadyPort(listen: string, isReady: () => boolean): Promise<OpenPort> {
+  const replyTo = (target = ''): Reply => {
+    if (target.split('?')[0] !== '/ready') return textReply(404, 'This port serves only /ready.');
+    return isReady() ? textReply(200, 'ready') : textReply(503, 'not ready');
+  };
+  return openListener(
+    { listen, allowRemote: true },
+    {
+      maxConnections,
+      servesNoValues: true,
+      respond: (request, response) => sendReply(request, response, replyTo(request.url)),
+      errorReply: () => textReply(503, 'not ready'),
+    },
+  );
+}

@@ -1,0 +1,202 @@
+import { systemRuntime } from '../../../../../libs/client/src/connect';
+import type { AgentLog } from '../agent-log';
+import { findFinishedAfter } from '../agent-values';
+import { type HealthCheck, isPortClosed } from '../health-check';
+import type { ReloadGate } from '../reload/reload-scheduler';
+import type { AgentSettings, TurnSettings } from '../settings/agent-settings';
+import type { WatchedProjects } from '../watched-projects';
+import { ConnectedCluster } from './connected-cluster';
+import { type DeliveredConfigs, RunningValues } from './running-values';
+import type { TurnValues } from './turn-messages';
+import { type RestartDecision, TurnTaker } from './turn-taker';
+
+/** How long an undelivered result delays the agent's exit. */
+const lastResultTimeoutMs = 5_000;
+
+/** The state after a write of the files. */
+export interface WrittenValues {
+  readonly configs: DeliveredConfigs;
+  /** The log index of the first project when the write began. */
+  readonly index: number;
+  readonly unwrittenKeys: ReadonlySet<string>;
+  readonly hasChangedFiles: boolean;
+  readonly hasReplacedCandidate: boolean;
+  readonly needsReload: boolean;
+}
+
+/** A run of the reload actions. */
+interface Attempt {
+  readonly values: TurnValues;
+  readonly keys: readonly string[];
+  readonly mayReplaceCandidate: boolean;
+}
+
+/** Passes the agent's writes, reloads and probes on to the `TurnTaker`, and holds back reloads until it decides. */
+export class ServiceTurns implements ReloadGate {
+  readonly running: RunningValues;
+  readonly #cluster: ConnectedCluster;
+  readonly #taker: TurnTaker;
+  #decide: ((decision: RestartDecision) => void) | undefined;
+  #writtenIndex: number | undefined;
+  #isReloadDue = false;
+  #attempt: Attempt | undefined;
+  #startedAt = -Infinity;
+
+  constructor(
+    private readonly settings: AgentSettings,
+    turns: TurnSettings,
+    private readonly projects: WatchedProjects,
+    private readonly health: HealthCheck,
+    private readonly log: AgentLog,
+    /** Whether files from an earlier run exist, without which the service cannot have been serving. */
+    private readonly hadFiles: boolean,
+  ) {
+    this.running = new RunningValues(
+      () => performance.now(),
+      (key, candidate) => findFinishedAfter(projects, key, candidate) !== undefined,
+    );
+    this.#cluster = new ConnectedCluster(settings, () => projects.firstClient);
+    this.#taker = new TurnTaker(
+      { ...turns, spreadMs: settings.spreadMs },
+      {
+        clock: systemRuntime.clock,
+        random: systemRuntime.random,
+        cluster: this.#cluster,
+        log,
+        describeRestart: () => ({
+          ...this.#latestValues,
+          keys: this.running.outdatedKeys,
+          dropsCandidate: this.running.runsWithdrawnCandidate,
+        }),
+        onDecision: (decision) => this.#decide?.(decision),
+      },
+    );
+  }
+
+  get isReady(): boolean {
+    return this.#taker.isReady;
+  }
+
+  get unreadKeys(): readonly string[] {
+    return this.#taker.unreadKeys;
+  }
+
+  onWritten(write: WrittenValues): void {
+    const isFirstWrite = this.#writtenIndex === undefined;
+    const hasNewValues = this.running.recordWrite(write.configs, write.unwrittenKeys);
+    this.#writtenIndex = write.index;
+    this.#isReloadDue = write.needsReload;
+    if (!write.needsReload) this.running.recordLoad();
+    // The service may have read a file that was edited, and has now been repaired.
+    else if (write.hasChangedFiles && !hasNewValues) this.running.doubt();
+    if (isFirstWrite && !this.settings.service) this.#adoptService(write);
+    if (this.#decide) this.#taker.requestRestart();
+  }
+
+  onFirstStart(): void {
+    this.running.recordLoad();
+    // `--signal` and `--reload` may be for another process, which still has the old files.
+    if (this.#isReloadDue) this.running.doubt();
+    this.#recordStart(this.#latestValues);
+  }
+
+  waitForDecision(signal: AbortSignal): Promise<RestartDecision> {
+    return new Promise((resolve) => {
+      const onAbort = (): void => resolve('skip');
+      signal.addEventListener('abort', onAbort);
+      this.#decide = (decision) => {
+        signal.removeEventListener('abort', onAbort);
+        this.#decide = undefined;
+        resolve(decision);
+      };
+      this.#taker.requestRestart();
+    });
+  }
+
+  beforeActions(): void {
+    this.#taker.onRestarting();
+    const { outdatedKeys, mayRunCandidate } = this.running;
+    this.#attempt = { values: this.#latestValues, keys: outdatedKeys, mayReplaceCandidate: mayRunCandidate };
+    this.running.recordLoad();
+  }
+
+  afterActions(hasSucceeded: boolean): void {
+    if (!this.#attempt) return;
+    const { values, keys, mayReplaceCandidate } = this.#attempt;
+    this.#attempt = undefined;
+    if (!hasSucceeded) {
+      this.running.doubt(keys);
+      if (mayReplaceCandidate) this.running.doubtCandidate();
+      return this.#taker.onRestartFailed(values);
+    }
+    if (!this.settings.restart) return this.#recordStart(values);
+    // The new process has the values of its start, which may have changed while the old one was stopping.
+    this.running.recordLoad();
+    this.#recordStart(this.#latestValues);
+  }
+
+  /** Call this when no reload is left to do. Any remaining difference does not reach the service. */
+  onUpToDate(): void {
+    this.#isReloadDue = false;
+    this.running.recordLoad();
+  }
+
+  onProbe(error: string | undefined): void {
+    this.#warnAboutOlderCluster();
+    if (error === undefined) {
+      if (this.health.wasGoodAfter(this.#startedAt)) this.#taker.onProbe('good');
+      return;
+    }
+    // A service that its own supervisor restarts reads the files without a turn.
+    if (isPortClosed(error) && !this.settings.service) this.running.doubt(this.running.untriedKeys);
+    this.#taker.onProbe(isPortClosed(error) ? 'closed' : 'failed');
+  }
+
+  onUnhealthy(): void {
+    this.#taker.onFailure({ kind: 'unhealthy' });
+  }
+
+  onExit(exitCode: number): void {
+    // A reload can end the service before its command returns.
+    if (this.#attempt) this.#recordStart(this.#attempt.values);
+    this.#taker.onFailure({ kind: 'exit', exitCode });
+    this.#taker.stop();
+  }
+
+  stop(): void {
+    this.#taker.stop();
+  }
+
+  /** Resolves once the last result is delivered, or has timed out. It must precede the goodbye. */
+  close(): Promise<void> {
+    this.#taker.stop();
+    return new Promise((resolve) => {
+      setTimeout(resolve, lastResultTimeoutMs);
+      this.#taker.whenDelivered(resolve);
+    });
+  }
+
+  get #latestValues(): TurnValues {
+    // The index also advances without a write, for example when a rollout finishes.
+    const index = this.running.isSettled ? this.projects.positions[0] : this.#writtenIndex;
+    return { index: index ?? 0, candidates: this.running.latestCandidates };
+  }
+
+  /** Takes over a service that the agent does not start itself. */
+  #adoptService({ needsReload, hasReplacedCandidate }: WrittenValues): void {
+    if (!this.hadFiles) this.onFirstStart();
+    else if (!needsReload) this.#taker.onFound(this.#latestValues);
+    else if (hasReplacedCandidate) this.running.doubtCandidate();
+  }
+
+  #recordStart(values: TurnValues): void {
+    this.#startedAt = performance.now();
+    this.#taker.onStarted(values);
+  }
+
+  #warnAboutOlderCluster(): void {
+    const warning =
+      'Ignoring --max-unavailable until all nodes run 0.9.0 or later. A change may restart all instances at once.';
+    this.log.warnIfNew('older cluster', this.#cluster.acceptsTurns ? [] : [warning]);
+  }
+}

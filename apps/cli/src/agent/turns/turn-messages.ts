@@ -1,0 +1,51 @@
+import type { TurnResponse } from '../../../../../libs/client/src/connect';
+
+export interface TurnCandidate {
+  readonly key: string;
+  readonly rollout: string;
+  readonly attempt: number;
+}
+
+/** Identifies the values of one start or reload. */
+export interface TurnValues {
+  /** The log index of the published values. */
+  readonly index: number;
+  readonly candidates: readonly TurnCandidate[];
+}
+
+/** The values that the service would restart with, and how they differ from the running ones. */
+export interface NeededRestart extends TurnValues {
+  readonly keys: readonly string[];
+  /** Whether the service runs with a candidate that has been withdrawn. */
+  readonly dropsCandidate: boolean;
+}
+
+export interface TurnAsk extends NeededRestart {
+  readonly maxUnavailable: string;
+}
+
+export type TurnFailure =
+  | { readonly kind: 'exit'; readonly exitCode: number }
+  | { readonly kind: 'unhealthy' | 'reload' };
+
+export type TurnOutcome =
+  | { readonly result: 'healthy' | 'skipped' }
+  | { readonly result: 'failed'; readonly failure: TurnFailure };
+
+export type TurnResult = TurnValues & TurnOutcome & { readonly serviceUptimeMs: number };
+
+/** The reply to an ask. `error` means that no node gave a response. */
+export type TurnReply = TurnResponse | { readonly status: 'error'; readonly reason: string };
+
+/**
+ * The cluster that gives the turns. Each request returns a function that cancels it, and calls back once unless it is
+ * canceled, but never before it returns. Callbacks let a simulator drive the turns without an event loop.
+ */
+export interface TurnCluster {
+  /** False for a cluster that is too old. */
+  readonly acceptsTurns: boolean;
+  /** Whether a node has confirmed the values recently. */
+  readonly isConnected: boolean;
+  ask(ask: TurnAsk, onReply: (reply: TurnReply) => void): () => void;
+  report(result: TurnResult, onDone: (isDelivered: boolean) => void): () => void;
+}
