@@ -36,6 +36,7 @@ const withHash: Generator = ({ requestHash }) => [{ body: `{"hash":"${requestHas
 const withContent = (content: string, others = ''): string => `{${others}"content":${content}}`;
 const schemasOf = ({ dimensions }: LargeState): readonly string[] => schemaShapes.map((shape) => shape(dimensions));
 const inEnvironment = ({ environmentId }: LargeState) => ({ projectId: environmentId });
+const inConsumer = ({ consumerId }: LargeState) => ({ projectId: consumerId });
 
 /** As many create items as fit in a changeset. */
 function buildCreateItems({ projectId, content }: LargeState, schemaId: string): string {
@@ -102,6 +103,11 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
       fileOf(`"large":{${unknownFields}}`),
     ].map((body) => ({ query: 'dryRun=true&onConflict=replace', body }));
   },
+  // From here on, each write of `large` also writes its copy.
+  shareConfig: plain,
+  linkConfig: (state) => [{ at: inConsumer(state), body: JSON.stringify({ sourceProjectId: state.projectId }) }],
+  listShares: queries('limit=200'),
+  listLinks: (state) => [{ at: inConsumer(state), query: 'limit=200' }],
   revertChangeset: () => [{ body: '{"dryRun":true}' }],
   approveRequest: withHash,
   expireRequest: () => [{ body: '{}' }],
@@ -140,6 +146,8 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   listSchemaVersions: plain,
   getSchemaVersion: plain,
   listSchemas: queries('limit=200'),
+  unlinkConfig: (state) => ['dryRun=true', 'confirm=true'].map((query) => ({ at: inConsumer(state), query })),
+  unshareConfig: queries('dryRun=true', 'confirm=true'),
   deleteSecret: plain,
   deleteSchema: queries('dryRun=true'),
   deleteConfig: queries('dryRun=true', 'dryRun=false'),
@@ -162,6 +170,8 @@ export const contentFreeOperations: readonly string[] = `
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
   getOverview listProjects createProject getProject updateProject restoreProject getProjectPermissions
   listGroupRoles grantGroupRole changeGroupRole revokeGroupRole listRolesOfUser listRoles grantRole changeRole revokeRole
+  listTeams createTeam getTeam deleteTeam addTeamMember removeTeamMember listTeamsOfUser
+  listTeamRoles grantTeamRole changeTeamRole revokeTeamRole getDelegation setDelegation
   login refreshTokens logout registerUser listSessions endSessions grantLogin takeLogin getMe getPeople
   getDeletedUsers eraseUser listApiKeys createApiKey revokeApiKey
   listTokens createToken revokeToken listUsers createUser getUser updateUser deleteUser restoreUser regenerateApiKey

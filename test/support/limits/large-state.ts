@@ -38,6 +38,8 @@ export async function createProject(client: RawClient): Promise<SecretProject> {
  */
 export interface LargeState extends SecretProject {
   readonly userId: string;
+  /** An empty project, with which configs can be shared. */
+  readonly consumerId: string;
   readonly changesetId: string;
   /** The log index of the changeset that wrote version 2. */
   readonly index: number;
@@ -86,6 +88,15 @@ export async function createLargeState(
   const stagedRequest = await client.ok<{ id: string; hash: string }>('POST', '/v1/requests', staged);
   const user = { email: `${randomUUID()}@example.com`, password: 'correct horse battery' };
   const { id: userId } = await client.ok('POST', '/v1/users', user);
-  const ids = { userId, changesetId, index, requestId: request.id, requestHash: request.hash, stagedRequest };
+  const { id: consumerId } = await client.ok('POST', '/v1/projects', { name: randomUUID() });
+  const ids = {
+    userId,
+    consumerId,
+    changesetId,
+    index,
+    requestId: request.id,
+    requestHash: request.hash,
+    stagedRequest,
+  };
   return { ...project, ...ids, earlierTime, dimensions, content };
 }
