@@ -147,6 +147,8 @@ export const retentionOperations: Readonly<Record<string, Operation>> = {
       const { model, steps } = scenario;
       const flagged = model.changes.filter(({ isFlagged }) => isFlagged);
       if (flagged.length === 0 || model.allProjects.some(({ isDeleted }) => isDeleted)) return;
+      // The user `root` is never on a list of approvers, and only listed users can acknowledge.
+      if (flagged.some(({ projects }) => projects.some(({ approvers }) => approvers.length > 0))) return;
       steps.push('acknowledge all emergency changes');
       const path = '/v1/requests?limit=100&only=active';
       const { items } = await scenario.call<Page<{ id: string; emergency: string | null }>>('cat', 'GET', path);
