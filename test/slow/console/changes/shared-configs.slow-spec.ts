@@ -79,6 +79,15 @@ describeConsole('shared configs in the console', () => {
     expect(await statusOfCopy()).toBe(404);
   });
 
+  it('warns of an unprotected consumer of a protected owner', async () => {
+    await world.asAdmin('put', `/v1/projects/${owner.id}/protection`).send({ approvals: 1 }).expect(200);
+    const { page, see, press } = await signIn(world.admin, `/projects/${owner.id}/configs/${key}?tab=sharing`);
+    await press('Share…');
+    await page.getByRole('combobox', { name: 'Add a project' }).fill(consumer.name);
+    await page.getByRole('option', { name: consumer.name }).click();
+    await see('Not protected, although the owner is');
+  });
+
   it('lets an admin of only the consumer link a config, and follow its rollout', async () => {
     await world.asAdmin('put', `/v1/projects/${owner.id}/shares/${key}/${consumer.id}`).expect(200);
     const admin = await world.aMember(consumer, 'admin');
