@@ -5,7 +5,7 @@ import type { Symptom } from './stage.rules';
 import { isBlamed, maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, NotedChange, WatchedApp } from './window.rules';
 
-/** A change this close to the onset clears the older ones that were followed by enough good work. */
+/** A change with at most this much good work before the onset clears the older ones that were followed by enough. */
 const closeToOnsetMs = 15_000;
 const clearingWorkMs = 60_000;
 
@@ -42,7 +42,9 @@ export function toFailure(symptom: Symptom, app: WatchedApp): Failure {
   const { onsetAt } = symptom.failure;
   const possible = findSuspects(symptom, app);
   const [last] = possible;
-  const hasCloseSuspect = last !== undefined && onsetAt - last.at <= closeToOnsetMs;
+  // This measures work instead of time, because nothing is counted while a service restarts and warms up.
+  const hasCloseSuspect =
+    last !== undefined && sumCountedWork(app.work, [], { from: last.at, to: onsetAt }).healthyMs <= closeToOnsetMs;
   const isLessLikely = ({ at, keys }: NotedChange): boolean =>
     hasCloseSuspect && sumCountedWork(app.work, keys, { from: at, to: onsetAt }).healthyMs >= clearingWorkMs;
   const suspects = possible.filter((change) => !isLessLikely(change));

@@ -178,6 +178,15 @@ describe('failed work', () => {
     },
   );
 
+  it('clears an older change if the first work after a restart and its warm-up fails', () => {
+    const harmless = publishWithErrors(0, 120);
+    for (const process of project.processes) process.isIdle = true;
+    const bad = publishWithErrors(1, 40);
+    for (const process of project.processes) process.isIdle = false;
+    project.run(60);
+    expect(project.healthOf(bad)).toMatchObject({ suspects: [bad], lessLikely: [harmless] });
+  });
+
   it('tells the change that ended a failure from a wrong fix', () => {
     publishWithErrors(1, 30);
     const wrongFix = publishWithErrors(1, 30);
