@@ -13122,6 +13122,7 @@ components:
         - api-key.changed
         - health.worsened
         - health.recovered
+        - restarts.stopped
     WebhookFormat:
       type: string
       enum:
@@ -13266,7 +13267,7 @@ components:
           type: array
           example:
             - config.changed
-          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled. For `slack` and `teams`, it defaults to config.changed, config.emergency, request.opened, request.approved, request.rejected, request.published, request.failed, request.ended, rollout.started, rollout.halted, rollout.finished, secret.rotated, health.worsened, health.recovered, project.api-key-regenerated, webhook.disabled.
+          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled. For `slack` and `teams`, it defaults to config.changed, config.emergency, request.opened, request.approved, request.rejected, request.published, request.failed, request.ended, rollout.started, rollout.halted, rollout.finished, secret.rotated, health.worsened, health.recovered, restarts.stopped, project.api-key-regenerated, webhook.disabled.
           items:
             $ref: "#/components/schemas/WebhookEventType"
           x-nullable: true

@@ -16,20 +16,19 @@ it('restarts one instance first, then a quarter at a time, and half at a time af
   const index = await suite.publish('harmless');
   await app.ask(index);
   const [first] = await app.takeGrants(1);
-  expect(first?.drain).toBe(true);
+  expect(first.drain).toBe(true);
   expect(await readRestarts()).toMatchObject([
     { app: 'web', state: 'restarting', changes: [index], waitingCount: 7, text: 'Restarting: 0 of 8 done' },
   ]);
 
-  await app.finish(first!, index);
+  await app.finish(first, index);
   const pair = await app.takeGrants(2);
   expect(await readRestarts()).toMatchObject([{ waitingCount: 5, text: 'Restarting: 1 of 8 done' }]);
   for (const grant of pair) await app.finish(grant, index);
-  for (let count = 3; count < 8; count++) await app.finish((await app.takeGrants(1))[0]!, index);
+  for (let count = 3; count < 8; count++) await app.finish((await app.takeGrants(1))[0], index);
   expect(await readRestarts()).toEqual([]);
 
-  const undo = await suite.world.asAdmin('post', `/v1/activity/${index}/undo`).send({}).expect(200);
-  await app.ask(Number(undo.headers['x-config-index']));
+  await app.ask(await suite.undo(index));
   expect(await app.takeGrants(4)).toMatchObject(Array.from({ length: 4 }, () => ({ drain: false })));
   expect(await readRestarts()).toMatchObject([{ waitingCount: 4, text: 'Restarting: 0 of 8 done' }]);
 });
@@ -37,8 +36,7 @@ it('restarts one instance first, then a quarter at a time, and half at a time af
 it('stops at the first failure, until the config that caused it changes', async () => {
   const bad = await suite.publish('bad');
   await app.ask(bad);
-  const [holder] = await app.takeGrants(1);
-  const { instance } = holder!;
+  const [{ instance }] = await app.takeGrants(1);
   await instance.reportRestart('failed', { index: bad, failure: { kind: 'exit', exitCode: 1 } });
   await instance.post('applied', { index: bad - 1, leaving: true });
   await suite.crash([instance]);

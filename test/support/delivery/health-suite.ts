@@ -68,6 +68,14 @@ export class HealthSuite {
     return modIndex;
   }
 
+  /** Returns the log index of the undo. */
+  async undo(index: number): Promise<number> {
+    const { body } = await this.world.asAdmin('post', `/v1/activity/${index}/undo`).send({}).expect(200);
+    const changeset = { title: 'Undo', items: body.items, reverts: body.reverts };
+    const { headers } = await this.world.asAdmin('post', '/v1/changesets').send(changeset).expect(201);
+    return Number(headers['x-config-index']);
+  }
+
   /** Advances the clock, while the instances with a place report and the leader judges. */
   async run(seconds: number, result: 'good' | 'bad', stepSeconds = 5): Promise<void> {
     for (let elapsed = 0; elapsed < seconds; elapsed += stepSeconds) {

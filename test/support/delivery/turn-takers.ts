@@ -38,9 +38,9 @@ export class TurnTakers {
   }
 
   /** Waits for this many turns, and removes them from `grants`. */
-  async takeGrants(count: number): Promise<readonly Grant[]> {
+  async takeGrants(count: number): Promise<readonly [Grant, ...Grant[]]> {
     await eventually(() => this.grants.length >= count);
-    return this.grants.splice(0, count);
+    return this.grants.splice(0, count) as [Grant, ...Grant[]];
   }
 
   async finish({ instance }: Grant, index: number): Promise<void> {

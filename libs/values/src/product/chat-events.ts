@@ -14,6 +14,7 @@ export const chatEventTypes = [
   'secret.rotated',
   'health.worsened',
   'health.recovered',
+  'restarts.stopped',
   'project.api-key-regenerated',
   'webhook.disabled',
 ] as const;

@@ -18,6 +18,7 @@ export const eventLabels: Readonly<Record<EventType, string>> = {
   'rollout.finished': 'A rollout finishes',
   'health.worsened': 'An app gets worse after a change',
   'health.recovered': 'An app recovers',
+  'restarts.stopped': 'The restarts of an app stop',
   'safeguards.changed': 'A safeguard is changed',
   'protection.changed': 'Protection is enabled or changed',
   'protection.lifted': 'Protection is removed',

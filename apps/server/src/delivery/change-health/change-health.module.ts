@@ -3,6 +3,7 @@ import { ProjectsModule } from '../../access/projects/projects.module';
 import { InstancesModule } from '../instances/instances.module';
 import { ReadModule } from '../read/read.module';
 import { RolloutsModule } from '../rollouts/rollouts.module';
+import { TurnsModule } from '../turns/turns.module';
 import { LoggedWindows } from './log/logged-windows';
 import { RecentChanges } from './observation/recent-changes';
 import { RestartSurvey } from './observation/restart-survey';
@@ -14,7 +15,7 @@ import { ChangeHealthReader } from './api/change-health-reader';
 import { CounterReportsController } from './api/counter-reports.controller';
 
 @Module({
-  imports: [InstancesModule, ProjectsModule, ReadModule, RolloutsModule],
+  imports: [InstancesModule, ProjectsModule, ReadModule, RolloutsModule, TurnsModule],
   controllers: [CounterReportsController],
   providers: [
     ChangeHealthReader,

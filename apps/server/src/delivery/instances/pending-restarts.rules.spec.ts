@@ -15,6 +15,7 @@ const shortLived = { isLongRunning: false };
 it.each<[string, Partial<FollowingProcess>[], boolean]>([
   ['one of the processes that do its work is', [{ ...pending, doesWork: true }, {}], true],
   ['all its long-running processes are, beside a fresh cron job', [pending, pending, shortLived], true],
+  ['its agent is, beside the SDK of the service', [{ ...pending, takesTurns: true }, {}], true],
   ['it has only short-lived processes, and all are', [{ ...pending, ...shortLived }], true],
   ['its only other process is lost', [pending, { presence: 'lost' }], true],
   ['its only other process watches other configs', [pending, { watched: new Set(['menu']) }], true],

@@ -8,7 +8,7 @@ import type { WatchStream } from '../read/watch/watch-stream';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { Watchers } from '../read/watch/watchers';
 import type { Counters } from './counters.rules';
-import { identityKeyOf, identityOf, parseName } from './instance';
+import { identityKeyOf, identityOf, parseName, takesTurnsOf } from './instance';
 import type { InstanceIdentity, ValueFailure } from './instance';
 import { InstancesService } from './instances.service';
 import type { AppliedReport } from './instances.service';
@@ -21,6 +21,7 @@ export interface Follower extends InstanceIdentity {
   readonly keys: WatchedKeys;
   readonly supportsRollouts: boolean;
   readonly supportsHealth: boolean;
+  readonly takesTurns: boolean;
   readonly openedAt: number;
 }
 
@@ -148,6 +149,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
       keys: stream.keys,
       supportsRollouts,
       supportsHealth: supportsRollouts && headers['x-config-health'] === '1',
+      takesTurns: takesTurnsOf(headers),
       openedAt: this.now,
     };
     const process = this.#findOrCreate(projectId, identity);

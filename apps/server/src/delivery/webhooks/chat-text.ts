@@ -1,5 +1,6 @@
 import { formatCount, truncate } from '@config-guardian/values';
 import type { ProtectionSummary } from '../../common/problems/released-messages';
+import type { AppRestartsDto } from '../instances/app-restarts.dto';
 import type { EventChange, WebhookEvent } from './webhook-message';
 
 /** Display names for the IDs in an event. */
@@ -40,7 +41,7 @@ const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
   const warning = event.rollout?.untested === undefined ? '' : 'Published untested: ';
-  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeWayOut(event.restarts)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
 
 const describeApprovers = ({ approvers = [] }: ChatNames): string =>
@@ -51,10 +52,17 @@ function describeStoppedSchedules({ stoppedSchedules: titles = [] }: ChatNames):
   return titles.length === 0 ? '' : `\nOutdated and no longer scheduled: ${formatList(titles.map(quoted))}.`;
 }
 
-function endingOf({ request, rollout, health }: WebhookEvent): string {
+function describeWayOut(restarts: AppRestartsDto | undefined): string {
+  if (!restarts) return '';
+  if (restarts.stop?.kind === 'gone') return '\nIf that instance is lost, restart any instance to continue.';
+  const [index] = restarts.changes;
+  return index === undefined ? '' : `\nTo undo the change, run \`cg undo ${index}\`.`;
+}
+
+function endingOf({ request, rollout, health, restarts }: WebhookEvent): string {
   if (request?.note) return `: ${quoted(truncate(request.note, maxNoteLength))}`;
   const sentences = [
-    rollout?.reason ?? health?.failure.message ?? '',
+    rollout?.reason ?? health?.failure.message ?? (restarts && `${restarts.app}: ${restarts.text}`) ?? '',
     ...(rollout?.untested === undefined ? [] : [rollout.untested]),
     ...(rollout?.untried ?? []).map(({ message }) => message),
   ];
@@ -104,6 +112,8 @@ function describeEvent(
       return `An app in ${projectsLabel} got worse after ${describeSuspects(health?.failure.suspects ?? [])}`;
     case 'health.recovered':
       return `An app in ${projectsLabel} has recovered`;
+    case 'restarts.stopped':
+      return `An app in ${projectsLabel} has stopped restarting`;
     case 'safeguards.changed':
       return `${actorLabel} set the safeguards of ${projectsLabel}${safeguards ? `: ${describeSafeguards(safeguards)}` : ''}`;
     case 'protection.changed':

@@ -4,6 +4,7 @@ import { filterEventNote } from '../../changes/change-requests/reading/event-not
 import { parseProtectionSummary, parseSafeguardsSummary } from '../../common/problems/released-messages';
 import type { RolloutEventType } from '../../content/write-gate/tables/rollout.entity';
 import type { AnnouncedFailure } from '../change-health/log/stored-window.rules';
+import type { AppRestartsDto } from '../instances/app-restarts.dto';
 import { consumersOf } from '../rollouts/rule/consumers.rules';
 import { appsOf } from '../rollouts/rule/progress.rules';
 import { describeUntested, describeUntried } from '../rollouts/rule/untried.rules';
@@ -124,21 +125,26 @@ const rolloutEventsSql = `
 
 const healthSteps = ['worsened', 'recovered'] as const;
 
-/** Matches a consumer's health event `h` if one of its suspects changed a shared config of the owner. */
-export const suspectsOwnerSql = (ownerId: string): string => `(
+/** Matches a consumer's event `h` if a log index in this field of its summary changed a shared config of the owner. */
+export const suspectsOwnerSql = (ownerId: string, field: 'suspects' | 'changes'): string => `(
   SELECT true FROM config_revisions AS copy JOIN config_revisions AS source
     ON source.project_id = copy.source_project_id AND source.mod_index = copy.mod_index AND source.key = copy.key
   WHERE copy.project_id = h.project_id AND copy.source_project_id = ${ownerId}
-    AND copy.mod_index = ANY (string_to_array(substring(h.summary FROM '"suspects":[[]([0-9,]*)'), ',')::bigint[])
+    AND copy.mod_index = ANY (string_to_array(substring(h.summary FROM '"${field}":[[]([0-9,]*)'), ',')::bigint[])
   LIMIT 1)`;
 
 /** A webhook that covers the consumer too ($5) gets the event only once. */
 const healthEventsSql = `
   SELECT index, at, NULL AS actor_id, project_id, type, position, summary FROM (
     SELECT * FROM health_events h WHERE index > $2 AND index <= $3 AND type = ANY ($4)
-      AND (project_id = $1 OR (project_id <> ALL ($5) AND ${suspectsOwnerSql('$1')}))
+      AND (project_id = $1 OR (project_id <> ALL ($5) AND ${suspectsOwnerSql('$1', 'suspects')}))
     ORDER BY index FETCH FIRST ${batchSize} ROWS WITH TIES
   ) AS e ORDER BY index, position`;
+
+const restartStopsSql = `
+  SELECT index, at, NULL AS actor_id, project_id, summary FROM restart_stops h WHERE index > $2 AND index <= $3
+    AND (project_id = $1 OR (project_id <> ALL ($4) AND ${suspectsOwnerSql('$1', 'changes')}))
+  ORDER BY index LIMIT ${batchSize}`;
 
 interface EventRow {
   readonly index: string;
@@ -173,6 +179,10 @@ interface HealthRow extends EventRow {
   readonly position: number;
   readonly summary: string;
 }
+interface StopRow extends EventRow {
+  readonly project_id: string;
+  readonly summary: string;
+}
 
 /** Reads the next batch of a project's events. */
 export async function readProjectEvents(
@@ -195,7 +205,9 @@ export async function readProjectEvents(
   const requestRows = await read<RequestRow>(requestEventsSql, Object.keys(eventTypeByRequestEvent));
   const rolloutRows = await read<RolloutRow>(rolloutEventsSql, rolloutSteps);
   const healthRows = await read<HealthRow>(healthEventsSql, healthSteps, [...coveredProjectIds]);
+  const stopRows = await read<StopRow>(restartStopsSql, [...coveredProjectIds]);
   const events = new Map<number, WebhookEvent>();
+  for (const row of stopRows) events.set(Number(row.index), toStopEvent(row, projectId));
   for (const row of changeRows)
     events.set(Number(row.index), { ...toEvent('config.changed', row, projectId), changes: row.changes });
   for (const row of auditedRows) {
@@ -231,6 +243,15 @@ export async function readProjectEvents(
 
 function toEvent(type: EventType, { index, at, actor_id: actorId }: EventRow, projectId: string): WebhookEvent {
   return { type, index: Number(index), at: at.toISOString(), actorId, projectId };
+}
+
+/** The owner of a shared config does not see which other configs a consumer has. */
+function toStopEvent(row: StopRow, projectId: string): WebhookEvent {
+  const restarts = JSON.parse(row.summary) as AppRestartsDto;
+  return {
+    ...toEvent('restarts.stopped', row, projectId),
+    restarts: row.project_id === projectId ? restarts : { ...restarts, keys: [], consumerId: row.project_id },
+  };
 }
 
 function detailsOf(type: EventType, row: AuditedRow): Partial<WebhookEvent> {

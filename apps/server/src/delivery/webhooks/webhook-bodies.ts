@@ -39,7 +39,7 @@ function consolePathOf({ type, projectId, webhookId, changes = [], request, roll
   if (webhookId !== undefined) return `${project}/webhooks/${webhookId}`;
   if (type === 'project.api-key-regenerated' || type === 'api-key.changed') return `${project}/api-key`;
   if (type.startsWith('protection.') || type === 'safeguards.changed') return `${project}/protection`;
-  if (type.startsWith('health.')) return project;
+  if (type.startsWith('health.') || type === 'restarts.stopped') return project;
   if (type === 'secret.rotated') return `${project}/secrets`;
   const [firstChange, secondChange] = changes;
   return firstChange && !secondChange
@@ -64,8 +64,8 @@ export class WebhookBodies {
     // Anyone in the chat channel can read the message, so look up the name as an anonymous caller, which hides the
     // full email address.
     const actor = actorName(state, { actorId: null }, event.actorId, []);
-    const { actorId, changes = [], health } = event;
-    const projectId = health?.failure.consumerId ?? event.projectId;
+    const { actorId, changes = [], health, restarts } = event;
+    const projectId = health?.failure.consumerId ?? restarts?.consumerId ?? event.projectId;
     const projectIds =
       changes.length === 0 ? [projectId] : [...new Set(changes.map((change) => change.projectId ?? projectId))];
     const names: ChatNames = {

@@ -20,7 +20,10 @@ const projectsWithEventsSql = `
     OR EXISTS (SELECT FROM rollout_events o WHERE o.project_id = ranges.project_id AND o.index > ranges.after)
     OR EXISTS (
       SELECT FROM health_events h
-      WHERE h.index > ranges.after AND (h.project_id = ranges.project_id OR ${suspectsOwnerSql('ranges.project_id')}))`;
+      WHERE h.index > ranges.after AND (h.project_id = ranges.project_id OR ${suspectsOwnerSql('ranges.project_id', 'suspects')}))
+    OR EXISTS (
+      SELECT FROM restart_stops h
+      WHERE h.index > ranges.after AND (h.project_id = ranges.project_id OR ${suspectsOwnerSql('ranges.project_id', 'changes')}))`;
 
 /** A purged environment has no row in the state, but its last events may still need to be delivered. */
 const removedEnvironmentsSql = `

@@ -1,6 +1,7 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import type { ProtectionSummary } from '../../common/problems/released-messages';
 import type { AnnouncedFailure } from '../change-health/log/stored-window.rules';
+import type { AppRestartsDto } from '../instances/app-restarts.dto';
 import type { Untried } from '../rollouts/rule/untried.rules';
 import type { RevisionOperation } from '../../content/configs/tables/config-revision.entity';
 import type { EventType } from './webhook.rules';
@@ -47,6 +48,11 @@ interface EventFailure extends AnnouncedFailure {
   readonly consumerId?: string;
 }
 
+interface EventRestarts extends AppRestartsDto {
+  /** As in `EventFailure`. */
+  readonly consumerId?: string;
+}
+
 /** An event in one project, at one log index. */
 export interface WebhookEvent {
   readonly type: EventType;
@@ -68,6 +74,7 @@ export interface WebhookEvent {
   readonly rollout?: EventRollout;
   /** `position` distinguishes the health events of one log entry. */
   readonly health?: { readonly position: number; readonly failure: EventFailure };
+  readonly restarts?: EventRestarts;
   readonly secret?: { readonly name: string; readonly version: number; readonly isUndo?: true };
   readonly namedKey?: { readonly name: string; readonly action: 'created' | 'revoked' };
   /** Set if the same log entry also has a `rollout.finished` event. */
@@ -117,7 +124,8 @@ export function bodyOf(event: WebhookEvent, link?: string): string {
   const data = { projectId, index, actor: actorId, ...(webhookId && { webhookId }), ...(changes && { changes }) };
   const linked = (subject?: object) => subject && { ...subject, url: link };
   const details = { request: linked(request), rollout: linked(rollout), protection, safeguards, secret, namedKey };
-  return JSON.stringify({ type, timestamp: at, data: { ...data, ...details, health: linked(event.health?.failure) } });
+  const apps = { health: linked(event.health?.failure), restarts: linked(event.restarts) };
+  return JSON.stringify({ type, timestamp: at, data: { ...data, ...details, ...apps } });
 }
 
 /**

@@ -23,6 +23,7 @@ export const eventTypes = [
   'api-key.changed',
   'health.worsened',
   'health.recovered',
+  'restarts.stopped',
 ] as const;
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 

@@ -11,11 +11,14 @@ import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { projects } from '../../../access/projects/projects.table';
 import { pendingRestartsFeature } from '../../instances/instance';
 import { ProcessRegistry } from '../../instances/process-registry';
+import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
 import type { WindowEvidence } from '../rule/evidence.rules';
 import { maxOfferedKeys } from '../rule/noted-changes';
 import { findPendingApps, toRestarts } from '../rule/restarts.rules';
 import type { PastChange } from '../rule/undos.rules';
+import { findRecentTurns, toTurnRestarts } from '../rule/turns.rules';
+import type { RecentTurns } from '../rule/turns.rules';
 import { maxOpeningDelayMs, maxSuspects, reportMs } from '../rule/window.rules';
 import type { Restart } from '../rule/window.rules';
 import { LoggedWindows } from '../log/logged-windows';
@@ -70,7 +73,7 @@ export class RestartSurvey implements OnModuleInit {
     this.network.on(startsMethod, () => this.#localStarts());
   }
 
-  /** Returns the projects that have both a pending config and a recent start, at most once per report interval. */
+  /** Returns the projects that have both a pending config and a recent start or turn, at most once per report interval. */
   async findProjects(): Promise<readonly string[]> {
     const { state } = this.consensus;
     const isSupported = this.windows.isEnabled && state.clusterVersion >= pendingRestartsFeature.since;
@@ -81,7 +84,7 @@ export class RestartSurvey implements OnModuleInit {
     const unreadKeys = new Map<string, readonly string[]>();
     for (const [projectId, own] of groupBy(views, (view) => view.projectId)) {
       const keys = distinctKeysOf(own);
-      const hasRecentStart = own.some((view) => view.hasRecentStart);
+      const hasRecentStart = own.some((view) => view.hasRecentStart) || this.#findTurns(projectId).length > 0;
       if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) unreadKeys.set(projectId, keys);
     }
     this.#unreadKeys = unreadKeys;
@@ -96,15 +99,26 @@ export class RestartSurvey implements OnModuleInit {
   /** An unavailable history must not stop the watch. A later step finds the same starts. */
   async findRestarts(projectId: string, evidence: WindowEvidence): Promise<readonly Restart[]> {
     const apps = findPendingApps(evidence);
-    if (apps.length === 0) return [];
-    const keys = new Set(apps.flatMap(({ readTimes }) => [...readTimes.keys()]));
+    const turns = this.#findTurns(projectId);
+    const keys = new Set([
+      ...apps.flatMap(({ readTimes }) => [...readTimes.keys()]),
+      ...turns.flatMap(({ changes }) => changes.map(({ key }) => key)),
+    ]);
+    if (keys.size === 0) return [];
     try {
       const changes = await this.#loadLastChanges(projectId, [...keys].slice(0, maxOfferedKeys));
-      return apps.flatMap((app) => toRestarts(app, changes));
+      return [
+        ...turns.flatMap((app) => toTurnRestarts(app, changes)),
+        ...apps.flatMap((app) => toRestarts(app, changes)),
+      ];
     } catch (error) {
       this.logger.warn({ err: error, project: projectId }, 'failed to load the pending changes; will retry');
       return [];
     }
+  }
+
+  #findTurns(projectId: string): readonly RecentTurns[] {
+    return findRecentTurns(loadProjectTurns(this.consensus.state, projectId), this.consensus.now);
   }
 
   async #loadLastChanges(projectId: string, keys: readonly string[]): Promise<readonly PastChange[]> {

@@ -3,10 +3,12 @@ import type { OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { ProcessRegistry } from '../../instances/process-registry';
+import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { newLeaderMs, RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
 import { processKeyOf } from '../../rollouts/rule/evidence.rules';
 import { clockToleranceMs } from '../rule/evidence.rules';
 import type { WindowEvidence } from '../rule/evidence.rules';
+import { findFailedRestarts } from '../rule/turns.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { RecentChanges } from './recent-changes';
 import { mergeProcessViews, sampleProcesses, shiftView } from './process-views.rules';
@@ -75,8 +77,9 @@ export class WindowSurvey implements OnModuleInit {
     const sample = await this.#askForProcesses(query);
     const processes = mergeProcessViews(sample.views);
     const hasGap = sample.hasGap || this.#hasJustTakenOver(projectId);
+    const failedRestarts = findFailedRestarts(loadProjectTurns(this.consensus.state, projectId));
     const missing = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
-    if (sample.isComplete || missing.length === 0) return { now, processes, hasGap };
+    if (sample.isComplete || missing.length === 0) return { now, processes, failedRestarts, hasGap };
 
     // A process that seems to have ended may have moved to a node whose sample left it out.
     const rest = await this.#askForProcesses({
@@ -84,7 +87,8 @@ export class WindowSurvey implements OnModuleInit {
       now: this.consensus.now,
       processKeys: missing.map(processKeyOf),
     });
-    return { now, processes: mergeProcessViews([...sample.views, ...rest.views]), hasGap: hasGap || rest.hasGap };
+    const merged = mergeProcessViews([...sample.views, ...rest.views]);
+    return { now, processes: merged, failedRestarts, hasGap: hasGap || rest.hasGap };
   }
 
   #hasJustTakenOver(projectId: string): boolean {

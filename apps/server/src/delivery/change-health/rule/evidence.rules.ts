@@ -25,6 +25,9 @@ export interface ReportedFailure {
   readonly at: number;
 }
 
+/** A holder of a turn has failed with this config, and its turn has not been released. */
+export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'instance'> {}
+
 export interface WatchedProcess extends Process {
   /** The configs that it watches and may read, or null for all. Those that have not changed may be left out. */
   readonly keys: readonly string[] | null;
@@ -49,6 +52,7 @@ export interface WindowEvidence {
   readonly now: number;
   /** The connected processes that can report, and those that ended in the last ten minutes, even before the window. */
   readonly processes: readonly WatchedProcess[];
+  readonly failedRestarts?: readonly FailedRestart[];
   /** Whether reports may be missing, as when a node is unreachable or the leader is new. */
   readonly hasGap: boolean;
 }

@@ -14,7 +14,10 @@ import type { AppContext, Symptom } from './stage.rules';
 import { reportMs } from './window.rules';
 import type { Failure, NotedChange } from './window.rules';
 
-type FailureReport = ReportedFailure & Pick<WatchedProcess, 'instance'>;
+interface FailureReport extends ReportedFailure, Pick<WatchedProcess, 'instance'> {
+  /** Set if the service failed to start with the value, in its turn. */
+  readonly isFailedRestart?: true;
+}
 
 /** A process sends its first report while it connects, before it has read anything. */
 const minReadingMs = reportMs - 1_000;
@@ -159,12 +162,17 @@ function lastChangesOf(keys: ReadonlySet<string>, changes: readonly NotedChange[
 export const runningOf = ({ processes, now }: AppContext): readonly WatchedProcess[] =>
   processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
 
-export const failureReportsOf = (running: readonly WatchedProcess[]): readonly FailureReport[] =>
-  running.flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance })));
+export const failureReportsOf = (
+  running: readonly WatchedProcess[],
+  { failedRestarts }: AppContext,
+): readonly FailureReport[] => [
+  ...running.flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance }))),
+  ...failedRestarts.map((failure) => ({ ...failure, isFailedRestart: true as const })),
+];
 
 /** One report normally proves a failure, as a rejection does in a rollout. */
 export const provesFailure = (reports: readonly FailureReport[], running: readonly WatchedProcess[]): boolean =>
-  reports.some(({ kind }) => kind !== 'crash') ||
+  reports.some(({ kind, isFailedRestart }) => kind !== 'crash' || isFailedRestart) ||
   instancesOf(reports).length >= minUnhealthyShare * instancesOf(running).length;
 
 /** An agent cannot tell which value has crashed its service, so that may have been a candidate. */
@@ -178,7 +186,7 @@ export function findReportedFailures(context: AppContext): readonly Symptom[] {
   const { window } = context;
   const changes = withRestartChanges(context.changes, context.restarts);
   const running = runningOf(context);
-  const reported = failureReportsOf(running.map(withoutRolloutCrashes)).toSorted((a, b) => a.at - b.at);
+  const reported = failureReportsOf(running.map(withoutRolloutCrashes), context).toSorted((a, b) => a.at - b.at);
   const reportsByKey = groupBy(reported, ({ key }) => key);
   // The newest change comes first, so a failure that several configs share is named after its first suspect.
   return window.keys.flatMap(({ key }) => {
@@ -190,7 +198,7 @@ export function findReportedFailures(context: AppContext): readonly Symptom[] {
       ({ kind, at }) => kind === signal && Math.abs(at - reportedAt) <= clockToleranceMs,
     );
     const named = isServiceFailure({ signal }) ? namedTogether.map((report) => report.key) : [key];
-    const after = { all: instancesOf(running).length, bad: instancesOf(reports).length };
+    const after = { all: instancesOf([...running, ...reports]).length, bad: instancesOf(reports).length };
     return {
       failure: { signal, key, onsetAt, after },
       isConclusive: provesFailure(reports, running),

@@ -33,6 +33,7 @@ export function pendingByInstance(processes: readonly WatchedProcess[]): Readonl
       own.map((process) => ({
         unreadKeys: process.unreadKeys,
         doesWork: doesWork(process),
+        takesTurns: process.takesTurns,
         isLongRunning: Boolean(process.pool) || process.lastSeenAt - process.startedAt >= startupMs,
         watched: { has: (key) => followsAny(process, [key]) },
       })),
@@ -53,14 +54,14 @@ export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet
 
 /**
  * Many processes say no goodbye when they are restarted. That is no evidence against a change that they never read,
- * unless they stay away.
+ * unless they stay away. For an instance that takes turns, staying away only stops the restarts.
  */
 export function withoutRestartedAway({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
   const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
   return processes.filter((process) => {
-    const { isConnected, startedAt, lastSeenAt, unreadKeys = [] } = process;
+    const { isConnected, startedAt, lastSeenAt, unreadKeys = [], takesTurns } = process;
     const hasStayedAway = lastStartAt <= Math.max(startedAt, window.startedAt) && now - lastSeenAt >= replacementMs;
-    if (isConnected || unreadKeys.length === 0 || hasStayedAway) return true;
+    if (isConnected || unreadKeys.length === 0 || (hasStayedAway && !takesTurns)) return true;
     return changes
       .filter(({ at }) => lastSeenAt - earlyMs < at && at <= lastSeenAt + clockToleranceMs)
       .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !unreadKeys.includes(key)));

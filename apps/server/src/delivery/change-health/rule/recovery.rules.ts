@@ -94,7 +94,7 @@ function isApplied(failure: Failure, context: AppContext): boolean {
   const established = running.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
   // A restarted agent names no config until its health check times out.
   const working = isServiceFailure(failure) ? established.filter(({ hasProblem }) => !hasProblem) : established;
-  const remaining = failureReportsOf(running).filter(
+  const remaining = failureReportsOf(running, context).filter(
     ({ key, kind }) => key === failure.key || (isServiceFailure(failure) && kind === failure.signal),
   );
   return working.length > 0 && !provesFailure(remaining, running);

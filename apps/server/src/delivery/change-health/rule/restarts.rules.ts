@@ -126,6 +126,12 @@ const isSame = (a: Restart, b: Restart): boolean => a.app === b.app && a.change.
 export const selectUntried = (restarts: readonly Restart[], window: HealthWindow | undefined): readonly Restart[] =>
   restarts.filter((restart) => !window?.restartMarks?.some((mark) => mark.isTried && isMarkOf(mark, restart)));
 
+const extendRestart = (known: Restart, { lastAt, isInTurns }: Restart): Restart => ({
+  ...known,
+  lastAt: Math.max(known.lastAt, lastAt),
+  isInTurns: known.isInTurns ?? isInTurns,
+});
+
 /** A further start of the same app extends the watch. A full window takes no more restarts. */
 export function withRestarts(window: HealthWindow, found: readonly Restart[]): HealthWindow {
   const untried = selectUntried(found, window);
@@ -135,7 +141,7 @@ export function withRestarts(window: HealthWindow, found: readonly Restart[]): H
     const position = restarts.findIndex((known) => isSame(known, restart));
     const known = restarts[position];
     const keyCount = [...restarts, restart].reduce((count, { change }) => count + change.keys.length, 0);
-    if (known) restarts[position] = { ...known, lastAt: Math.max(known.lastAt, restart.lastAt) };
+    if (known) restarts[position] = extendRestart(known, restart);
     else if (keyCount <= maxRestartKeys) restarts.push(restart);
   }
   return withMarks({ ...window, restarts });
@@ -151,9 +157,9 @@ export function withTriedRestarts(window: HealthWindow): HealthWindow {
   return withMarks({ ...window, restarts });
 }
 
-function hasTried({ work, failures, suspectedSince }: WatchedApp, { at, change }: Restart): boolean {
+function hasTried({ work, failures, suspectedSince }: WatchedApp, { at, lastAt, isInTurns, change }: Restart): boolean {
   if (suspectedSince !== undefined || failures.some(isOngoing)) return false;
-  const { count, healthyMs } = sumCountedWork(work, change.keys, { from: at, to: Infinity });
+  const { count, healthyMs } = sumCountedWork(work, change.keys, { from: isInTurns ? lastAt : at, to: Infinity });
   return count >= minSampleSize && healthyMs >= minHealthyMs;
 }
 
@@ -174,8 +180,10 @@ function withMarks(window: HealthWindow): HealthWindow {
 export function groupRestarted({ processes, restarts }: AppContext, poolStarts: PoolStarts): readonly WatchedProcess[] {
   if (restarts.length === 0) return processes;
   return processes.map((process) => {
-    const { pool, startedAt } = process;
+    const { pool, startedAt, takesTurns } = process;
     const usesChange = ({ change }: Restart): boolean => {
+      // An agent is older than its service.
+      if (takesTurns && startedAt <= change.at) return !isPendingIn(process, change.keys);
       // A worker inherits what its supervisor has read.
       const isInherited = pool !== undefined && isPendingIn(process, change.keys);
       return (isInherited ? (poolStarts.get(pool) ?? startedAt) : startedAt) > change.at;

@@ -35,7 +35,9 @@ export function takeSamples({ window, processes, now }: AppContext, previousRepo
   const lastReports = new Map<string, WindowReport>();
   const samples: Sample[] = [];
   const goodWork: GoodWork[] = [];
-  const pending = pendingByInstance(processes.filter(({ isConnected }) => isConnected));
+  const connected = processes.filter(({ isConnected }) => isConnected);
+  const pending = pendingByInstance(connected);
+  const supervised = new Set(connected.flatMap(({ instance, takesTurns }) => (takesTurns ? instance : [])));
   let until = window.startedAt;
   for (const process of processes) {
     const { instance, client, group, report } = process;
@@ -56,18 +58,19 @@ export function takeSamples({ window, processes, now }: AppContext, previousRepo
     samples.push({ instance, group, isHolder: true, before: noCounters, work });
     until = Math.max(until, report.at);
     const count = countRequestsAndJobs(work) - (work.counts.refusals?.bad ?? 0);
-    if (count > 0) goodWork.push({ at: report.at, count, unreadKeys: unreadKeysOf(process, pending, window) });
+    // A job that runs beside a pending process does not vouch for their instance. A new worker does, unless it has
+    // inherited its values from an agent.
+    const ofInstance = process.pool && !supervised.has(instance) ? [] : (pending.get(instance) ?? []);
+    if (count > 0) goodWork.push({ at: report.at, count, unreadKeys: unreadKeysOf(process, ofInstance, window) });
   }
   return { samples, until, goodWork, lastReports };
 }
 
-/** A job that runs beside a pending process does not vouch for their instance, whereas a new worker does. */
 function unreadKeysOf(
-  { instance, pool, report, unreadKeys = [] }: WatchedProcess,
-  pending: ReadonlyMap<string, readonly string[]>,
+  { report, unreadKeys = [] }: WatchedProcess,
+  ofInstance: readonly string[],
   window: HealthWindow,
 ): readonly string[] | undefined {
-  const ofInstance = pool ? [] : (pending.get(instance) ?? []);
   const unread = new Set([...(report?.unreadKeys ?? []), ...unreadKeys, ...ofInstance]);
   if (unread.size === 0) return undefined;
   const changed = window.keys.flatMap(({ key }) => (unread.has(key) ? key : []));

@@ -6,7 +6,7 @@ import type { AppView } from '../../rollouts/rule/losses.rules';
 import { joinWorkers } from '../../rollouts/rule/pools.rules';
 import type { Progress } from '../../rollouts/rule/progress.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
-import type { WatchedProcess } from './evidence.rules';
+import type { FailedRestart, WatchedProcess } from './evidence.rules';
 import { reportMs, watchMs } from './window.rules';
 import type { Failure, HealthWindow, NotedChange, Restart, WatchedApp } from './window.rules';
 
@@ -21,6 +21,7 @@ export interface AppContext {
   readonly readChanges: readonly NotedChange[];
   /** The app's restarts whose changes have not been tried yet. */
   readonly restarts: readonly Restart[];
+  readonly failedRestarts: readonly FailedRestart[];
   /** When this leader began to watch the project. */
   readonly watchedSince: number;
   readonly now: number;

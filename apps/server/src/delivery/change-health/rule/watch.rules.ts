@@ -200,7 +200,8 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
       ({ keys }) => keys.some((key) => used.has(key)) || (followsAll && exceedsOffer(keys)),
     );
     const restarts = window.restarts?.filter((restart) => restart.app === app.app && !restart.isTried) ?? [];
-    const context = { window, app, processes, changes, readChanges, restarts, watchedSince, now };
+    const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app.app) ?? [];
+    const context = { window, app, processes, changes, readChanges, restarts, failedRestarts, watchedSince, now };
     const result = judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
     // An undo can end a suspicion between two steps.
     const signsSince = Math.min(app.suspectedSince ?? Infinity, signsSinceOf(result.app, result.ledger));

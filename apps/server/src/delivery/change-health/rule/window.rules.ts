@@ -37,6 +37,8 @@ export interface Restart {
   /** The first and the last start. */
   readonly at: number;
   readonly lastAt: number;
+  /** Set if the app restarts in turns. The last instances can then start long after the first. */
+  readonly isInTurns?: true | undefined;
   /** Set once the restarted processes have worked well for long enough. The change is then no longer a suspect. */
   readonly isTried?: true | undefined;
 }

@@ -19,6 +19,7 @@ export function toProcess(process: KnownProcess, now: number): Process {
     client,
     group: follower?.group ?? '',
     pool: follower?.pool,
+    takesTurns: follower?.takesTurns || undefined,
     startedAt,
     lastSeenAt: isConnected ? now : lastSeenAt,
     isConnected,

@@ -10,6 +10,8 @@ import { InstancesService } from '../../instances/instances.service';
 import { projects } from '../../../access/projects/projects.table';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { keysOf } from '../../../content/write-gate/rollout.rules';
+import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
+import { qualifyApp } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
 import { findWarnings } from '../evidence/warnings.rules';
 import type { RolloutWarning } from '../evidence/warnings.rules';
@@ -18,8 +20,9 @@ import { comparingRollouts } from '../rule/comparison.rules';
 import { consumersOf } from '../rule/consumers.rules';
 import type { Audience } from '../rule/cuts.rules';
 import { keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
-import type { Evidence, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
+import type { Evidence, InstanceName, ObservedProcess, Process, StageTurns } from '../rule/evidence.rules';
 import { splitByEnd } from '../rule/pools.rules';
+import { toStageTurns, withPendingServices } from '../rule/turns.rules';
 import { HolderTracker } from './holder-tracker';
 import type { Followers } from './holder-tracker';
 import { RolloutChecks } from './rollout-checks';
@@ -158,12 +161,11 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
       isLeaderNew && 'The leader is new, and is collecting reports.',
     ];
     const checks = leader?.checks ?? [];
+    const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
     return {
       now,
-      processes: mergeViews(
-        nodes.flatMap(({ clock, processes }) => processes.map((process) => shiftObserved(process, now - clock))),
-        mergeObserved,
-      ),
+      processes: withPendingServices(mergeViews(views, mergeObserved), query.keys),
+      turns: this.#turnsOf(query),
       gap: gaps.find((gap) => gap !== false) ?? null,
       leaderChangedAt: hasTakenOver ? now - leader.sinceMs : undefined,
       scorecards: leader?.scorecards ?? [],
@@ -172,6 +174,14 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
         checks.map(({ name, results }) => [name, results.filter((result) => result.stage === stage)]),
       ),
     };
+  }
+
+  #turnsOf(query: HoldersQuery): ReadonlyMap<string, StageTurns> {
+    const byApp = new Map<string, StageTurns>();
+    for (const { projectId, name } of projectsOf(query))
+      for (const [app, turns] of loadProjectTurns(this.consensus.state, projectId))
+        byApp.set(qualifyApp(name, app), toStageTurns(turns, query.attempt));
+    return byApp;
   }
 
   get #isSupported(): boolean {

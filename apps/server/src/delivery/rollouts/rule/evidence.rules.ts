@@ -39,6 +39,8 @@ export interface Process extends InstanceName {
   readonly group: string;
   /** Identifies the supervisor of a worker process. See pools.rules.ts. */
   readonly pool?: string | undefined;
+  /** Set if it restarts its instance's service in turns. See turns.rules.ts. */
+  readonly takesTurns?: true | undefined;
   readonly startedAt: number;
   readonly lastSeenAt: number;
   readonly isConnected: boolean;
@@ -54,6 +56,15 @@ export interface ObservedProcess extends Process {
   readonly report: HealthReport | null;
 }
 
+/** The restart turns of one app, as far as they concern the rollout. */
+export interface StageTurns {
+  /** The instances that are restarting with the candidates. */
+  readonly restarting: readonly string[];
+  /** `isFailure` is true if the instance has reported that it failed with the candidates. */
+  readonly stop?: { readonly instance: string; readonly cause: string; readonly isFailure: boolean } | undefined;
+  readonly lastFinishedAt?: number | undefined;
+}
+
 export interface Evidence {
   readonly now: number;
   /** The holders, the controls, and the processes that started during the rollout. */
@@ -62,6 +73,8 @@ export interface Evidence {
   readonly gap: string | null;
   /** When the current leader took over, unless it has led since the start of the rollout. */
   readonly leaderChangedAt?: number | undefined;
+  /** By app. */
+  readonly turns?: ReadonlyMap<string, StageTurns>;
   /** The results of each check in this stage, oldest first. */
   readonly checkResults: ReadonlyMap<string, readonly CheckResult[]>;
 }
@@ -108,6 +121,7 @@ export function mergeProcess<View extends Process>(a: View, b: View): View {
     ...(isFirstNewer ? a : b),
     group: a.group || b.group,
     pool: a.pool ?? b.pool,
+    takesTurns: a.takesTurns ?? b.takesTurns,
     startedAt: Math.min(a.startedAt, b.startedAt),
     hasLeft: a.hasLeft || b.hasLeft,
   };

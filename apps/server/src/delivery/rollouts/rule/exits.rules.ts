@@ -8,12 +8,13 @@ import type { AppView } from './losses.rules';
 
 const establishedMs = 120_000;
 
-export function judgeExits({ rollout, app, processes, now }: AppView): readonly Finding[] {
+export function judgeExits({ rollout, app, processes, turns, now }: AppView): readonly Finding[] {
   const holders = processes.filter(({ role }) => role === 'holder');
   const haveAllExited = holders.every(
     ({ hasLeft, lastSeenAt, roleSince }) => hasLeft && lastSeenAt - roleSince <= earlyMs,
   );
-  if (app.isShortLived || !haveAllExited) return [];
+  // A holder that exits in its turn has been asked to.
+  if (app.isShortLived || !haveAllExited || turns?.restarting.length) return [];
   // A process that had only just started may be a job that has simply finished.
   const established = holders.filter(
     ({ startedAt, roleSince }) => roleSince - startedAt >= scaleToStage(establishedMs, rollout),

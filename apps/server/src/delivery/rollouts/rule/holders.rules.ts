@@ -111,7 +111,7 @@ export function limitControls({ rollout, app, processes }: AppView): AppProgress
  * Gives the places of departed holders to new processes, which shows whether a loss repeats. An app or group without
  * holders gets an older instance, but only once in a stage: a bad change must not take them down one by one.
  */
-export function pickSuccessors({ rollout, app, processes, now }: AppView): AppProgress {
+export function pickSuccessors({ rollout, app, processes, turns, now }: AppView): AppProgress {
   if (app.cut === null || rollout.percent === 100) return app;
   const live = processes.filter((process) => isLive(process, now));
   const picked = new Set(app.picked.map(({ instance }) => instance));
@@ -130,6 +130,7 @@ export function pickSuccessors({ rollout, app, processes, now }: AppView): AppPr
     .sort((a, b) => b.startedAt - a.startedAt);
   const graceMs = silentAfterMs + scaleToStage(replacementMs, rollout);
   const mayReturn = (process: ObservedProcess): boolean => {
+    if (turns?.restarting.includes(process.instance)) return true;
     if (!process.hasLeft) return now - heardAtOf(process) < graceMs;
     // A pending holder was asked to restart, and that takes no less time in a short stage.
     return now - process.lastSeenAt < (isPending(process) ? leaveGraceMs : scaleToStage(leaveGraceMs, rollout));

@@ -5,7 +5,7 @@ import { listNames } from '../../../common/problems/list-names';
 import { describeScope, excessOf, groupsOf, scaleToStage, youthMs } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { hasDropped, heardAtOf, instancesOf, isLive, isSilent, reports } from './evidence.rules';
-import type { ObservedProcess } from './evidence.rules';
+import type { ObservedProcess, StageTurns } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 
 export interface Loss {
@@ -23,6 +23,7 @@ export interface AppView {
   readonly rollout: Progress;
   readonly app: AppProgress;
   readonly processes: readonly ObservedProcess[];
+  readonly turns?: StageTurns | undefined;
   readonly now: number;
 }
 

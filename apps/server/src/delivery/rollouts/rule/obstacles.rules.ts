@@ -30,6 +30,7 @@ import type { AppView } from './losses.rules';
 import type { Progress } from './progress.rules';
 import { reportIntervalOf } from './report-periods.rules';
 import { canVouch, describeRestartingHolders, findReaders } from './restarts.rules';
+import { describeOpenTurns } from './turns.rules';
 
 /** The reason why a stage has not passed. */
 export interface Obstacle {
@@ -77,7 +78,7 @@ export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evid
   return restart?.cause === 'restart' ? restart : timeObstacle;
 }
 
-/** Returns the finding that will halt the rollout first, or an app that has lost all its holders. */
+/** Returns the finding that will halt the rollout first, or an app whose holders are restarting or all gone. */
 function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
   const haltTimeOf = ({ haltsAt }: Finding): number => haltsAt ?? Number.MAX_SAFE_INTEGER;
   const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
@@ -85,6 +86,8 @@ function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
     const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
     return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
   }
+  const openTurns = apps.map(describeOpenTurns).find((text) => text !== undefined);
+  if (openTurns) return { cause: 'health', waitingFor: openTurns };
   const appWithoutHolder = apps.find(mustWaitForHolder)?.app;
   if (!appWithoutHolder) return undefined;
   const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;

@@ -2,9 +2,10 @@
 import type { CheckResult } from './check-results.rules';
 import { rolesOf } from './cuts.rules';
 import { mergeObserved } from './evidence.rules';
-import type { Evidence, HealthReport, ObservedProcess, Role } from './evidence.rules';
+import type { Evidence, HealthReport, ObservedProcess, Role, StageTurns } from './evidence.rules';
 import { splitByEnd } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
+import { withPendingServices } from './turns.rules';
 import { describeUntested, describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
 
@@ -381,5 +382,46 @@ describe('a worker pool', () => {
       running: [{ pool: 'new', startedAt: 21_000 }],
       ended: [{ pool: 'old' }],
     });
+  });
+});
+
+describe('holders that restart in turns', () => {
+  const pending = { unreadKeys: ['env'] };
+  const taking = (process: ObservedProcess): ObservedProcess => ({ ...process, takesTurns: true });
+  const withTurns = (turns: Partial<StageTurns>): Partial<Evidence> => ({
+    turns: new Map([['shop', { restarting: [], ...turns }]]),
+  });
+  const oneWaiting = (to: number): ObservedProcess[] => [alive('a', -5, to), alive('b', -5, to, pending)].map(taking);
+
+  it('hold up the stage until all have restarted, for an hour after the last turn', () => {
+    const turns = withTurns({ lastFinishedAt: 3_000_000 });
+    expect(outcomeAt(6_599, aRollout('ab'), oneWaiting(6_599), turns)).toBe(
+      'wait The picked instances of shop restart in turns. Not done yet: b.',
+    );
+    expect(outcomeAt(6_600, aRollout('ab'), oneWaiting(6_600), turns)).toMatch(/^halt Waited for an hour/);
+  });
+
+  it('halt the rollout if one reports a failed start, but not if one is gone', () => {
+    const outcomeOf = (cause: string, isFailure: boolean): string =>
+      outcomeAt(20, aRollout('ab'), oneWaiting(20), withTurns({ stop: { instance: 'c', cause, isFailure } }));
+    expect(outcomeOf('failed to start', true)).toBe('halt shop/c failed to start when it restarted with the change.');
+    expect(outcomeOf('has not come back', false)).toMatch(
+      /^wait The restarts of shop have stopped: c has not come back/,
+    );
+  });
+
+  it('may exit in a short stage, without a finding or another pick', () => {
+    const rollout = aRollout('a', { stageMs: 10_000, stageEndsAt: 10_000 });
+    const processes = [taking(left('a', -900, 10, pending)), alive('b', -900, 189, { role: 'control' })];
+    const { outcome, apps } = verdictAt(189, rollout, processes, withTurns({ restarting: ['a'] }));
+    expect(outcome).toMatchObject({ waitingFor: 'The picked instances of shop restart in turns. Not done yet: a.' });
+    expect(apps[0]?.picked.map(({ instance }) => instance)).toEqual(['a']);
+  });
+
+  it('make the services that run with their old values pending too', () => {
+    const waiting = [taking(alive('a', -9, 20, pending)), alive('a', -8, 20)];
+    const restarted = [taking(alive('b', -9, 20)), left('b', -8, 10), alive('b', 11, 20)];
+    const unreadKeys = withPendingServices([...waiting, ...restarted], ['env']).map(({ report }) => report?.unreadKeys);
+    expect(unreadKeys).toEqual([['env'], ['env'], undefined, ['env'], undefined]);
   });
 });

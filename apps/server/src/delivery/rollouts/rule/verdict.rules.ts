@@ -27,6 +27,7 @@ import { findOutlier } from './outlier.rules';
 import { joinWorkers } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { findPendingHolders, findRestartingHolders } from './restarts.rules';
+import { describeFailedTurn } from './turns.rules';
 
 export type Outcome =
   | { readonly kind: 'halt'; readonly reason: string; readonly isTimeout?: true }
@@ -98,7 +99,7 @@ function pickHolders(judged: readonly AppView[], isAppNeeded: boolean): readonly
  * Returns a view of each app, including new ones: its stored progress (`app`) with its processes. A holder that no node
  * knows is added as a disconnected process, so that it counts as lost.
  */
-function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppView[] {
+function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readonly AppView[] {
   const processesByApp = groupBy(processes, ({ app: appName }) => appName);
   const knownNames = new Set(rollout.apps.map(({ app: appName }) => appName));
   // Apps that are known only from shutdown reports are skipped, because those do not say which configs they used.
@@ -107,19 +108,20 @@ function viewsOf(rollout: Progress, { processes, now }: Evidence): readonly AppV
     .map(([name]) => newApp(name));
   return [...rollout.apps, ...lateApps].slice(0, maxApps).map((progress) => {
     const appProcesses = processesByApp.get(progress.app) ?? [];
-    return { rollout, app: progress, processes: withMissingHolders(progress, appProcesses, now), now };
+    const known = withMissingHolders(progress, appProcesses, now);
+    return { rollout, app: progress, processes: known, turns: turns?.get(progress.app), now };
   });
 }
 
 /** Collects findings from three sources: losses (processes that crashed or went silent), failed work and clean exits. */
 function judgeApp(observed: AppView, scorecards: readonly Scorecard[]): JudgedApp {
   const view = { ...observed, processes: joinWorkers(observed.processes) };
-  const { rollout, processes, now } = view;
+  const { rollout, processes, turns, now } = view;
   const losses = findLosses(view);
   const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
   const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...judgeExits(view)];
   const app = { ...updateProgress(view, losses, suspicious), ...summarizeCounts(observed) };
-  return { rollout, app, processes, now, scorecards, findings };
+  return { rollout, app, processes, turns, now, scorecards, findings };
 }
 
 /** Needs every worker of a pool, because each has its own counts. */
@@ -164,6 +166,8 @@ function findHaltReason(
 ): string | undefined {
   const rejecting = processes.find(({ report }) => report?.status === 'rejected');
   if (rejecting) return describeRejection(rejecting, rejecting.report?.reason);
+  const failedTurn = judged.map(describeFailedTurn).find((text) => text !== undefined);
+  if (failedTurn) return failedTurn;
   if (haveMostHoldersDropped(processes, now))
     return 'An outage interrupted the rollout: its instances reached no working node for a minute, and returned to the published values. Check the nodes and the network, then start it again.';
   const finding = judged.flatMap(({ findings }) => findings).find(({ isConclusive }) => isConclusive);
@@ -195,8 +199,9 @@ function decideStageOutcome(rollout: Progress, judged: readonly JudgedApp[], evi
   const obstacle = findObstacle(rollout, judged, evidence);
   if (!obstacle) return { kind: 'pass' };
   if (now < rollout.stageEndsAt) return { kind: 'wait', ...obstacle };
-  // Resuming a paused rollout changes its state, and so restarts the timeout.
-  const timeoutAt = Math.max(rollout.stageEndsAt, rollout.stateChangedAt) + maxWaitMs;
+  // Resuming a paused rollout changes its state, and so restarts the timeout. So does each finished turn.
+  const turnTimes = judged.flatMap(({ turns }) => turns?.lastFinishedAt ?? []);
+  const timeoutAt = Math.max(rollout.stageEndsAt, rollout.stateChangedAt, ...turnTimes) + maxWaitMs;
   if (now >= timeoutAt) return { kind: 'halt', reason: `Waited for an hour. ${obstacle.waitingFor}`, isTimeout: true };
   return { kind: 'wait', ...obstacle, haltsAt: Math.min(timeoutAt, obstacle.haltsAt ?? Infinity) };
 }

@@ -1,5 +1,12 @@
 // Decides whether an instance gets a turn.
-import { hasReportedFailure, haveSameChanges, isSameChange, isSameClient, withoutTurn } from './turn.rules';
+import {
+  hasReportedFailure,
+  haveSameChanges,
+  isSameChange,
+  isSameClient,
+  replaceTurn,
+  withoutTurn,
+} from './turn.rules';
 import type { AppTurns, Change, Client, CurrentValues, Turn, Values } from './turn.rules';
 
 export interface Ask extends Client {
@@ -59,12 +66,23 @@ const isBypassed = ({ stop, changes }: Turn, ask: Ask): boolean =>
     ask.changes.some((change) => change.key === key && change.rollout !== undefined && change.index !== index),
   );
 
+/** Under a new name, only the same values suggest that it has replaced the holder. */
+const hasReturnedFor = (turn: Turn, ask: Ask): boolean =>
+  turn.returnedClient === ask.client && (turn.instance === ask.instance || haveSameChanges(turn.changes, ask.changes));
+
 /** `instanceCount` is the number of the app's instances that take turns. */
 export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: number): Decision {
-  const own = current.turns.find((turn) => isSameClient(turn, ask));
-  if (own?.stop?.kind === 'loop') return { status: 'stopped', app: current };
-  // A holder may retry a reload that has failed. One that was taken for gone asks like any other instance.
-  const keepsTurn = own && (hasReportedFailure(own) || (!own.stop && haveSameChanges(own.changes, ask.changes)));
+  const own = current.turns.find((turn) => isSameClient(turn, ask) || hasReturnedFor(turn, ask));
+  const isRepeated = own !== undefined && haveSameChanges(own.changes, ask.changes);
+  const isRetry = isRepeated && !isSameClient(own, ask);
+  // An instance that comes back without the values gets one retry, so that it cannot restart in a loop.
+  if (isRetry && own.isRetry) {
+    const app =
+      own.stop?.kind === 'loop' ? current : replaceTurn(current, own, { ...own, stop: { kind: 'loop', at: now } });
+    return { status: 'stopped', app };
+  }
+  // A holder may repeat a reload that has failed. One that was taken for gone asks like any other instance.
+  const keepsTurn = own && isSameClient(own, ask) && (hasReportedFailure(own) || (isRepeated && !own.stop));
   if (keepsTurn) return { status: 'granted', app: current };
 
   const app = withoutTurn(current, own);
@@ -73,8 +91,16 @@ export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: 
   if (taken.length >= limitOf(app, ask, instanceCount)) return { status: 'waiting', app };
 
   const { instance, client, command, changes, exits } = ask;
-  const turn: Turn = { instance, client, command, changes, grantedAt: now, exits: exits || undefined };
+  const turn: Turn = {
+    instance,
+    client,
+    command,
+    changes,
+    grantedAt: now,
+    exits: exits || undefined,
+    isRetry: isRetry || undefined,
+  };
   const opensRound = taken.length === 0 && !isProven(app, ask);
-  const round = opensRound ? { ...app.round, startedAt: now, finishedCount: 0 } : app.round;
+  const round = opensRound ? { ...app.round, changes, finishedCount: 0 } : app.round;
   return { status: 'granted', app: { turns: [...app.turns, turn], round } };
 }

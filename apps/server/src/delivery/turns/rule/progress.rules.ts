@@ -68,7 +68,7 @@ function describeStop(
   };
 }
 
-function describeCause({ kind, exitCode }: Stop): string {
+export function describeCause({ kind, exitCode }: Stop): string {
   switch (kind) {
     case 'exit':
       return exitCode === undefined ? 'exited' : `exited with code ${exitCode}`;

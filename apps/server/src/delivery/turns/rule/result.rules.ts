@@ -51,19 +51,23 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
   const own = findOwnTurn(app, start, current);
   if (own) {
     const isDone = isSameClient(own, start) || hasValuesOf(start, own, current);
-    return isDone ? finish(app, own, start, now) : passToSuccessor(app, own, start, now);
+    return isDone ? finish(app, own, start, now) : noteReturn(app, own, start);
   }
   if (app.round.finishers.includes(start.client)) return app;
   const inherited = findInheritedTurn(app, start, current);
-  return inherited ? finish(app, inherited, start, now) : vouchForTurns(app, start, current, now);
+  if (inherited) return finish(app, inherited, start, now);
+  const missed = app.turns.find(
+    (turn) => turn.exits && hasStartedSince(start, turn) && !hasValuesOf(start, turn, current),
+  );
+  return missed ? noteReturn(app, missed, start) : vouchForTurns(app, start, current, now);
 }
 
 function finish(app: AppTurns, turn: Turn, { values, client }: Start, now: number): AppTurns {
-  const { startedAt, finishedCount, proven, finishers } = app.round;
+  const { changes, finishedCount, proven, finishers } = app.round;
   const tried = turn.changes.filter((change) => includesChange(values, change));
   const earlier = proven.filter(({ key }) => !tried.some((change) => change.key === key));
   const round = {
-    startedAt,
+    changes,
     finishedCount: finishedCount + 1,
     lastFinishedAt: now,
     proven: [...earlier, ...tried].slice(-maxProven),
@@ -72,11 +76,10 @@ function finish(app: AppTurns, turn: Turn, { values, client }: Start, now: numbe
   return { ...withoutTurn(app, turn), round };
 }
 
-/** An instance that has come back without the values gets one retry, so that it cannot restart in a loop. */
-function passToSuccessor(app: AppTurns, turn: Turn, { client }: Start, now: number): AppTurns {
-  if (turn.stop && turn.stop.kind !== 'gone') return app;
-  const stop = turn.isRetry ? ({ kind: 'loop', at: now } as const) : undefined;
-  return replaceTurn(app, turn, { ...turn, client, isRetry: true, grantedAt: now, stop });
+/** The turn passes to this process if it asks for one. */
+function noteReturn(app: AppTurns, turn: Turn, { client }: Start): AppTurns {
+  if (hasReportedFailure(turn) || turn.returnedClient === client) return app;
+  return replaceTurn(app, turn, { ...turn, returnedClient: client });
 }
 
 /** A start without a turn, such as that of a new pod, shows that the values work. */
@@ -109,6 +112,7 @@ function recordFailed(
   return replaceTurn(app, turn, {
     ...turn,
     changes,
+    returnedClient: undefined,
     stop: { ...failure, at: now, isAnnounced: turn.stop?.isAnnounced },
   });
 }

@@ -288,13 +288,16 @@ describe('a holder that exits in order to restart', () => {
     expect(app.holders).toEqual(['d exit']);
   });
 
-  it('gets one retry if it comes back without the values', () => {
+  it.each([
+    ['its name', 'a', 'a'],
+    ['new names', 'x', 'y'],
+  ])('gets one retry if it comes back without the values, under %s', (_name, second, third) => {
     const app = new App();
     app.ask('a', { exits });
-    app.report('a', 'healthy', { ...oldValues, client: 'a2' });
-    expect(app.ask('a', { exits, client: 'a2' })).toBe('granted');
-    app.report('a', 'healthy', { ...oldValues, client: 'a3' });
-    expect([app.ask('a', { exits, client: 'a3' }), app.ask('b', { exits })]).toEqual(['stopped', 'stopped']);
-    expect(app.holders).toEqual(['a loop']);
+    app.report(second, 'healthy', { ...oldValues, client: 'a2' });
+    expect(app.ask(second, { exits, client: 'a2' })).toBe('granted');
+    app.report(third, 'healthy', { ...oldValues, client: 'a3' });
+    expect([app.ask(third, { exits, client: 'a3' }), app.ask('b', { exits })]).toEqual(['stopped', 'stopped']);
+    expect(app.holders).toEqual([`${second} loop`]);
   });
 });

@@ -51,7 +51,9 @@ export interface Turn extends Client {
   readonly grantedAt: number;
   /** Set if the holder exits in order to restart, so that another process ends the turn. */
   readonly exits?: true | undefined;
-  /** Set if the holder has come back once without the values. */
+  /** The client of a process that may have replaced the holder, but has started without the values. */
+  readonly returnedClient?: string | undefined;
+  /** Set if the turn has passed to such a process. */
   readonly isRetry?: true | undefined;
   /** Set if an instance without a turn has since started with the values, and so may have replaced the holder. */
   readonly hasSuccessor?: true | undefined;
@@ -60,7 +62,8 @@ export interface Turn extends Client {
 
 /** The progress of the restarts for the latest change. */
 export interface Round {
-  readonly startedAt: number;
+  /** The values that its first turn was granted for. */
+  readonly changes: readonly Change[];
   readonly finishedCount: number;
   readonly lastFinishedAt?: number | undefined;
   /** The latest value of each config with which a turn has ended healthy. It outlives the round. */
@@ -83,7 +86,7 @@ export interface CurrentValues {
   isCurrent(change: Change): boolean;
 }
 
-export const noTurns: AppTurns = { turns: [], round: { startedAt: 0, finishedCount: 0, proven: [], finishers: [] } };
+export const noTurns: AppTurns = { turns: [], round: { changes: [], finishedCount: 0, proven: [], finishers: [] } };
 
 export const isSameClient = (a: Client, b: Client): boolean => a.instance === b.instance && a.client === b.client;
 

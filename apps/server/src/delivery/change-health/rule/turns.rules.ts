@@ -1,0 +1,55 @@
+// An agent outlives the restarts of its service, and a holder that fails is soon gone. So the watch follows restarts in
+// turns through the turns in the log, and not through the starts and reports of processes.
+import { hasReportedFailure } from '../../turns/rule/turn.rules';
+import type { AppTurns, Change } from '../../turns/rule/turn.rules';
+import type { FailedRestart } from './evidence.rules';
+import { hasEndedProcesses } from './failed-processes.rules';
+import { isOngoing, maxOpeningDelayMs } from './window.rules';
+import type { NotedChange, Restart, WatchedApp } from './window.rules';
+
+/** The latest time at which a turn of an app began or ended, with the published values that its turns try. */
+export interface RecentTurns {
+  readonly app: string;
+  readonly at: number;
+  readonly changes: readonly Change[];
+}
+
+const isPublished = ({ rollout }: Change): boolean => rollout === undefined;
+
+export function findRecentTurns(apps: ReadonlyMap<string, AppTurns>, now: number): readonly RecentTurns[] {
+  return [...apps].flatMap(([app, { turns, round }]) => {
+    const at = Math.max(round.lastFinishedAt ?? -Infinity, ...turns.map(({ grantedAt }) => grantedAt));
+    const finished = round.finishedCount > 0 ? round.changes : [];
+    const changes = [...finished, ...turns.flatMap((turn) => turn.changes)].filter(isPublished);
+    return now - at <= maxOpeningDelayMs && changes.length > 0 ? { app, at, changes } : [];
+  });
+}
+
+/** `history` has the latest changes of the configs. */
+export function toTurnRestarts({ app, at, changes }: RecentTurns, history: readonly NotedChange[]): readonly Restart[] {
+  return history.flatMap(({ index, at: publishedAt, keys: changedKeys }) => {
+    const keys = changedKeys.filter((key) => changes.some((change) => change.key === key && change.index === index));
+    const change = { index, at: publishedAt, keys };
+    return keys.length > 0 ? { app, change, at, lastAt: at, isInTurns: true as const } : [];
+  });
+}
+
+/** A failure with a candidate halts its rollout, and says nothing about the published values. */
+export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonly FailedRestart[] {
+  return [...apps].flatMap(([app, { turns }]) =>
+    turns.filter(hasReportedFailure).flatMap(({ instance, changes, stop }) => {
+      if (!stop || !changes.every(isPublished)) return [];
+      const kind = stop.kind === 'exit' || stop.kind === 'start' ? 'crash' : 'reload';
+      return changes.map(({ key }): FailedRestart => ({ app, instance, key, kind, at: stop.at }));
+    }),
+  );
+}
+
+/**
+ * Returns since when an app's work has been failing. Crashes do not count, because an instance that is down needs no
+ * turn, and one failed restart must not let the next attempt reach half of the instances.
+ */
+export function findOutageOnset({ failures }: WatchedApp): number | undefined {
+  const ofWork = failures.filter((failure) => failure.key === undefined && !hasEndedProcesses(failure));
+  return ofWork.find(isOngoing)?.onsetAt;
+}

@@ -1,0 +1,94 @@
+import { TurnConductor } from '../../../apps/server/src/delivery/turns/api/turn-conductor';
+import { HealthSuite } from '../../support/delivery/health-suite';
+import { TurnTakers } from '../../support/delivery/turn-takers';
+import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
+
+const suite = new HealthSuite();
+const crash = { kind: 'exit', exitCode: 1 };
+let app: TurnTakers;
+beforeEach(async () => (app = await TurnTakers.connect(suite, 8)));
+afterEach(() => app.stopAsking());
+
+async function readRestarts(): Promise<unknown> {
+  return (await suite.world.asAdmin('get', suite.fixture.path('instances')).expect(200)).body.restarts;
+}
+
+/** Lets the leader look at the turns before and after this time. */
+async function watchTurns(seconds: number): Promise<void> {
+  const conductor = suite.world.app.get(TurnConductor);
+  // The first call may only join a pass that began earlier.
+  const watch = (): Promise<void> => conductor.runPass().then(() => conductor.runPass());
+  await watch();
+  await suite.run(seconds, 'good');
+  await watch();
+}
+
+it('calls a change worse if one holder of eight fails to start, and offers the undo in chat', async () => {
+  const { world, fixture } = suite;
+  const receiver = await WebhookReceiver.start();
+  try {
+    const webhook = { url: receiver.url, format: 'slack', events: ['restarts.stopped'] };
+    await world.asAdmin('post', fixture.path('webhooks')).send(webhook).expect(201);
+    const bad = await suite.publish('bad');
+    await app.ask(bad);
+    const [{ instance }] = await app.takeGrants(1);
+    await instance.reportRestart('failed', { index: bad, failure: crash });
+    await instance.post('applied', { index: bad - 1, unreadKeys: ['menu'], leaving: true });
+    await suite.crash([instance]);
+    await watchTurns(5);
+    await suite.run(60, 'good');
+    expect(await suite.healthOf(bad)).toMatchObject({ state: 'worse', apps: [{ after: { all: 8, bad: 1 } }] });
+    const { body } = await receiver.waitFor('the stop', () => true);
+    expect(body).toMatch(/Restarts stopped after 1 of 8: web-\d exited with code 1\. 7 instances have not restarted/);
+    expect(body).toContain(`cg undo ${bad}`);
+
+    // The failure of one start is no outage, so a second attempt also reaches only one instance.
+    const attempt = await suite.publish('bad again');
+    expect(await app.takeGrants(1)).toMatchObject([{ drain: true }]);
+    expect(await readRestarts()).toMatchObject([{ changes: [attempt], waitingCount: 6 }]);
+  } finally {
+    await receiver.stop();
+  }
+});
+
+it('stops without blaming the change if a holder is lost, and continues after any restart', async () => {
+  const index = await suite.publish('harmless');
+  await app.ask(index);
+  const [{ instance }] = await app.takeGrants(1);
+  await suite.crash([instance]);
+  await watchTurns(30);
+  expect(await readRestarts()).toMatchObject([{ state: 'stopped', stop: { kind: 'gone' } }]);
+  await suite.run(240, 'good', 10);
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
+
+  const restarted = await suite.connect({ instance: 'web-9', takesTurns: true });
+  await restarted.reportRestart('healthy', { index });
+  await app.takeGrants(2);
+});
+
+it('watches a change until ten minutes after its last turn', async () => {
+  const index = await suite.publish('bad on the last machine');
+  await app.ask(index, { maxUnavailable: '1' });
+  for (let count = 0; count < 7; count++) {
+    const [grant] = await app.takeGrants(1);
+    await suite.run(160, 'good', 20);
+    await app.finish(grant, index);
+  }
+  const [{ instance }] = await app.takeGrants(1);
+  await instance.reportRestart('failed', { index, failure: { kind: 'unhealthy' } });
+  await suite.run(10, 'good');
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse' });
+});
+
+it('restarts half of a failing app at a time for a new change, but not for the change that it fails with', async () => {
+  const bad = await suite.publish('bad');
+  await suite.run(30, 'bad');
+  await app.ask(bad);
+  const [first] = await app.takeGrants(1);
+  expect(first.drain).toBe(true);
+  app.stopAsking();
+  await app.finish(first, bad);
+
+  await app.ask(await suite.publish('fixed'));
+  expect(await app.takeGrants(4)).toMatchObject(Array.from({ length: 4 }, () => ({ drain: false })));
+});
