@@ -4,7 +4,6 @@ import invalid.configguardian.Live;
 import jakarta.validation.constraints.Max;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -42,8 +41,14 @@ public class Shop {
     }
   }
 
-  public static class Client {
+  /** Injecting it into another bean would make its field count as copied. */
+  public static class Client implements Launcher.State {
     @Value("${retries:3}") int retries;
+
+    @Override
+    public void addTo(Map<String, Object> values) {
+      values.put("retries", retries);
+    }
   }
 
   @Bean
@@ -51,14 +56,12 @@ public class Shop {
     return new Client();
   }
 
-  /** Taking the client directly would make its field count as copied. */
   @Bean
-  Launcher.State shopState(Live<Checkout> checkout, Banner banner, ObjectProvider<Client> client) {
+  Launcher.State shopState(Live<Checkout> checkout, Banner banner) {
     return (Map<String, Object> values) -> {
       values.put("items", checkout.get().items());
       values.put("text", banner.getText());
       values.put("width", banner.getWidth());
-      values.put("retries", client.getObject().retries);
       values.put("debug", LoggerFactory.getLogger("shop").isDebugEnabled());
     };
   }

@@ -35,6 +35,11 @@ public final class Integration {
     return new Snapshot(values.texts());
   }
 
+  /** Returns the current configs without candidates, to tell what a candidate changes. */
+  public Snapshot publishedSnapshot() {
+    return new Snapshot(store.values().publishedTexts());
+  }
+
   /**
    * Sends all changes to a handler, including any since {@code running} was taken.
    *

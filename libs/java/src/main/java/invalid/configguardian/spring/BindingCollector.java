@@ -5,12 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.aop.framework.AopConfigException;
-import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.context.annotation.ScannedGenericBeanDefinition;
 
 /**
  * Collects the bindings as Spring creates singletons. It precedes the application's other
@@ -18,6 +14,7 @@ import org.springframework.context.annotation.ScannedGenericBeanDefinition;
  */
 final class BindingCollector implements InstantiationAwareBeanPostProcessor {
   private final ConfigurableListableBeanFactory beanFactory;
+  private final ApplicationCode code;
   private final PropertyReads reads;
   private final StartupPeriod startup;
   private final Map<String, PropertiesBean> propertiesBeans = new ConcurrentHashMap<>();
@@ -29,6 +26,7 @@ final class BindingCollector implements InstantiationAwareBeanPostProcessor {
     this.beanFactory = beanFactory;
     this.reads = reads;
     this.startup = startup;
+    code = new ApplicationCode(beanFactory);
   }
 
   List<PropertyBinding> bindings() {
@@ -40,6 +38,19 @@ final class BindingCollector implements InstantiationAwareBeanPostProcessor {
   /** Returns null if the bean is no singleton that Spring has bound and created itself. */
   PropertiesBean propertiesBean(String beanName) {
     return propertiesBeans.get(beanName);
+  }
+
+  /** Returns null for an existing bean too, which Spring Cloud's refresh initializes again. */
+  PropertiesBean propertiesBeanInCreation(String beanName) {
+    PropertiesBean bean = beanName == null ? null : propertiesBeans.get(beanName);
+    return bean != null && beanFactory.isCurrentlyInCreation(beanName) ? bean : null;
+  }
+
+  /** The properties beans that the application reads through a proxy or a {@code Live<T>}. */
+  List<String> liveBeanNames() {
+    return propertiesBeans.keySet().stream()
+        .filter(beanName -> propertiesBeans.get(beanName).hasViews())
+        .toList();
   }
 
   void markRequested(String beanName) {
@@ -65,17 +76,16 @@ final class BindingCollector implements InstantiationAwareBeanPostProcessor {
 
   private PropertiesBean register(String beanName, PropertiesClass properties) {
     PropertiesBean bean =
-        new PropertiesBean(beanName, properties, () -> isInjected(beanName), reads, startup);
+        new PropertiesBean(beanName, properties, () -> isInjected(beanName), code, reads, startup);
     propertiesBeans.put(beanName, bean);
     return bean;
   }
 
   @Override
   public boolean postProcessAfterInstantiation(Object bean, String beanName) {
-    if (isSingleton(beanName) && isOwn(beanName, bean.getClass())) {
-      BeanDefinition definition = beanFactory.getBeanDefinition(beanName);
-      fieldsByBean.put(
-          beanName, new ValueFields(beanFactory, reads).of(bean, beanName, definition));
+    if (isSingleton(beanName) && code.isOwnBean(beanName, bean.getClass())) {
+      ValueFields fields = new ValueFields(beanFactory, bean, beanName, () -> isInjected(beanName));
+      fieldsByBean.put(beanName, fields.collect(reads));
     }
     return true;
   }
@@ -86,39 +96,16 @@ final class BindingCollector implements InstantiationAwareBeanPostProcessor {
       return bean;
     }
     reads.endCreation(beanName);
-    PropertiesBean properties = propertiesBeans.get(beanName);
-    // Spring Cloud's refresh initializes existing beans again.
-    if (properties == null || properties.current() != null) {
-      return bean;
+    PropertiesBean properties = propertiesBeanInCreation(beanName);
+    if (properties != null) {
+      properties.initialize(bean);
     }
-    properties.initialize(bean);
-    if (!isOwn(beanName, bean.getClass()) || !properties.properties().canProxy()) {
-      return bean;
-    }
-    try {
-      return properties.createProxy();
-    } catch (AopConfigException cannotSubclass) {
-      // The bean works as before, and its properties need a restart.
-      return bean;
-    }
+    return bean;
   }
 
   private boolean isSingleton(String beanName) {
     return beanName != null
         && beanFactory.containsBeanDefinition(beanName)
         && beanFactory.getMergedBeanDefinition(beanName).isSingleton();
-  }
-
-  /** Libraries do not expect their beans to change, so only the application's own do. */
-  private boolean isOwn(String beanName, Class<?> type) {
-    if (type.getName().startsWith("org.springframework.")) {
-      return false;
-    }
-    if (beanFactory.getBeanDefinition(beanName) instanceof ScannedGenericBeanDefinition) {
-      return true;
-    }
-    return AutoConfigurationPackages.has(beanFactory)
-        && AutoConfigurationPackages.get(beanFactory).stream()
-            .anyMatch(name -> (type.getPackageName() + ".").startsWith(name + "."));
   }
 }

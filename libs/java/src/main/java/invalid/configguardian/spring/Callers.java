@@ -4,6 +4,9 @@ import java.util.List;
 
 /** Recognizes code that reads all properties without using them. Spring offers no hook for this. */
 final class Callers {
+  static final String REBINDER =
+      "org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder";
+
   private static final String REFRESH = "org.springframework.cloud.context.refresh.";
 
   private static final List<String> INSPECTORS =
@@ -12,12 +15,16 @@ final class Callers {
           "org.springframework.boot.actuate.context.properties.",
           "org.springframework.cloud.bootstrap.encrypt.",
           REFRESH,
-          "org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder");
+          REBINDER);
 
   private Callers() {}
 
   static boolean isSpringCloudRefresh() {
     return stackHas(List.of(REFRESH));
+  }
+
+  static boolean isSpringCloudRebinder() {
+    return stackHas(List.of(REBINDER));
   }
 
   /** Whether Actuator lists the properties, or Spring Cloud compares or rebinds them. */

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -24,9 +23,7 @@ final class ChangeApplier implements Integration.Handler {
   /** A change that has passed its checks. */
   private record Plan(
       PropertyValues values,
-      List<String> keys,
-      List<PropertyChange> changes,
-      Set<PropertyChange> maybeHidden,
+      ChangedProperties changes,
       List<PropertyBinding> bindings,
       List<Runnable> commits) {}
 
@@ -48,6 +45,23 @@ final class ChangeApplier implements Integration.Handler {
     accepted = connection.values();
   }
 
+  /** Follows changes from now on. The application may have started with a rollout's candidates. */
+  void attach() {
+    Integration integration = connection.guardian().integration();
+    PropertyValues published = new PropertyValues(integration.publishedSnapshot().texts());
+    usage.recordStartedWith(changesSince(published));
+    integration.attach(connection.initialSnapshot(), this);
+  }
+
+  private ChangedProperties changesSince(PropertyValues published) {
+    if (areSourcesReplaced()) {
+      return ChangedProperties.allVisible(published, accepted, connection.keys());
+    }
+    try (Sandbox sandbox = new Sandbox(context, accepted)) {
+      return ChangedProperties.between(published, accepted, connection.keys(), sandbox);
+    }
+  }
+
   @Override
   public Map<String, Use> uses() {
     return usage.uses();
@@ -65,7 +79,7 @@ final class ChangeApplier implements Integration.Handler {
     ClassLoader previous = ClassUtils.overrideThreadContextClassLoader(context.getClassLoader());
     try {
       if (areSourcesReplaced()) {
-        usage.recordUnapplied(changesTo(next, keys));
+        usage.recordUnapplied(accepted.changes(next, keys));
         accepted = next;
       } else {
         tryAndCommit(next);
@@ -100,29 +114,27 @@ final class ChangeApplier implements Integration.Handler {
       }
       throw rejection;
     }
-    if (!plan.changes().isEmpty()) {
-      log.info("Changed properties: " + plan.changes());
+    if (!plan.changes().visible().isEmpty()) {
+      log.info("Changed properties: " + plan.changes().visible());
     }
   }
 
   private Plan prepare(PropertyValues next) throws Rejection {
-    List<String> keys = accepted.changedKeys(next, connection.keys());
-    try (Sandbox sandbox = new Sandbox(context, next)) {
-      List<PropertyChange> changes =
-          changesTo(next, keys).stream().filter(change -> !sandbox.isHidden(change)).toList();
+    try (Sandbox before = new Sandbox(context, accepted);
+        Sandbox after = new Sandbox(context, next)) {
+      ChangedProperties changes =
+          ChangedProperties.between(accepted, next, connection.keys(), after);
       List<PropertyBinding> affected =
           bindings.get().stream().filter(it -> !keysAffecting(it, changes).isEmpty()).toList();
       List<Runnable> commits = new ArrayList<>();
       for (PropertyBinding binding : affected) {
         try {
-          commits.add(binding.prepare(sandbox));
+          commits.add(binding.prepare(before, after));
         } catch (RuntimeException failure) {
           throw rejection(binding, changes, failure);
         }
       }
-      Set<PropertyChange> maybeHidden =
-          changes.stream().filter(sandbox::mayBeInReplacedList).collect(Collectors.toSet());
-      return new Plan(next, keys, changes, maybeHidden, affected, commits);
+      return new Plan(next, changes, affected, commits);
     }
   }
 
@@ -131,7 +143,7 @@ final class ChangeApplier implements Integration.Handler {
     connection.commit(plan.values());
     accepted = plan.values();
     plan.commits().forEach(Runnable::run);
-    usage.recordCommitted(plan.keys(), plan.changes(), plan.maybeHidden());
+    usage.recordCommitted(plan.changes());
     Rejection first = null;
     for (PropertyBinding binding : plan.bindings()) {
       try {
@@ -146,21 +158,17 @@ final class ChangeApplier implements Integration.Handler {
     }
   }
 
-  private List<PropertyChange> changesTo(PropertyValues next, List<String> keys) {
-    return keys.stream().flatMap(key -> accepted.changes(next, key).stream()).toList();
-  }
-
   private static Rejection rejection(
-      PropertyBinding binding, List<PropertyChange> changes, Exception failure) {
+      PropertyBinding binding, ChangedProperties changes, Exception failure) {
     String reason =
         "%s cannot take the change: %s"
             .formatted(binding.description(), BindingFailures.describe(failure));
     return new Rejection(reason, keysAffecting(binding, changes));
   }
 
-  private static Set<String> keysAffecting(PropertyBinding binding, List<PropertyChange> changes) {
+  private static Set<String> keysAffecting(PropertyBinding binding, ChangedProperties changes) {
     Set<String> keys = new TreeSet<>();
-    for (PropertyChange change : changes) {
+    for (PropertyChange change : changes.visible()) {
       if (binding.dependsOn(change.name())) {
         keys.add(change.key());
       }

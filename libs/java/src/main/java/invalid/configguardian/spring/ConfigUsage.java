@@ -5,26 +5,44 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
-/** Decides for each config whether the application uses its current properties. */
+/**
+ * Decides for each config whether the application uses its current properties. Two questions are
+ * answered separately, and each needs proof for the favorable answer:
+ *
+ * <ul>
+ *   <li>A config is <em>used</em> if something has read a property of its last change. Otherwise it
+ *       is <em>unread</em>.
+ *   <li>A config is <em>pending</em> if any reader may still have an old value of a property.
+ * </ul>
+ *
+ * <p>The starting thread creates this object, and the client's listener thread then updates it.
+ */
 final class ConfigUsage {
   private static final Log log = LogFactory.getLog(ConfigUsage.class);
 
   /** The client polls each second, and an application needs a moment to read a new value. */
   private static final int POLLS_BEFORE_WARNING = 4;
 
+  /** A config has this use once one of the tests passes, and is unread until then. */
+  private record Evidence(Use use, List<BooleanSupplier> tests) {
+    Use evaluate() {
+      return tests.stream().anyMatch(BooleanSupplier::getAsBoolean) ? use : Use.UNREAD;
+    }
+  }
+
   private final PropertyReads reads;
   private final Supplier<List<PropertyBinding>> bindings;
   private final Map<String, Use> initialUses = new HashMap<>();
   private final UnappliedChanges needingRestart = new UnappliedChanges();
 
-  /** For each changed config, the tests of whether a part of its last change is in use. */
-  private final Map<String, List<BooleanSupplier>> evidence = new HashMap<>();
+  /** For each changed config, the test of whether a part of its last change is in use. */
+  private final Map<String, Evidence> evidence = new HashMap<>();
 
   private volatile List<String> pendingNames = List.of();
   private int pollsWithSameNames;
@@ -60,47 +78,73 @@ final class ConfigUsage {
     needingRestart.pin(recent);
   }
 
-  /** Reading a binding proves nothing about the changes in {@code maybeHidden}. */
-  synchronized void recordCommitted(
-      List<String> keys, List<PropertyChange> changes, Set<PropertyChange> maybeHidden) {
-    // A read during the commit may have returned the previous value.
-    needingRestart.pin(reads.recent());
-    keys.forEach(key -> evidence.put(key, new ArrayList<>()));
-    List<PropertyBinding> all = bindings.get();
-    for (PropertyChange change : changes) {
-      List<BooleanSupplier> tests = new ArrayList<>();
-      if (needsRestart(change.name(), all)) {
-        needingRestart.add(change);
-        tests.add(() -> !needingRestart.contains(change));
-      }
-      for (PropertyBinding binding : all) {
-        if (binding.dependsOn(change.name())) {
-          tests.add(binding.track(change));
-        }
-      }
-      if (!maybeHidden.contains(change)) {
-        evidence.get(change.key()).addAll(tests);
-      }
+  /** Takes the differences between the published configs and those that the application has. */
+  synchronized void recordStartedWith(ChangedProperties candidates) {
+    for (String key : candidates.keys()) {
+      List<PropertyChange> changes = candidates.certainIn(key);
+      evidence.put(key, new Evidence(initialUses.get(key), List.of(() -> wasAnyRead(changes))));
     }
   }
 
+  /** Nothing can read a removed property, so a change that only removes needs less proof. */
+  private boolean wasAnyRead(List<PropertyChange> changes) {
+    boolean onlyRemoves = changes.stream().allMatch(change -> change.after() == null);
+    List<PropertyNames> readers = new ArrayList<>(List.of(reads.kept()));
+    bindings.get().forEach(binding -> readers.add(binding.names()));
+    for (PropertyNames reader : readers) {
+      Predicate<String> wasRead = onlyRemoves ? reader::wouldHaveRead : reader::contains;
+      if (changes.stream().map(PropertyChange::name).anyMatch(wasRead)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  synchronized void recordCommitted(ChangedProperties changes) {
+    // A read during the commit may have returned the previous value.
+    needingRestart.pin(reads.recent());
+    changes.keys().forEach(key -> evidence.put(key, new Evidence(Use.LIVE, new ArrayList<>())));
+    List<PropertyBinding> all = bindings.get();
+    for (PropertyChange change : changes.visible()) {
+      List<BooleanSupplier> tests = track(change, all);
+      if (!changes.maybeHidden().contains(change)) {
+        evidence.get(change.key()).tests().addAll(tests);
+      }
+    }
+    // Removing a pending property would now uncover another value than the one that is in use.
+    PropertyNames hiddenNames = new PropertyNames();
+    changes.hidden().forEach(change -> hiddenNames.add(change.name()));
+    needingRestart.pin(hiddenNames);
+  }
+
+  /** Returns the tests of whether the application uses the new value. */
+  private List<BooleanSupplier> track(PropertyChange change, List<PropertyBinding> all) {
+    List<BooleanSupplier> tests = new ArrayList<>();
+    if (needsRestart(change.name(), all)) {
+      needingRestart.add(change);
+      // An undo returns to the value that the reader has kept.
+      tests.add(() -> !needingRestart.contains(change));
+    }
+    for (PropertyBinding binding : all) {
+      if (binding.dependsOn(change.name())) {
+        tests.add(binding.track(change));
+      }
+    }
+    return tests;
+  }
+
   synchronized void recordUnapplied(List<PropertyChange> changes) {
-    changes.forEach(change -> evidence.put(change.key(), List.of()));
+    changes.forEach(change -> evidence.put(change.key(), new Evidence(Use.LIVE, List.of())));
     changes.forEach(needingRestart::add);
   }
 
   synchronized Map<String, Use> uses() {
     Map<String, Use> uses = new HashMap<>(initialUses);
-    evidence.forEach(
-        (key, tests) -> {
-          boolean isUsed = tests.stream().anyMatch(BooleanSupplier::getAsBoolean);
-          uses.put(key, isUsed ? Use.LIVE : Use.UNREAD);
-        });
+    evidence.forEach((key, ofLastChange) -> uses.put(key, ofLastChange.evaluate()));
     List<PropertyChange> pending = new ArrayList<>(needingRestart.list());
     bindings.get().forEach(binding -> pending.addAll(binding.unreadSinceStartup()));
     for (String key : pending.stream().map(PropertyChange::key).distinct().toList()) {
-      boolean isAlsoLive = evidence.containsKey(key) && uses.get(key) == Use.LIVE;
-      uses.put(key, isAlsoLive ? Use.LIVE_AND_PENDING : Use.PENDING);
+      uses.put(key, uses.get(key) == Use.LIVE ? Use.LIVE_AND_PENDING : Use.PENDING);
     }
     warnOnce(pending.stream().map(PropertyChange::toString).distinct().sorted().toList());
     return uses;

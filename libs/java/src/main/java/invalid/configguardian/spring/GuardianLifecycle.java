@@ -34,7 +34,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     this.context = context;
     this.connection = connection;
     collector = new BindingCollector(context.getBeanFactory(), connection.reads(), startup);
-    refreshScoped = new RefreshScopedBeans(context.getBeanFactory());
+    refreshScoped = new RefreshScopedBeans(context, connection.reads());
   }
 
   /** This is no auto-configuration, so that it also works in Spring Boot's test slices. */
@@ -42,15 +42,18 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     ConfigurableListableBeanFactory beanFactory = context.getBeanFactory();
     beanFactory.registerSingleton("configGuardian", connection.guardian());
     beanFactory.registerSingleton("configGuardianLifecycle", this);
-    beanFactory.registerSingleton("configGuardianProxyGuard", new ProxyGuard(collector));
+    boolean hasLiveBeans =
+        context.getEnvironment().getProperty("cg.live-beans", Boolean.class, true);
+    beanFactory.registerSingleton(
+        "configGuardianProxyPostProcessor",
+        new ProxyPostProcessor(beanFactory, collector, hasLiveBeans));
     beanFactory.addBeanPostProcessor(collector);
     LiveResolver.install(beanFactory, collector);
     context.addApplicationListener(this);
     connection.warnAboutNonObjects(connection.values());
     connection.reads().setStartingThread(Thread.currentThread());
-    connection.reads().setScopedReader(refreshScoped::currentReader);
-    // So far, only the logging system has read the levels, and LogLevels updates it.
-    connection.reads().kept().removeIf(name -> PropertyNames.isAtOrBelow(name, LogLevels.PREFIX));
+    refreshScoped.install();
+    connection.reads().narrowLoggingReads();
   }
 
   @Override
@@ -96,8 +99,8 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
           return all;
         };
     usage = new ConfigUsage(connection, bindings);
-    ChangeApplier applier = new ChangeApplier(context, connection, bindings, usage);
-    connection.guardian().integration().attach(connection.initialSnapshot(), applier);
+    RebindExclusions.install(context, collector);
+    new ChangeApplier(context, connection, bindings, usage).attach();
   }
 
   private Optional<LogLevels> logLevels() {

@@ -46,7 +46,7 @@ final class LiveProperties implements Live<Object> {
       return;
     }
     tracker.markRead();
-    if (!before.equals(after)) {
+    if (!BeanComparison.haveSameValues(before, after)) {
       for (Listener<Object> listener : listeners) {
         listener.changed(before, after);
       }

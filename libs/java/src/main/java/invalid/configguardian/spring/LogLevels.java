@@ -43,13 +43,18 @@ final class LogLevels implements PropertyBinding {
   }
 
   @Override
+  public PropertyNames names() {
+    return names;
+  }
+
+  @Override
   public boolean dependsOn(String name) {
     return PropertyNames.isAtOrBelow(name, PREFIX) || names.covers(name);
   }
 
   @Override
-  public Runnable prepare(Sandbox sandbox) {
-    Map<String, LogLevel> next = sandbox.recording(names, () -> bind(sandbox.environment()));
+  public Runnable prepare(Sandbox accepted, Sandbox proposed) {
+    Map<String, LogLevel> next = proposed.recording(names, () -> bind(proposed.environment()));
     return () -> commit(next);
   }
 

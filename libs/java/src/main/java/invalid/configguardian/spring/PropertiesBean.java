@@ -4,33 +4,68 @@ import invalid.configguardian.Live;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.InjectionPoint;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 
-/** A singleton with {@code @ConfigurationProperties}. Each change binds a new instance of it. */
+/**
+ * A singleton with {@code @ConfigurationProperties}.
+ *
+ * <ul>
+ *   <li>The <em>original</em> is the instance that Spring has created. No change modifies it, so
+ *       code that holds it needs a restart.
+ *   <li>A <em>copy</em> is a new instance that was bound in a {@link Sandbox}.
+ *   <li>The <em>current</em> instance is the original, until a change replaces it with a copy.
+ *   <li>A <em>view</em> is a {@code Live<T>} or the bean's proxy. It reads the current instance.
+ * </ul>
+ *
+ * <p>A copy replaces the current instance only if binding alone explains the bean's values: a copy
+ * with the accepted properties equals the current instance, and the custom post-processors leave a
+ * copy with the proposed properties as it is. This one check notices decrypted values, calls of
+ * setters, modified collections and random values.
+ *
+ * <p>The thread that creates a bean initializes this object and creates its views. The methods of
+ * {@link PropertyBinding} run on the client's listener thread. Any thread reads {@link #current}.
+ */
 final class PropertiesBean implements PropertyBinding {
+  private enum State {
+    /** Spring has not finished the original. */
+    CREATING,
+    /** The current instance has the accepted properties. */
+    UP_TO_DATE,
+    /** The last change could not replace the current instance, so it needs a restart. */
+    FROZEN
+  }
+
   private final String beanName;
   private final PropertiesClass properties;
   private final BooleanSupplier isInjected;
+  private final ApplicationCode code;
   private final PropertyReads reads;
   private final StartupPeriod startup;
   private final PropertyNames names = new PropertyNames();
   private final Map<InjectionPoint, LiveProperties> lives = new ConcurrentHashMap<>();
   private final UnappliedChanges sinceOriginal = new UnappliedChanges();
+  private volatile State state = State.CREATING;
   private volatile Object current;
-  private volatile ReadTracker proxyReads;
-  private volatile boolean isModified;
 
+  /** Follows the reads through the proxy. It is null if the bean has no proxy. */
+  private volatile ReadTracker proxyTracker;
+
+  /** {@code isInjected} tells whether another bean has asked for this one, and not for a Live. */
   PropertiesBean(
       String beanName,
       PropertiesClass properties,
       BooleanSupplier isInjected,
+      ApplicationCode code,
       PropertyReads reads,
       StartupPeriod startup) {
     this.beanName = beanName;
     this.properties = properties;
     this.isInjected = isInjected;
+    this.code = code;
     this.reads = reads;
     this.startup = startup;
   }
@@ -39,18 +74,14 @@ final class PropertiesBean implements PropertyBinding {
     return properties;
   }
 
-  /** Receives the names that Spring looks up as it binds the bean. */
-  PropertyNames names() {
-    return names;
-  }
-
   Object current() {
     return current;
   }
 
-  void initialize(Object instance) {
-    current = instance;
+  void initialize(Object original) {
+    current = original;
     forgetPrefix();
+    state = State.UP_TO_DATE;
   }
 
   /** Spring also looks up the prefix itself, which would cover properties that nothing binds. */
@@ -60,20 +91,11 @@ final class PropertiesBean implements PropertyBinding {
     }
   }
 
-  Object createProxy() {
+  Object createProxy(Object replaced) {
     ReadTracker tracker = new ReadTracker(reads, startup, names::covers);
-    Object proxy = PropertiesProxy.create(this, tracker);
-    proxyReads = tracker;
+    Object proxy = PropertiesProxy.create(this, tracker, replaced);
+    proxyTracker = tracker;
     return proxy;
-  }
-
-  boolean hasProxy() {
-    return proxyReads != null;
-  }
-
-  /** A new instance would lose what the application has set, so the current one stays. */
-  void markModified() {
-    isModified = true;
   }
 
   /** Each injection point has its own, so that one reader cannot vouch for another. */
@@ -81,30 +103,78 @@ final class PropertiesBean implements PropertyBinding {
     return lives.computeIfAbsent(point, unused -> new LiveProperties(this, reads, startup));
   }
 
+  boolean hasViews() {
+    return proxyTracker != null || !lives.isEmpty();
+  }
+
   @Override
   public String description() {
     return properties.type().getSimpleName();
   }
 
+  @Override
+  public PropertyNames names() {
+    return names;
+  }
+
   /** An unknown property fails a class with {@code ignoreUnknownFields = false}. */
   @Override
   public boolean dependsOn(String name) {
-    return current != null
+    return state != State.CREATING
         && (names.covers(name) || PropertyNames.isAtOrBelow(name, properties.prefix()));
   }
 
   @Override
-  public Runnable prepare(Sandbox sandbox) {
+  public Runnable prepare(Sandbox accepted, Sandbox proposed) {
     if (!properties.canCopy()) {
-      return () -> {};
+      return this::freeze;
     }
-    Object next = sandbox.recording(names, () -> sandbox.bind(beanName, properties));
+    Object copy = proposed.recording(names, () -> proposed.bind(beanName, properties));
     forgetPrefix();
-    return () -> {
-      if (properties.canReplace() && !isModified) {
-        current = next;
-      }
-    };
+    boolean canReplace =
+        properties.canReplace()
+            && isCurrentAsBoundIn(accepted)
+            && isUnchangedByPostProcessors(copy, proposed);
+    return canReplace ? () -> replaceWith(copy) : this::freeze;
+  }
+
+  private boolean isCurrentAsBoundIn(Sandbox accepted) {
+    try {
+      return BeanComparison.haveSameValues(current, accepted.bind(beanName, properties));
+    } catch (RuntimeException noLongerValid) {
+      // This must not reject the change, which may be the one that corrects the values.
+      return false;
+    }
+  }
+
+  /**
+   * A post-processor may act only on the new values, such as the first encrypted one. It gets a
+   * second copy, which is then discarded. If it throws, the next start would fail too.
+   */
+  private boolean isUnchangedByPostProcessors(Object copy, Sandbox proposed) {
+    List<BeanPostProcessor> processors = code.customPostProcessors();
+    if (processors.isEmpty()) {
+      return true;
+    }
+    Object processed = proposed.bind(beanName, properties);
+    for (BeanPostProcessor processor : processors) {
+      Object result = processor.postProcessBeforeInitialization(processed, beanName);
+      processed = Objects.requireNonNullElse(result, processed);
+    }
+    for (BeanPostProcessor processor : processors) {
+      Object result = processor.postProcessAfterInitialization(processed, beanName);
+      processed = Objects.requireNonNullElse(result, processed);
+    }
+    return BeanComparison.haveSameValues(copy, ProxyPostProcessor.instanceBehind(processed));
+  }
+
+  private void replaceWith(Object copy) {
+    current = copy;
+    state = State.UP_TO_DATE;
+  }
+
+  private void freeze() {
+    state = State.FROZEN;
   }
 
   @Override
@@ -116,27 +186,30 @@ final class PropertiesBean implements PropertyBinding {
 
   @Override
   public boolean needsRestart(String name) {
-    return (isOriginalInUse() || isModified) && names.covers(name);
+    return (state == State.FROZEN || isOriginalInUse()) && names.covers(name);
   }
 
+  /** A proxy hides the original. Without any view, code must have found it in another way. */
   private boolean isOriginalInUse() {
-    return proxyReads == null && (lives.isEmpty() || isInjected.getAsBoolean());
+    return proxyTracker == null && (lives.isEmpty() || isInjected.getAsBoolean());
   }
 
   @Override
   public BooleanSupplier track(PropertyChange change) {
-    if (!names.covers(change.name())) {
+    if (names.covers(change.name())) {
+      sinceOriginal.add(change);
+    }
+    if (state == State.FROZEN || !names.contains(change.name())) {
       return () -> false;
     }
-    sinceOriginal.add(change);
-    trackers().forEach(tracker -> tracker.add(change));
-    return () -> trackers().stream().anyMatch(tracker -> tracker.hasRead(change));
+    viewTrackers().forEach(tracker -> tracker.add(change));
+    return () -> viewTrackers().stream().anyMatch(tracker -> tracker.hasRead(change));
   }
 
   @Override
   public List<PropertyChange> unreadSinceStartup() {
     List<PropertyChange> unread = new ArrayList<>();
-    trackers().forEach(tracker -> unread.addAll(tracker.unreadSinceStartup()));
+    viewTrackers().forEach(tracker -> unread.addAll(tracker.unreadSinceStartup()));
     // A provider or a lazy bean can get the original long after a change.
     if (isOriginalInUse()) {
       unread.addAll(sinceOriginal.list());
@@ -144,11 +217,11 @@ final class PropertiesBean implements PropertyBinding {
     return unread;
   }
 
-  private List<ReadTracker> trackers() {
+  private List<ReadTracker> viewTrackers() {
     List<ReadTracker> trackers = new ArrayList<>();
     lives.values().forEach(live -> trackers.add(live.tracker()));
-    if (proxyReads != null) {
-      trackers.add(proxyReads);
+    if (proxyTracker != null) {
+      trackers.add(proxyTracker);
     }
     return trackers;
   }

@@ -3,6 +3,7 @@ package invalid.configguardian.spring;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -52,12 +53,17 @@ record PropertiesClass(Class<?> type, String prefix, boolean isConstructorBound)
 
   /** Whether binding a copy works as the original did, and leaves the application untouched. */
   boolean canCopy() {
-    boolean hasDefaultConstructor =
-        Arrays.stream(type.getDeclaredConstructors()).allMatch(c -> c.getParameterCount() == 0);
-    return (isConstructorBound || hasDefaultConstructor)
+    return (isConstructorBound || usesDefaultConstructor())
         && fields().noneMatch(PropertiesClass::isGlobalState)
         && fields().noneMatch(PropertiesClass::involvesContainer)
         && methods().noneMatch(PropertiesClass::involvesContainer);
+  }
+
+  /** Of several constructors, Spring calls the default one unless another is annotated. */
+  private boolean usesDefaultConstructor() {
+    List<Constructor<?>> constructors = List.of(type.getDeclaredConstructors());
+    return constructors.stream().anyMatch(constructor -> constructor.getParameterCount() == 0)
+        && constructors.stream().noneMatch(PropertiesClass::involvesContainer);
   }
 
   /** Whether a copy can replace the original, because no callback completes or registers it. */
@@ -90,7 +96,7 @@ record PropertiesClass(Class<?> type, String prefix, boolean isConstructorBound)
         ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS));
   }
 
-  /** Some setters store their value in a static field, which a trial must not change. */
+  /** Some setters store their value in a static field, which a sandbox must not change. */
   private static boolean isGlobalState(Field field) {
     return Modifier.isStatic(field.getModifiers()) && !Modifier.isFinal(field.getModifiers());
   }
@@ -102,7 +108,7 @@ record PropertiesClass(Class<?> type, String prefix, boolean isConstructorBound)
   }
 
   private static boolean isFrameworkType(Class<?> type) {
-    return type == AutoCloseable.class || type.getName().startsWith("org.springframework.");
+    return type == AutoCloseable.class || ApplicationCode.isSpringType(type);
   }
 
   private static boolean isOfInstance(Member member) {

@@ -1,15 +1,15 @@
 package invalid.configguardian.spring;
 
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.TargetSource;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Forwards each call of a JavaBean to its current instance. */
+/** Forwards each call of a JavaBean to its current instance. Any thread may call it. */
 final class PropertiesProxy implements TargetSource, MethodInterceptor {
   private final PropertiesBean bean;
   private final ReadTracker tracker;
@@ -19,13 +19,18 @@ final class PropertiesProxy implements TargetSource, MethodInterceptor {
     this.tracker = tracker;
   }
 
-  static Object create(PropertiesBean bean, ReadTracker tracker) {
+  /** Creates the proxy that stands in for {@code replaced}, and takes over any advice from it. */
+  static Object create(PropertiesBean bean, ReadTracker tracker, Object replaced) {
     PropertiesProxy proxy = new PropertiesProxy(bean, tracker);
     ProxyFactory factory = new ProxyFactory();
     factory.setTargetSource(proxy);
+    if (replaced instanceof Advised advised) {
+      factory.addAdvisors(advised.getAdvisors());
+      factory.setExposeProxy(advised.isExposeProxy());
+    }
     factory.addAdvice(proxy);
     factory.setProxyTargetClass(true);
-    // Otherwise Spring Cloud's refresh unwraps the proxy, and detaches the bean from it.
+    // Otherwise Jackson serializes the getters of Advised.
     factory.setOpaque(true);
     Object instance = factory.getProxy(bean.properties().type().getClassLoader());
     copyFields(bean, instance);
@@ -33,16 +38,11 @@ final class PropertiesProxy implements TargetSource, MethodInterceptor {
   }
 
   /** An enclosing class or a serializer can read private fields, and must not find them empty. */
-  static void copyFields(PropertiesBean bean, Object proxy) {
+  private static void copyFields(PropertiesBean bean, Object proxy) {
     ReflectionUtils.doWithFields(
         bean.properties().type(),
         field -> field.set(proxy, field.get(bean.current())),
         field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
-  }
-
-  private static boolean mayModify(Method method) {
-    return method.getParameterCount() > 0
-        && (method.getReturnType() == void.class || method.getName().startsWith("set"));
   }
 
   @Override
@@ -57,15 +57,7 @@ final class PropertiesProxy implements TargetSource, MethodInterceptor {
 
   @Override
   public Object invoke(MethodInvocation call) throws Throwable {
-    if (mayModify(call.getMethod())) {
-      // Spring Cloud's refresh resets the bean and binds it again, although it is current.
-      if (Callers.isInspector() && call.getMethod().getReturnType() == void.class) {
-        return null;
-      }
-      bean.markModified();
-    } else {
-      tracker.onRead();
-    }
+    tracker.onRead();
     // The call's own target was chosen before the read was recorded, so it may be outdated.
     return AopUtils.invokeJoinpointUsingReflection(
         bean.current(), call.getMethod(), call.getArguments());

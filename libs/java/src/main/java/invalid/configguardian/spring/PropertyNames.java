@@ -4,17 +4,23 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * The properties that a reader depends on. A name also stands for its other spellings, and for all
- * names below it, because Spring binds a map or a list only if it finds any such name.
+ * The names that a reader has looked up. {@link #contains} proves that it has read a property.
+ * {@link #covers} tells that it may depend on one: a name then also stands for its other spellings,
+ * and for all names below it, because Spring binds a map or a list only if it finds any such name.
  */
 final class PropertyNames {
   /** Bounds the memory of an application that builds property names from its input. */
   private static final int MAX_NAMES = 100_000;
 
+  private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
   private final Set<String> spellings = ConcurrentHashMap.newKeySet();
   private final Set<String> names = ConcurrentHashMap.newKeySet();
+  private final Set<String> scalars = ConcurrentHashMap.newKeySet();
   private final Set<Predicate<String>> included = ConcurrentHashMap.newKeySet();
 
   static boolean isAtOrBelow(String name, String prefix) {
@@ -47,14 +53,43 @@ final class PropertyNames {
     spellings.removeIf(filter);
   }
 
+  /** Declares that the lookups of this name so far were for one value, and for nothing below it. */
+  void markScalar(String name) {
+    removeIf(name::equals);
+    scalars.add(name);
+  }
+
+  boolean contains(String name) {
+    return spellings.contains(name) || scalars.contains(name);
+  }
+
   boolean covers(String name) {
+    return hasNameAtOrAbove(name, 0)
+        || isFull()
+        || included.stream().anyMatch(other -> other.test(name));
+  }
+
+  /**
+   * Whether the reader would have read a missing property. Spring finds a map's entries without
+   * looking for each, but it does look for the item after a list's last one.
+   */
+  boolean wouldHaveRead(String name) {
+    Matcher index = INDEX.matcher(name);
+    String list = index.find() ? name.substring(0, index.start()) : "";
+    return hasNameAtOrAbove(name, normalize(list).length());
+  }
+
+  /** Ignores the names that are no longer than {@code ignoredLength} when normalized. */
+  private boolean hasNameAtOrAbove(String name, int ignoredLength) {
     String normalized = normalize(name);
-    for (int end = normalized.length(); end > 0; end = normalized.lastIndexOf('.', end - 1)) {
+    int end = normalized.length();
+    while (end > ignoredLength) {
       if (names.contains(normalized.substring(0, end))) {
         return true;
       }
+      end = normalized.lastIndexOf('.', end - 1);
     }
-    return isFull() || included.stream().anyMatch(other -> other.test(name));
+    return scalars.contains(normalized);
   }
 
   private boolean isFull() {

@@ -62,6 +62,15 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
     startingThread = thread;
   }
 
+  /** Corrects what was recorded of Spring Boot's own reads, before the first bean is created. */
+  void narrowLoggingReads() {
+    // LogLevels updates the levels.
+    kept.removeIf(name -> PropertyNames.isAtOrBelow(name, LogLevels.PREFIX));
+    // These are flags, but an application may use them as prefixes too.
+    kept.markScalar("debug");
+    kept.markScalar("trace");
+  }
+
   void markStarted() {
     hasStarted = true;
   }
@@ -73,18 +82,28 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
       capture.add(name);
       return;
     }
+    // A singleton and a scoped bean can be in creation together, if one of them needs the other.
+    PropertyNames scoped = scopedReader.get();
+    if (scoped != null) {
+      scoped.add(name);
+    }
     Creation creation = currentCreation();
     if (creation != null) {
       recent.add(name);
-      if (creation.expectedReads.remove(name)) {
-        return;
+      if (!creation.expectedReads.remove(name)) {
+        creation.reader.add(name);
       }
+    } else if (scoped == null && !(kept.has(name) && recent.has(name))) {
+      onUnattributedRead(name, exists);
     }
-    PropertyNames reader = creation == null ? scopedReader.get() : creation.reader;
-    if (reader != null) {
-      reader.add(name);
-    } else if (!(kept.has(name) && recent.has(name)) && !isInspection(exists)) {
+  }
+
+  private void onUnattributedRead(String name, boolean exists) {
+    if (!isInspection(exists)) {
       kept.add(name);
+      recent.add(name);
+    } else if (Callers.isSpringCloudRebinder()) {
+      // The bean that it rebinds already needs a restart, but an undo no longer restores it.
       recent.add(name);
     }
   }
@@ -94,19 +113,36 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
     return (exists || hasStarted) && Callers.isInspector();
   }
 
-  /** Records that a bean in creation, or startup code, may keep values from another bean. */
+  /** Records that a bean in creation, or startup code, may keep values from a properties bean. */
   void onCopy(Predicate<String> copiedNames) {
+    PropertyNames scoped = scopedReader.get();
+    if (scoped != null) {
+      scoped.include(copiedNames);
+    }
     Creation creation = currentCreation();
     if (creation != null) {
       recent.include(copiedNames);
+      creation.reader.include(copiedNames);
+    } else if (isStartupCode()) {
+      keep(copiedNames);
     }
-    PropertyNames reader = creation == null ? scopedReader.get() : creation.reader;
-    if (reader != null) {
-      reader.include(copiedNames);
-    } else if (Thread.currentThread().equals(startingThread)) {
-      kept.include(copiedNames);
-      recent.include(copiedNames);
+  }
+
+  /** Records that a singleton in creation, or startup code, may keep values from a scoped bean. */
+  void onCopyFromScopedBean(Predicate<String> copiedNames) {
+    if (currentCreation() != null || isStartupCode()) {
+      keep(copiedNames);
     }
+  }
+
+  /** A scoped bean is created again after a change, so its constructor is not startup code. */
+  private boolean isStartupCode() {
+    return Thread.currentThread().equals(startingThread) && scopedReader.get() == null;
+  }
+
+  private void keep(Predicate<String> copiedNames) {
+    kept.include(copiedNames);
+    recent.include(copiedNames);
   }
 
   /** Returns the names that the action reads, without attributing them to anyone. */

@@ -37,7 +37,11 @@ final class PropertyValues {
     return keys.stream().filter(key -> !Objects.equals(textOf(key), next.textOf(key))).toList();
   }
 
-  List<PropertyChange> changes(PropertyValues next, String key) {
+  List<PropertyChange> changes(PropertyValues next, List<String> keys) {
+    return keys.stream().flatMap(key -> changes(next, key).stream()).toList();
+  }
+
+  private List<PropertyChange> changes(PropertyValues next, String key) {
     Map<String, Object> before = propertiesOf(key);
     Map<String, Object> after = next.propertiesOf(key);
     Set<String> allNames = new LinkedHashSet<>(after.keySet());

@@ -11,6 +11,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigUtils;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.env.AbstractEnvironment;
@@ -19,7 +20,7 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.PropertySources;
 
-/** A copy of the application's environment with new values, which the application cannot see. */
+/** A copy of the application's environment with given configs, which the application cannot see. */
 final class Sandbox implements AutoCloseable {
   private final ConfigurableApplicationContext application;
   private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
@@ -150,6 +151,8 @@ final class Sandbox implements AutoCloseable {
       scratch.getBeanFactory().setParentBeanFactory(parent);
       scratch.getBeanFactory().setConversionService(parent.getConversionService());
       scratch.getBeanFactory().addPropertyEditorRegistrar(parent::copyRegisteredEditorsTo);
+      // This context creates the constraint validators, which can have injected members.
+      AnnotationConfigUtils.registerAnnotationConfigProcessors(scratch);
       ConfigurationPropertiesBindingPostProcessor.register(scratch);
       scratch.refresh();
     }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
+import org.springframework.aop.interceptor.DebugInterceptor;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -34,7 +36,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.validation.annotation.Validated;
-import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
 
 @ExtendWith(OutputCaptureExtension.class)
 class LivePropertiesTest {
@@ -45,6 +46,8 @@ class LivePropertiesTest {
   private static final int CHANGES = Integer.getInteger("changes", 20);
 
   record Code(String text) {}
+
+  record Retry(int maxAttempts) {}
 
   static class CodeConverter implements Converter<String, Code> {
     @Override
@@ -60,6 +63,7 @@ class LivePropertiesTest {
       int mirror,
       @DefaultValue("2s") Duration timeout,
       Code code,
+      Retry retry,
       @DefaultValue Map<String, Integer> limits) {}
 
   @ConfigurationProperties("routing")
@@ -130,13 +134,16 @@ class LivePropertiesTest {
     }
 
     @Bean
-    static MethodValidationPostProcessor methodValidation() {
-      return new MethodValidationPostProcessor() {
-        @Override
-        protected boolean isEligible(Object bean, String beanName) {
-          return bean instanceof Basket;
-        }
-      };
+    static BeanNameAutoProxyCreator aspect() {
+      BeanNameAutoProxyCreator creator = new BeanNameAutoProxyCreator();
+      creator.setBeanNames("basket-*");
+      creator.setInterceptorNames("advice");
+      return creator;
+    }
+
+    @Bean
+    static DebugInterceptor advice() {
+      return new DebugInterceptor();
     }
   }
 
@@ -160,6 +167,8 @@ class LivePropertiesTest {
     app.set("application", "{}");
     assertThat(shop.checkout.get().items()).isEqualTo(5);
     assertThat(shop.banner.getText()).isEqualTo("Hi");
+    assertThat(app.bean(Basket.class).getSize()).isEqualTo(10);
+    assertThat(app.bean(Router.class).routing().get().hosts()).isNull();
   }
 
   @Test
@@ -169,7 +178,7 @@ class LivePropertiesTest {
             + " 'retries': 7}");
 
     assertThat(shop.checkout.get())
-        .isEqualTo(new Checkout(0, 0, Duration.ofSeconds(5), new Code("EU"), Map.of("a", 1)));
+        .isEqualTo(new Checkout(0, 0, Duration.ofSeconds(5), new Code("EU"), null, Map.of("a", 1)));
     assertThat(shop.banner.getText()).isEqualTo("Yo");
     assertThat(shop.retries).isEqualTo(7);
     assertThat(app.use()).isEqualTo(Use.LIVE);
@@ -246,11 +255,12 @@ class LivePropertiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"banner.txet", "banner.width", "other"})
+  @CsvSource({"banner.txet", "banner.width", "other", "checkout.retry.max-atempts", "retries[0]"})
   void doesNotCountAMistypedOrHiddenPropertyAsUsed(String name) {
     app.set(INITIAL.replace("}", ", '" + name + "': 1}"));
 
     assertThat(shop.banner.getWidth()).isEqualTo(80);
+    assertThat(shop.checkout.get().retry()).isNull();
     assertThat(app.use()).isEqualTo(Use.UNREAD);
   }
 
@@ -308,6 +318,24 @@ class LivePropertiesTest {
   void hidesTheProxiesOfJavaBeansFromSerializers() {
     assertThat(shop.banner).isNotInstanceOf(Advised.class);
     assertThat(app.bean(Basket.class)).isNotInstanceOf(Advised.class);
+  }
+
+  @Test
+  void keepsTheAdviceOfAnAspectAroundAJavaBean() {
+    DebugInterceptor advice = app.bean(DebugInterceptor.class);
+    app.set("{'basket.size': 20}");
+    advice.resetCount();
+
+    assertThat(app.bean(Basket.class).getSize()).isEqualTo(20);
+    assertThat(advice.getCount()).isEqualTo(1);
+  }
+
+  @Test
+  void countsAPropertyThatIsSetToItsDefaultAsUsed() {
+    app.set(INITIAL.replace("}", ", 'checkout.timeout': '2s'}"));
+
+    assertThat(shop.checkout.get().timeout()).hasSeconds(2);
+    assertThat(app.use()).isEqualTo(Use.LIVE);
   }
 
   @Test

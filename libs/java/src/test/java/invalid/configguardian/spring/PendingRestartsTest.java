@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import invalid.configguardian.Integration.Use;
 import invalid.configguardian.Live;
 import jakarta.annotation.PostConstruct;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -175,6 +179,41 @@ class PendingRestartsTest {
     }
   }
 
+  static class PatternFilter implements Filter {
+    @Value("${filter.size:0}")
+    int size;
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain) {}
+  }
+
+  static class Normalized {
+    @Value("${normalized.url:a}")
+    String url;
+
+    @PostConstruct
+    void addSlash() {
+      url += "/";
+    }
+  }
+
+  static class Sizer {
+    @Value("${called.size:0}")
+    private int size;
+
+    int twice() {
+      return 2 * size;
+    }
+  }
+
+  static class Caller {
+    final int copy;
+
+    Caller(Sizer sizer) {
+      copy = sizer.twice();
+    }
+  }
+
   static class BufferFactory {
     @Value("${factory.size:0}")
     int size;
@@ -201,7 +240,16 @@ class PendingRestartsTest {
     Global.class,
     TaskExecutionProperties.class
   })
-  @Import({Service.class, Initialized.class, Holder.class, BufferFactory.class})
+  @Import({
+    Service.class,
+    Initialized.class,
+    Holder.class,
+    BufferFactory.class,
+    PatternFilter.class,
+    Normalized.class,
+    Sizer.class,
+    Caller.class
+  })
   static class Application {
     final List<Integer> copies = new ArrayList<>();
 
@@ -303,6 +351,9 @@ class PendingRestartsTest {
         "initialized.size",
         "holder.size",
         "factory.size",
+        "filter.size",
+        "called.size",
+        "debug",
         "environment.size",
         "condition.size",
         "spring.task.execution.pool.core-size",
@@ -402,7 +453,26 @@ class PendingRestartsTest {
     app.set("{'grown.size': 7}");
 
     assertThat(app.bean(Grown.class).getSize()).isEqualTo(42);
-    assertThat(app.use()).isIn(Use.PENDING, Use.LIVE_AND_PENDING);
+    assertThat(app.use()).isEqualTo(Use.PENDING);
+  }
+
+  @Test
+  void keepsAFieldThatTheBeanHasAssignedTo() {
+    app.set("{'normalized.url': 'b'}");
+
+    assertThat(app.bean(Normalized.class).url).isEqualTo("a/");
+    assertThat(app.use()).isEqualTo(Use.PENDING);
+  }
+
+  @Test
+  void staysPendingIfAnUndoUncoversAValueThatChangedWhileItWasHidden() {
+    try (TestApplication shadowed = TestApplication.start(LateReaders.class, "{}")) {
+      shadowed.set("{'size': 1}");
+      shadowed.set("application", "{'size': 2}");
+      shadowed.set("{}");
+
+      assertThat(shadowed.use()).isEqualTo(Use.PENDING);
+    }
   }
 
   @Test
