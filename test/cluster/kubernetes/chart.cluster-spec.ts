@@ -390,7 +390,7 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
       expect(await endpointsOf('config-guardian-peers')).toBe('true true true');
       // A Service without endpoints rejects connections, like the address of a stopped node.
       const services: Record<string, string> = { 'config-guardian': urlOf(1), 'config-guardian-peers': urlOf(0) };
-      for (const [n, example] of agentExamples.entries()) {
+      for (const [n, example] of agentExamples.filter(({ kind }) => kind !== 'PersistentVolumeClaim').entries()) {
         const [urls] = /--url=[^"]+/.exec(JSON.stringify(example))!;
         const url = urls.replaceAll(/http:\/\/([\w-]+)\.config:8080/g, (_, name: string) => services[name]!);
         const agent = await cli.cg(

@@ -7,6 +7,14 @@ import { NodeProcess } from '../../support/node/node-process';
 import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { Program } from '../tools/program';
 
+/** A change reaches the cache file a second later, so the shell waits for that before it stops the service. */
+const prepareShell = shellStep(`
+  export PYTHONUNBUFFERED=1
+  kill() {
+    for _ in {1..600}; do grep -qs USD cache/shop.json && break; sleep 0.1; done
+    builtin kill "$@"
+  }\n`);
+
 describeUnless(withoutTools('bash', 'npm', 'python3'), 'docs/clients/python.md', () => {
   let directory: string;
   let node: NodeProcess;
@@ -25,10 +33,7 @@ describeUnless(withoutTools('bash', 'npm', 'python3'), 'docs/clients/python.md',
   it('installs from a node, follows a typed value, and starts from the cache while the node is down', async () => {
     const reader = new GuideReader(directory, node.url);
     reader.installCli();
-    const before = [
-      shellStep('export PYTHONUNBUFFERED=1\n'),
-      ...parseSessionSteps(readGuide('docs/quickstart.md')).slice(0, 1),
-    ];
+    const before = [prepareShell, ...parseSessionSteps(readGuide('docs/quickstart.md')).slice(0, 1)];
     const { actual, documented } = await reader.follow('docs/clients/python.md', { before });
     expect(actual).toEqual(documented);
 
