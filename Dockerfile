@@ -3,6 +3,7 @@
 # Releases pin the digests: --build-arg NODE_IMAGE=node:24-bookworm-slim@sha256:...
 ARG NODE_IMAGE=node:24-bookworm-slim
 ARG MICROMAMBA_IMAGE=mambaorg/micromamba:2-debian12-slim
+ARG BUSYBOX_IMAGE=busybox:1-musl
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /app
@@ -11,6 +12,23 @@ COPY scripts scripts
 RUN npm ci --no-audit --no-fund
 COPY . .
 RUN npm run build
+
+FROM build AS standalone
+RUN apt-get update && apt-get install --yes --no-install-recommends binutils patchelf
+RUN npm run build:standalone -- "$(node -p process.arch)" && tar -xzf dist/standalone/cg-portable-*.tar.gz
+
+# The release files of cg: docker build --target archives --output DIRECTORY .
+FROM scratch AS archives
+COPY --from=standalone /app/dist/standalone /
+
+# The agent image: docker build --target agent . BusyBox provides the cp with which an init container copies /cg.
+FROM ${BUSYBOX_IMAGE} AS agent
+LABEL org.opencontainers.image.title="Config Guardian agent" \
+      org.opencontainers.image.licenses="Apache-2.0"
+COPY --from=standalone /app/cg /cg
+ENV PATH=/bin:/cg
+USER 1000:1000
+CMD ["cg", "agent"]
 
 FROM ${NODE_IMAGE} AS dependencies
 WORKDIR /app

@@ -1,7 +1,7 @@
 // `npm run build:standalone`: builds cg as a single executable that needs no Node, for Linux with glibc on x64 and
 // arm64. It uses Node's single executable applications, which inject the cg bundle into the `node` binary as a blob.
 // Each archive in dist/standalone includes the licences and has a checksum file. Pass `-- x64` to build only that
-// architecture.
+// architecture, and `--out DIRECTORY` to write elsewhere. For this machine's architecture, it also packs the portable /cg.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,6 +9,8 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { buildPortable } from './build-portable-cg.mjs';
 import { bundleCommandLine } from './bundle-cli.mjs';
 
 /** The same major version as in the container image. */
@@ -20,7 +22,8 @@ const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const bundleDirectory = join(root, 'dist', 'apps', 'cli');
-const outputDirectory = join(root, 'dist', 'standalone');
+const { values, positionals: requested } = parseArgs({ options: { out: { type: 'string' } }, allowPositionals: true });
+const outputDirectory = values.out ?? join(root, 'dist', 'standalone');
 
 /** Returns the program's stdout. Its stderr is shown only on failure, because postject prints harmless warnings. */
 function run(program, ...args) {
@@ -85,7 +88,8 @@ function createBlob(node, isNative, folder) {
   return blob;
 }
 
-function pack(architecture, hostNode, folder) {
+/** Returns the directory with the executable and its licences. */
+function buildStandalone(architecture, hostNode, folder) {
   const contents = join(folder, 'contents');
   mkdirSync(contents);
   const program = join(contents, 'cg');
@@ -99,11 +103,15 @@ function pack(architecture, hostNode, folder) {
     ['Node', join(folder, 'package', 'LICENSE')],
   ].map(([name, path]) => `${name}\n${'='.repeat(name.length)}\n\n${readFileSync(path, 'utf8').trim()}\n`);
   writeFileSync(join(contents, 'LICENSES.txt'), licences.join('\n\n'));
-  const archive = `cg-linux-${architecture}.tar.gz`;
-  run('tar', '-czf', join(outputDirectory, archive), '--owner=0', '--group=0', '-C', contents, 'cg', 'LICENSES.txt');
+  return contents;
+}
+
+/** Writes an archive and its checksum file, and prints the archive's path. */
+function pack(archive, directory, ...entries) {
+  run('tar', '-czf', join(outputDirectory, archive), '--owner=0', '--group=0', '-C', directory, ...entries);
   const hash = createHash('sha256').update(readFileSync(join(outputDirectory, archive)));
   writeFileSync(join(outputDirectory, `${archive}.sha256`), `${hash.digest('hex')}  ${archive}\n`);
-  return join(outputDirectory, archive);
+  console.log(join(outputDirectory, archive));
 }
 
 async function build(architectures) {
@@ -120,14 +128,20 @@ async function build(architectures) {
     const nodeDirectories = new Map();
     for (const architecture of new Set([process.arch, ...architectures]))
       nodeDirectories.set(architecture, unpackNode(architecture, version, join(folder, architecture)));
-    for (const architecture of architectures)
-      console.log(pack(architecture, nodeDirectories.get(process.arch), dirname(nodeDirectories.get(architecture))));
+    for (const architecture of architectures) {
+      const directory = dirname(nodeDirectories.get(architecture));
+      const contents = buildStandalone(architecture, nodeDirectories.get(process.arch), directory);
+      pack(`cg-linux-${architecture}.tar.gz`, contents, 'cg', 'LICENSES.txt');
+      if (architecture === process.arch) {
+        buildPortable(contents, join(directory, 'cg'), run);
+        pack(`cg-portable-linux-${architecture}.tar.gz`, directory, 'cg');
+      } else console.error(`Skipped the portable /cg for ${architecture}, which needs a machine of that architecture.`);
+    }
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-const requested = process.argv.slice(2);
 await build(requested.length > 0 ? requested : Object.keys(stripPrograms)).catch((error) => {
   console.error(error.message);
   process.exitCode = 1;

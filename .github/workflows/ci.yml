@@ -69,6 +69,17 @@ jobs:
           done
           docker logs node
           exit 1
+      - uses: docker/build-push-action@v6
+        with:
+          context: .
+          target: agent
+          load: true
+          tags: config-guardian-agent:ci
+      - name: Check that a copy of the agent image's /cg runs on Alpine
+        run: |
+          install -d -m 0777 "$RUNNER_TEMP/cg"
+          docker run --rm --read-only --cap-drop ALL -v "$RUNNER_TEMP/cg:/copy" config-guardian-agent:ci cp -R /cg/. /copy
+          docker run --rm --read-only --cap-drop ALL --user 4242 -v "$RUNNER_TEMP/cg:/cg:ro" alpine /cg/cg --version
   audit:
     runs-on: ubuntu-latest
     timeout-minutes: 10

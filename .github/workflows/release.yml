@@ -61,7 +61,7 @@ jobs:
     needs: version
     if: needs.version.outputs.released == 'true'
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 70
     permissions:
       contents: write
       packages: write
@@ -88,7 +88,7 @@ jobs:
       # The SBOM records the digests of the base images.
       - id: base
         run: |
-          for name in NODE_IMAGE MICROMAMBA_IMAGE; do
+          for name in NODE_IMAGE MICROMAMBA_IMAGE BUSYBOX_IMAGE; do
             image=$(sed -n "s/^ARG $name=//p" Dockerfile)
             echo "$name=$image@$(docker buildx imagetools inspect "$image" --format '{{json .Manifest.Digest}}' | tr -d '"')"
           done >> "$GITHUB_OUTPUT"
@@ -135,21 +135,53 @@ jobs:
           # helm package uses the same file name as npm pack.
           mv "config-guardian-$VERSION.tgz" "config-guardian-chart-$VERSION.tgz"
           gh release upload "$TAG" sbom.cdx.json config-guardian.tgz config-guardian-client.tgz config-guardian-nestjs.tgz config-guardian-openfeature.tgz config-guardian-cli.tgz config-guardian-go.tgz config-guardian-java.tgz "config-guardian-java/target/config-guardian-$VERSION.jar" "config_guardian-$VERSION+node-py3-none-any.whl" "config-guardian-chart-$VERSION.tgz"
-      - name: Test the standalone cg on both architectures and attach it to the release
+      - name: Build the standalone and the portable cg
+        uses: docker/build-push-action@v6
+        with:
+          context: .
+          target: archives
+          platforms: linux/amd64,linux/arm64
+          outputs: type=local,dest=dist/standalone,platform-split=false
+          build-args: NODE_IMAGE=${{ steps.base.outputs.NODE_IMAGE }}
+          provenance: false
+          cache-from: type=gha
+      - name: Test them on both architectures and attach them to the release
         env:
           GH_TOKEN: ${{ secrets.GITHUB_TOKEN }}
           TAG: ${{ needs.version.outputs.tag }}
           VERSION: ${{ needs.version.outputs.version }}
         run: |
-          sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends binutils-aarch64-linux-gnu
-          npm run build:standalone
           cd dist/standalone
           for platform in amd64 arm64; do
             docker run --rm --platform "linux/$platform" -v "$PWD:/made:ro" debian:stable-slim sh -ec \
               "tar -xzf /made/cg-linux-${platform/amd64/x64}.tar.gz -C /usr/local/bin cg && cg --version" | grep -Fx "$VERSION"
+            docker run --rm --platform "linux/$platform" -v "$PWD:/made:ro" alpine sh -ec \
+              "tar -xzf /made/cg-portable-linux-${platform/amd64/x64}.tar.gz -C / && /cg/sh -c '/cg/cg --version'" | grep -Fx "$VERSION"
           done
           gh release upload "$TAG" cg-linux-x64.tar.gz cg-linux-x64.tar.gz.sha256 cg-linux-arm64.tar.gz cg-linux-arm64.tar.gz.sha256
+          gh release upload "$TAG" cg-portable-linux-x64.tar.gz cg-portable-linux-x64.tar.gz.sha256 cg-portable-linux-arm64.tar.gz cg-portable-linux-arm64.tar.gz.sha256
+      - uses: docker/metadata-action@v5
+        id: agent-meta
+        with:
+          images: ghcr.io/${{ github.repository }}-agent
+          tags: |
+            type=semver,pattern={{version}},value=${{ needs.version.outputs.version }}
+            type=semver,pattern={{major}}.{{minor}},value=${{ needs.version.outputs.version }}
+      - name: Push the agent image
+        uses: docker/build-push-action@v6
+        with:
+          context: .
+          target: agent
+          platforms: linux/amd64,linux/arm64
+          push: true
+          build-args: |
+            NODE_IMAGE=${{ steps.base.outputs.NODE_IMAGE }}
+            BUSYBOX_IMAGE=${{ steps.base.outputs.BUSYBOX_IMAGE }}
+          tags: ${{ steps.agent-meta.outputs.tags }}
+          labels: ${{ steps.agent-meta.outputs.labels }}
+          sbom: true
+          provenance: mode=max
+          cache-from: type=gha
   staging:
     needs: [version, image]
     runs-on: ubuntu-latest

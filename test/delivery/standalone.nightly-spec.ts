@@ -13,7 +13,7 @@ const outputDir = join('dist', 'standalone');
 const archive = 'cg-linux-x64.tar.gz';
 const isSupportedPlatform = process.platform === 'linux' && process.arch === 'x64';
 const skipReason = isSupportedPlatform
-  ? withoutTools('npm', 'sha256sum', 'tar', 'x86_64-linux-gnu-strip')
+  ? withoutTools('npm', 'sha256sum', 'tar', 'x86_64-linux-gnu-strip', 'patchelf', 'dpkg-query')
   : 'it needs Linux on x64';
 
 describeUnless(skipReason, 'the standalone cg binary, without Node installed', () => {

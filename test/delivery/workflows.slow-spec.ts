@@ -97,11 +97,16 @@ it('sets each number of kills in the nightly part that runs its test', () => {
 });
 
 describe('a release', () => {
-  it('pushes an image with an SBOM and provenance when a release is merged', () => {
+  it('pushes the server image and the agent image with an SBOM and provenance when a release is merged', () => {
     const { image } = readReleaseJobs();
     expect(image).toMatchObject({ needs: 'version', if: "needs.version.outputs.released == 'true'" });
-    const push = image?.steps?.find(({ uses }) => uses?.startsWith('docker/build-push-action@'));
-    expect(push).toMatchObject({ with: { push: true, sbom: true, provenance: 'mode=max' } });
+    const builds = image?.steps?.filter(({ uses }) => uses?.startsWith('docker/build-push-action@'));
+    const push = { push: true, sbom: true, provenance: 'mode=max' };
+    expect(builds).toMatchObject([
+      { with: push },
+      { with: { target: 'archives' } },
+      { with: { ...push, target: 'agent' } },
+    ]);
   });
 
   it('uploads the npm package under its documented name, and only documented files', () => {
@@ -118,7 +123,10 @@ describe('a release', () => {
       ...attached.matchAll(/(?<=gh release upload .*)[\w.$+-]+\.(?:tgz|whl|json|gz|sha256)(?= |"|$)/gm),
     ].map(([name]) => name);
     expect(files.length).toBeGreaterThan(10);
-    for (const file of files) expect(installation).toContain(`\`${file.replace('$VERSION', 'VERSION')}\``);
+    const documentedNames = files.map((file) =>
+      file.replace('$VERSION', 'VERSION').replace(/^cg-.*(?=\.tar\.gz\.sha256)/, 'cg-*'),
+    );
+    for (const name of documentedNames) expect(installation).toContain(`\`${name}\``);
   });
 
   it('lets release-please open and label its pull request', () => {

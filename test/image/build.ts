@@ -22,6 +22,8 @@ const metadataInstructions: ReadonlySet<string> = new Set([
 export class ImageBuild {
   readonly commands: string[] = [];
   readonly #contextFolder: string;
+  /** The last working directory of each finished stage. */
+  readonly #workdirs = new Map<string, string>();
 
   /** `skippedStages` skips stages whose tools are missing here, along with any copies from them. */
   constructor(
@@ -43,7 +45,7 @@ export class ImageBuild {
   runStage(stage: Stage): void {
     if (this.skippedStages.includes(stage.name)) return;
     mkdirSync(this.rootOf(stage.name), { recursive: true });
-    let workdir = '/';
+    let workdir = this.#inherit(stage);
     for (const step of stage.steps) {
       if (step.keyword === 'WORKDIR') {
         workdir = step.words[0] ?? workdir;
@@ -53,6 +55,14 @@ export class ImageBuild {
       else if (!metadataInstructions.has(step.keyword))
         throw new Error(`Unsupported Dockerfile instruction ${step.keyword}`);
     }
+    this.#workdirs.set(stage.name, workdir);
+  }
+
+  /** Gives a stage that starts from an earlier one its files, as hard links. Returns the working directory. */
+  #inherit({ name, image }: Stage): string {
+    const workdir = this.#workdirs.get(image);
+    if (workdir !== undefined) execFileSync('cp', ['-al', `${this.rootOf(image)}/.`, this.rootOf(name)]);
+    return workdir ?? '/';
   }
 
   #copy(stage: Stage, { words, flags }: Step, workdir: string): void {

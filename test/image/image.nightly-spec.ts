@@ -18,6 +18,7 @@ const allStages = readStages();
 const final = allStages.at(-1)!;
 const [uid = '', gid = ''] = onlyStep(final, 'USER').text.split(':');
 const withoutMicromamba = withoutTools('micromamba');
+const withoutPatchelf = withoutTools('patchelf', 'strip', 'dpkg-query');
 const sandboxSkipReason = withoutRoot ?? withoutTools('unshare', 'setpriv', 'mount') ?? withoutMounts();
 
 /** Runs a command as the image's user, with everything read-only except the volume. */
@@ -31,7 +32,10 @@ exec setpriv --reuid="$IMAGE_UID" --regid="$IMAGE_GID" --clear-groups "$@"`;
 describeUnless(withoutTools('npm'), "the Dockerfile's commands, run in a clean directory", () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-image-'));
   const volume = mkdtempSync(join(tmpdir(), 'config-guardian-volume-'));
-  const build = new ImageBuild(folder, withoutMicromamba === undefined ? [] : ['postgresql']);
+  const build = new ImageBuild(folder, [
+    ...(withoutMicromamba === undefined ? [] : ['postgresql']),
+    ...(withoutPatchelf === undefined ? [] : ['standalone']),
+  ]);
   const tree = build.rootOf(final.name);
   const app = join(tree, 'app');
   let node: ChildProcess | undefined;
@@ -42,7 +46,7 @@ describeUnless(withoutTools('npm'), "the Dockerfile's commands, run in a clean d
     for (const stage of allStages) build.runStage(stage);
     if (isRoot) execFileSync('chown', ['-R', `${uid}:${gid}`, volume]);
     else execFileSync('chmod', ['-R', 'a-w', app]);
-  }, 8 * minuteMs);
+  }, 12 * minuteMs);
 
   afterAll(() => {
     if (!isRoot) execFileSync('chmod', ['-R', 'u+w', app]);
@@ -117,6 +121,13 @@ describeUnless(withoutTools('npm'), "the Dockerfile's commands, run in a clean d
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
     const env = { ...environmentOf(final), PATH: `${dirname(process.execPath)}:${process.env['PATH']}`, ...sandboxEnv };
     expect(spawnSync(program, args, { env, encoding: 'utf8' })).toMatchObject({ status: 0, stdout: `${version}\n` });
+  });
+
+  itUnless(withoutPatchelf, 'put only /cg into the agent image, and export both archives with their checksums', () => {
+    const list = (stage: string, path = ''): readonly string[] => readdirSync(join(build.rootOf(stage), path)).sort();
+    expect([list('agent'), list('agent', 'cg')]).toEqual([['cg'], ['LICENSES.txt', 'cg', 'lib', 'sh']]);
+    const archives = [`cg-linux-${process.arch}.tar.gz`, `cg-portable-linux-${process.arch}.tar.gz`];
+    expect(list('archives')).toEqual(archives.flatMap((name) => [name, `${name}.sha256`]));
   });
 
   itUnless(

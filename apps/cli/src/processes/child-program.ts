@@ -4,6 +4,7 @@ import { toShellExitCode } from '../terminal/signals';
 import { abortCommand } from '../terminal/command-error';
 import { printMessage } from '../terminal/terminal-text';
 import { ProcessTree } from './process-tree';
+import { findShell } from './shell';
 
 export const environmentTooLargeMessage =
   'The environment variables are too large for this system to pass to a program.';
@@ -37,7 +38,7 @@ export function fitsInEnvironment(command: readonly string[], variables: NodeJS.
   const sizes = [reserveBytes, ...texts.map((text) => Buffer.byteLength(text))];
   if (sizes.reduce((sum, size) => sum + size) < guaranteedBytes) return true;
   const padding = sizes.map((size) => 'x'.repeat(size));
-  const { error } = spawnSync('/bin/sh', ['-c', ':', ...padding], { env: {}, stdio: 'ignore' });
+  const { error } = spawnSync(findShell(), ['-c', ':', ...padding], { env: {}, stdio: 'ignore' });
   return (error as NodeJS.ErrnoException | undefined)?.code !== 'E2BIG';
 }
 

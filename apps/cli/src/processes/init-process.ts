@@ -1,5 +1,5 @@
-import { accessSync, constants } from 'node:fs';
 import { forwardedSignals } from '../terminal/signals';
+import { findInitShell } from './shell';
 
 /**
  * This variable carries, as JSON, the variables that the init shell would drop or change. Null means that a variable
@@ -29,13 +29,16 @@ type Execve = (file: string, args: readonly string[], env: NodeJS.ProcessEnv) =>
 
 /**
  * PID 1 inherits every orphan in a container and must reap it, but Node can only wait for processes that it spawned. So
- * as PID 1, `cg` replaces itself with a small /bin/sh init, which starts `cg` again as its child. In that case this
+ * as PID 1, `cg` replaces itself with a small shell init, which starts `cg` again as its child. In that case this
  * function never returns. If the replacement is not possible, it returns; see `initWarning`.
  */
 export function runUnderInit(): void {
   restoreVariables();
   const { execve } = process as { execve?: Execve };
-  if (process.pid !== 1 || !execve || !hasShell()) return;
+  if (process.pid !== 1 || !execve) return;
+  // A failed `execve` would abort the process.
+  const shell = findInitShell();
+  if (shell === undefined) return;
   const { execPath, execArgv, argv, env } = process;
   const nonShellNames = Object.keys(env).filter((name) => !/^[A-Za-z_]\w*$/.test(name));
   const saved = Object.fromEntries(
@@ -44,7 +47,7 @@ export function runUnderInit(): void {
   // In the standalone build, argv[1] repeats the executable's path instead of naming a script.
   const isStandalone = process.getBuiltinModule('node:sea').isSea();
   const command = [execPath, ...execArgv, ...argv.slice(isStandalone ? 2 : 1)];
-  execve('/bin/sh', ['sh', '-c', initScript, 'cg-init', ...command], {
+  execve(shell, ['sh', '-c', initScript, 'cg-init', ...command], {
     ...env,
     [savedEnvVariable]: JSON.stringify(saved),
   });
@@ -64,14 +67,4 @@ function restoreVariables(): void {
   for (const [name, value] of Object.entries(JSON.parse(saved) as Record<string, string | null>))
     if (value === null) delete process.env[name];
     else process.env[name] = value;
-}
-
-/** Whether /bin/sh can be executed. This must be checked beforehand, because a failed `execve` aborts the process. */
-function hasShell(): boolean {
-  try {
-    accessSync('/bin/sh', constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -6,6 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { isStopSignal, toShellExitCode } from '../terminal/signals';
 import type { ProcessEntry } from './process-table';
 import { hasVariable, listProcesses } from './process-table';
+import { findShell } from './shell';
 import { findTopmostHandlers, withDescendants } from './signal-targets';
 import { StopSequence } from './stop-sequence';
 
@@ -196,7 +197,7 @@ function send(pid: number, signal: NodeJS.Signals | 0): boolean {
  */
 function startWatchdog(group: number): ChildProcess {
   const script = 'read -r line; kill -s KILL -- "-$1"';
-  return spawn('/bin/sh', ['-c', script, 'cg-watchdog', String(group)], {
+  return spawn(findShell(), ['-c', script, 'cg-watchdog', String(group)], {
     env: {},
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,

@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { toShellExitCode } from '../../terminal/signals';
 import { ProcessTree } from '../../processes/process-tree';
+import { findShell } from '../../processes/shell';
 import type { ReloadAction } from './reload-scheduler';
 
 /** The number of characters from the end of the command's output that are logged. */
@@ -32,7 +33,7 @@ export class CommandAction implements ReloadAction {
   async run(changedAt: number, signal: AbortSignal): Promise<string> {
     const { isNeeded = () => true, shutdownGraceMs = 10_000 } = this.options;
     if (!isNeeded(changedAt)) return `Skipped ${this.command}: the service started after the change.`;
-    const tree = new ProcessTree('/bin/sh', ['-c', this.command], {
+    const tree = new ProcessTree(findShell(), ['-c', this.command], {
       env: process.env,
       stdio: ['ignore', 'pipe', 'pipe'],
       sharesTerminal: false,
@@ -70,7 +71,7 @@ export class CommandAction implements ReloadAction {
 /** Waits for `exit` rather than only `close`, because a server started by the command keeps the output pipes open. */
 function waitForExit(child: ChildProcess): Promise<number> {
   return new Promise((resolve, reject) => {
-    child.once('error', (error) => reject(new Error(`Cannot run /bin/sh: ${error.message}.`)));
+    child.once('error', (error) => reject(new Error(`Cannot run ${child.spawnfile}: ${error.message}.`)));
     child.once('exit', (code, signal) => {
       const done = (): void => resolve(toShellExitCode(code, signal));
       child.once('close', done);
