@@ -9986,6 +9986,12 @@ paths:
           description: Returns `section` and `team`, and sorts by them and then by name, instead of by `sort`. Defaults to `false`.
           schema:
             type: boolean
+        - name: waitingLinks
+          required: false
+          in: query
+          description: Returns `waitingLinks`. Defaults to `false`.
+          schema:
+            type: boolean
       responses:
         "200":
           description: OK
@@ -21006,11 +21012,47 @@ components:
           description: "With `grouped`: the team with the highest role in the project, among your teams if one has a role. Absent for API tokens, which cannot read teams."
           allOf:
             - $ref: "#/components/schemas/NamedTeamDto"
+        isTemplate:
+          type: boolean
+          example: false
+          description: Whether it has no configs, and either its admins may copy it or its name ends in `template`.
       required:
         - id
         - name
         - description
         - environments
+    WaitingLinkDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+          description: The ID of the user who shared it.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        source:
+          description: The project or environment that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
+        consumer:
+          description: The project or environment that may link it.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
+      required:
+        - key
+        - createdBy
+        - createdByName
+        - source
+        - consumer
     OverviewDto:
       type: object
       properties:
@@ -21028,6 +21070,11 @@ components:
           type: array
           items:
             type: string
+        waitingLinks:
+          description: "With `waitingLinks`: up to 200 shared configs that wait for you to link them, in all your projects. A config that was unlinked is omitted until it is shared again."
+          type: array
+          items:
+            $ref: "#/components/schemas/WaitingLinkDto"
       required:
         - items
         - nextCursor

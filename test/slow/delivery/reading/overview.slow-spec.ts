@@ -91,6 +91,41 @@ it("groups by the caller's teams, then by other teams, across pages", async () =
   ]);
 });
 
+it('marks a project as a template only while it has no configs', async () => {
+  const named = await world.aProject(`${project.name}-template`);
+  const copyable = await world.aProject();
+  await world.asAdmin('put', `/v1/projects/${copyable.id}/delegation`).send({ adminsCopyProject: true }).expect(200);
+  const isTemplate = async (each: TestProject) => (await overview(world.admin, each))[0]?.isTemplate;
+  expect(await Promise.all([named, copyable, await world.aProject()].map(isTemplate))).toEqual([true, true, false]);
+  await world.aConfig(named, schema);
+  expect(await isTemplate(named)).toBe(false);
+});
+
+it('lists a share for the admins who may link it, until it is linked, and not after an unlink', async () => {
+  const consumer = await world.aProject();
+  const [admin, editor] = [await world.aMember(consumer, 'admin'), await world.aMember(consumer, 'editor')];
+  const waitingFor = async (session = admin) => {
+    const { body } = await world.as(session, 'get', '/v1/overview?waitingLinks=true&limit=1').expect(200);
+    return (body as OverviewDto).waitingLinks?.filter((link) => link.consumer.projectId === consumer.id);
+  };
+  const share = () => world.asAdmin('put', `/v1/projects/${project.id}/shares/web/${consumer.id}`).expect(200);
+  await share();
+  expect(await waitingFor()).toMatchObject([{ key: 'web', source: { projectName: project.name } }]);
+  expect(await waitingFor(editor)).toEqual([]);
+
+  const linkPath = `/v1/projects/${consumer.id}/links/web`;
+  await world.as(admin, 'put', linkPath).send({ sourceProjectId: project.id }).expect(200);
+  expect(await waitingFor()).toEqual([]);
+  await world.as(admin, 'delete', `${linkPath}?confirm=true`).expect(204);
+  expect(await waitingFor()).toEqual([]);
+
+  for (const each of [project, consumer]) await new ChangeRequests(world, schema).protect(each).expect(200);
+  await share();
+  expect(await waitingFor()).toHaveLength(1);
+  // In a protected project, the user who shared a config cannot link it.
+  expect(await waitingFor(world.admin)).toEqual([]);
+});
+
 it('counts instances until they disconnect', async () => {
   const rollouts = new Rollouts(world, project);
   await rollouts.connectMany(2);

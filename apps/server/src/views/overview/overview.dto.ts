@@ -4,8 +4,12 @@ import { IsFlag } from '../../common/http/validation/is-flag';
 import { ConnectionsDto } from '../../delivery/instances/instances.dto';
 import { ProjectDto, SearchProjectsQuery } from '../../access/projects/projects.dto';
 import { NamedTeamDto } from '../../access/roles/named-team.dto';
+import { ProjectLabelDto } from '../../content/configs/copies/config-source.dto';
+import { ShareMetadataDto } from '../../content/shares/shares.dto';
 import type { Section } from './project-placement';
 import { sections } from './project-placement';
+
+export const maxWaitingLinks = 200;
 
 export class OverviewQuery extends SearchProjectsQuery {
   @ApiPropertyOptional({
@@ -15,6 +19,10 @@ export class OverviewQuery extends SearchProjectsQuery {
   })
   @IsFlag()
   readonly grouped?: boolean;
+
+  @ApiPropertyOptional({ type: Boolean, default: false, description: 'Returns `waitingLinks`.' })
+  @IsFlag()
+  readonly waitingLinks?: boolean;
 }
 
 export class ProjectStatusDto extends PickType(ProjectDto, ['id', 'environment']) {
@@ -51,6 +59,20 @@ export class ProjectOverviewDto extends PickType(ProjectDto, ['id', 'name', 'par
       'for API tokens, which cannot read teams.',
   })
   readonly team?: NamedTeamDto;
+
+  @ApiPropertyOptional({
+    example: false,
+    description: 'Whether it has no configs, and either its admins may copy it or its name ends in `template`.',
+  })
+  readonly isTemplate?: boolean;
+}
+
+export class WaitingLinkDto extends PickType(ShareMetadataDto, ['key', 'createdBy', 'createdByName']) {
+  @ApiProperty({ type: ProjectLabelDto, description: 'The project or environment that owns the config.' })
+  readonly source: ProjectLabelDto;
+
+  @ApiProperty({ type: ProjectLabelDto, description: 'The project or environment that may link it.' })
+  readonly consumer: ProjectLabelDto;
 }
 
 export class OverviewDto extends PageOf(ProjectOverviewDto) {
@@ -60,4 +82,12 @@ export class OverviewDto extends PageOf(ProjectOverviewDto) {
     description: 'Nodes that did not respond. Their connections are missing.',
   })
   readonly unreachableNodes: readonly string[];
+
+  @ApiPropertyOptional({
+    type: [WaitingLinkDto],
+    description:
+      `With \`waitingLinks\`: up to ${maxWaitingLinks} shared configs that wait for you to link them, in all your ` +
+      'projects. A config that was unlinked is omitted until it is shared again.',
+  })
+  readonly waitingLinks?: readonly WaitingLinkDto[];
 }

@@ -11,6 +11,8 @@ import { environments } from '../../access/projects/projects.table';
 import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
 import type { OverviewDto, OverviewQuery } from './overview.dto';
 import { placeProjectsFor, toSortPrefix } from './project-placement';
+import { isTemplate } from './templates';
+import { listWaitingLinks } from './waiting-links';
 
 @Injectable()
 export class OverviewService {
@@ -46,8 +48,11 @@ export class OverviewService {
         isProtected: each.isProtected,
         requiresRollouts: Boolean(safeguardsOf(state, each.id)?.stages),
       }));
-      return { project, statuses, placement: placementOf?.(id) };
+      const projectIds = statuses.map((status) => status.id);
+      const placement = { ...placementOf?.(id), isTemplate: isTemplate(state, { id, name: project.name, projectIds }) };
+      return { project, statuses, placement };
     });
+    const waitingLinks = query.waitingLinks ? listWaitingLinks(state, context) : undefined;
     const { connectionsOf, unreachableNodes } = await this.instances.summarize(
       families.flatMap(({ statuses }) => statuses.map(({ id }) => id)),
     );
@@ -59,7 +64,7 @@ export class OverviewService {
       environments: statuses.map((status) => ({ ...status, connections: connectionsOf(status.id) })),
       ...placement,
     }));
-    return { items, nextCursor: page.nextCursor, unreachableNodes };
+    return { items, nextCursor: page.nextCursor, unreachableNodes, waitingLinks };
   }
 
   #hasFailingApp(projectId: string): boolean {
