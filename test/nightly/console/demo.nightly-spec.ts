@@ -54,7 +54,9 @@ describeConsole("the demo's second act", () => {
     expect(await banner.innerText()).toMatch(/responses failed after the change, 0 of \d+ before.*en_GB/s);
     await page.getByText(/^Your change “checkout”: .* responses failed/).waitFor();
     await waitForOutput(/worse after the change to checkout/);
-    expect(await page.locator('.home-services[data-failing]').innerText()).toMatch(/^staging: storefront failing/);
+    expect(await page.locator('.service-health[data-state="failing"]').innerText()).toMatch(
+      /^staging: storefront failing/,
+    );
     for (const path of [`${configPath}?tab=history`, '/activity']) {
       await user.navigate(path);
       await page.getByRole('table').getByText('Worse after', { exact: true }).waitFor();

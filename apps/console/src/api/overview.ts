@@ -1,4 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
+import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { withParamFallback } from './older-nodes';
 import { fetchAllPages, filteredPagedQuery } from './queries';
@@ -17,6 +18,23 @@ export const overviewQuery = (q: string) => ({
   staleTime: 0,
   refetchInterval: homePollIntervalMs,
 });
+
+export type WaitingLink = ApiSchemas['WaitingLinkDto'];
+
+/** The shared configs that wait for the user to link them. An older node reports none. */
+export const waitingLinksQuery = () =>
+  queryOptions({
+    queryKey: ['projects', 'waiting links'],
+    staleTime: 0,
+    retry: false,
+    refetchInterval: homePollIntervalMs,
+    queryFn: async ({ signal }) => {
+      const { waitingLinks = [] } = await withParamFallback({ waitingLinks: true }, (newParams) =>
+        dataOf(api.GET('/v1/overview', { params: { query: { limit: 1, ...newParams } }, signal })),
+      );
+      return waitingLinks;
+    },
+  });
 
 /** The connections of one project or environment, polled quickly enough to watch a service start. */
 export const connectionsQuery = (projectId: string, parentId?: string | null) =>

@@ -149,7 +149,7 @@ function EnvironmentReaders({ environment: { projectId, name, instances }, confi
   return (
     <li>
       <EnvironmentBadge project={{ environment: name }} />{' '}
-      {instances === 0 ? 'no connected instances' : <b>used by {formatProcessCount(instances)}</b>}
+      {instances === 0 ? 'no connected instances' : <b>delivered to {formatProcessCount(instances)}</b>}
       {instances > 0 && apps.length > 0 && <UserText>{` of ${apps.join(', ')}`}</UserText>}
     </li>
   );

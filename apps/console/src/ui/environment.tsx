@@ -4,15 +4,15 @@ import { UserText } from './user-text';
 
 type Project = ApiSchemas['ProjectDto'];
 
-const stageColours = { base: 'indigo', development: 'teal', staging: 'orange', production: 'red' };
-const fallbackColours = ['grape', 'cyan', 'pink', 'lime', 'violet'];
+const stageColours = { base: 'indigo', development: 'teal', staging: 'orange', production: 'grape' };
+const fallbackColours = ['cyan', 'lime', 'violet'];
 
-/** The colour depends only on the name, so it is the same everywhere: production is always red. */
+/** The colour depends only on the name, so it is the same everywhere. None is red, which means failing. */
 function colourOf({ environment }: Pick<Project, 'environment'>): string {
   const stage = stageOfEnvironment(environment);
   if (stage !== 'unknown') return stageColours[stage];
   const sum = [...(environment ?? '')].reduce((total, letter) => total + (letter.codePointAt(0) ?? 0), 0);
-  return fallbackColours[sum % fallbackColours.length] ?? 'grape';
+  return fallbackColours[sum % fallbackColours.length] ?? 'cyan';
 }
 
 export const byStage = (a: Pick<Project, 'environment'>, b: Pick<Project, 'environment'>): number =>

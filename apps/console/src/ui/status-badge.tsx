@@ -30,7 +30,7 @@ const rolloutStatuses: Readonly<Record<RolloutSummary['state'], Status>> = {
   finished: ['Published', 'green'],
 };
 
-function statusOf({
+export function statusOfRequest({
   state,
   emergency,
   publishAt,
@@ -53,7 +53,7 @@ function statusOf({
 }
 
 export function RequestStatus({ request }: { readonly request: ChangeRequest }) {
-  const [label, tone] = statusOf(request);
+  const [label, tone] = statusOfRequest(request);
   return <StatusBadge tone={tone}>{label}</StatusBadge>;
 }
 

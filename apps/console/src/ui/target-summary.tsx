@@ -39,7 +39,7 @@ export function TargetSummary({ targets, count = 0, countsProcesses = false }: T
               showsBase={group[0].showsBase || targets.some(({ environment }) => environment)}
             />
           ) : group === production ? (
-            <b className="error">{group.length} production environments</b>
+            <b>{group.length} production environments</b>
           ) : (
             `${group.length} ${production.length > 0 ? 'other ' : ''}environments`
           )}

@@ -103,7 +103,9 @@ describeConsole('environments in the console', () => {
       const dialog = page.getByRole('dialog');
       await page.setViewportSize({ width: authorWidth, height: 700 });
       await author.navigate(`/projects/${staging.id}/configs`);
-      await press(author, 'Add environment');
+      const isPhone = authorWidth < 768;
+      if (isPhone) await press(author, 'More actions');
+      await page.getByRole(isPhone ? 'menuitem' : 'button', { name: 'Add environment' }).click();
       await field(page, 'Name').fill('production');
       await see(author, 'the defaults for all environments');
       await dialog.getByRole('button', { name: 'Add environment' }).click();
@@ -121,8 +123,8 @@ describeConsole('environments in the console', () => {
       await dialog.getByRole('checkbox', { name: 'newCheckout false → true' }).check();
       await press(author, 'Roll out in stages');
       await see(author, '10 instances');
-      const lastStage = (await dialog.getByLabel('Stage 3 percentage').boundingBox())!;
-      expect(lastStage.y + lastStage.height).toBeLessThan((await dialog.locator('.foot').boundingBox())!.y);
+      const plan = (await dialog.getByText(/^Reaches 10% of the instances/).boundingBox())!;
+      expect(plan.y + plan.height).toBeLessThan((await dialog.locator('.foot').boundingBox())!.y);
       await press(author, 'Request approval');
       await see(author, 'waiting for 1 approval');
 

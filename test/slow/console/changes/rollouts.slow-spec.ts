@@ -61,6 +61,7 @@ describeConsole('rollouts in the console', () => {
     const page = await signInAsEditor(configPath());
     await review(1);
     await press('Roll out in stages');
+    await press('Change');
     expect(await field(page, 'Stage 2 percentage').inputValue()).toBe('50');
     await press('Remove stage 2');
     for (const stage of [1, 2]) {
@@ -85,7 +86,7 @@ describeConsole('rollouts in the console', () => {
     await holder?.reject('<b>Port 1</b> is reserved.');
     await page.getByRole('alert').getByText('<b>Port 1</b> is reserved.').waitFor();
     await page
-      .getByRole('region', { name: 'Instances of shop' })
+      .getByRole('group', { name: 'Instances of shop' })
       .getByText(`${holder?.identity.instance} rejected`)
       .waitFor();
     await see('The rollout halted itself');

@@ -85,7 +85,7 @@ describeConsole('a team that serves itself in the console', () => {
     const developer = await signIn(developerSession);
     const { page } = developer;
     const dialog = page.getByRole('dialog');
-    await page.getByRole('heading', { name: developers.name }).waitFor();
+    await page.getByRole('link', { name: developers.name, exact: true }).waitFor();
     await press(developer, 'Create project');
     await field(page, 'Name').fill(name);
     await dialog.getByRole('button', { name: 'Create project', disabled: false }).click();

@@ -70,7 +70,7 @@ describeConsole('shared configs in the console', () => {
 
     await rollouts.connect({ app: 'web', instance: 'web-1' });
     await user.navigate(`/projects/${owner.id}/configs/${key}?tab=used-by`);
-    await see(`${consumer.name}:web`);
+    await see(`web in ${consumer.name}`);
     await page.getByRole('tab', { name: 'Sharing' }).click();
     await press(`Unshare with ${consumer.name}`);
     await see('1 connected instance may read it');
@@ -108,6 +108,7 @@ describeConsole('shared configs in the console', () => {
     await page.getByRole('link', { name: `Change ${key}` }).click();
     await see('The rollout halted itself');
     await see('only the owner’s editors can control it');
-    await page.getByRole('region', { name: `Instances of ${consumer.name}:web` }).waitFor();
+    await page.getByRole('group', { name: `Instances of web in ${consumer.name}` }).waitFor();
+    await see(`web-1 of web in ${consumer.name} rejected the change`);
   });
 });

@@ -1,9 +1,11 @@
-import { countInstances } from '@config-guardian/values';
+import { countInstances, formatCount } from '@config-guardian/values';
 import { useQueries } from '@tanstack/react-query';
 import { instancesQuery } from '../../api/queries';
 import { TargetSummary } from '../../ui/target-summary';
 import { useProjectFamily } from '../../ui/project-family';
+import type { ChangedConfig } from './pending-restarts';
 import { toNamedProject, useProjectInfos } from './project-info';
+import { useSharesInEffect } from './use-shares-in-effect';
 
 /** Counts the connected service instances of each project. */
 function useInstanceCounts(projectIds: readonly string[], key?: string) {
@@ -29,19 +31,48 @@ export interface PublishTargetProps {
   readonly targetIds?: readonly string[] | undefined;
 }
 
-/** Shows the environments that a decision changes, and their connected instances. */
-export function PublishTarget({ projectId, targetIds = [projectId] }: PublishTargetProps) {
+/** Counts the instances of other projects that receive these shared configs. Undefined until all have loaded. */
+function useConsumerInstanceCount(shares: readonly ChangedConfig[]): number | undefined {
+  const sources = new Map(shares.map((share) => [`${share.projectId} ${share.key}`, share]));
+  const results = useQueries({
+    queries: Array.from(sources.values(), ({ projectId, key }) => instancesQuery(projectId, key)),
+  });
+  if (results.some(({ data }) => !data)) return undefined;
+  const processes = results.flatMap(({ data }) => data?.items ?? []);
+  return countInstances(processes.filter(({ consumer, lost }) => consumer !== undefined && !lost));
+}
+
+/** Shows the environments that a decision changes, and their connected instances. `configs` adds those of consumers. */
+export function PublishTarget({
+  projectId,
+  targetIds = [projectId],
+  configs,
+}: PublishTargetProps & { readonly configs?: readonly ChangedConfig[] }) {
+  const shares = useSharesInEffect(targetIds, configs);
+  const consumerInstances = useConsumerInstanceCount(configs ? shares : []);
+  const consumerCount = configs ? new Set(shares.map(({ consumer }) => consumer.projectId)).size : 0;
   const { counts, ...gaps } = useInstanceCounts(targetIds);
   const infos = useProjectInfos(targetIds);
   const family = useProjectFamily(projectId);
+  const ownCountOf = (id: string): number | undefined => {
+    const count = counts[targetIds.indexOf(id)];
+    // An owner without instances must not look unused.
+    return count === 0 && shares.some((share) => share.projectId === id) ? undefined : count;
+  };
   const targets = [...infos].map(([id, info]) => ({
     ...toNamedProject(info),
     showsBase: family?.hasEnvironments && id === family.parent?.id,
-    instances: counts[targetIds.indexOf(id)],
+    instances: ownCountOf(id),
   }));
   return (
     <span className="audience" role="group" aria-label="Affected environments">
       <TargetSummary targets={targets} count={targetIds.length} />
+      {consumerCount > 0 && (
+        <span>
+          {consumerInstances !== undefined && `${formatCount(consumerInstances, 'instance')} in `}
+          {formatCount(consumerCount, 'linked project')}
+        </span>
+      )}
       <MissingInstances {...gaps} />
     </span>
   );

@@ -136,6 +136,7 @@ describe('PublishActions', () => {
   it('schedules a rollout without starting it, and offers no expiry', async () => {
     const { user, onRequested } = renderActions(0);
     await user.click(await findButton('Roll out in stages'));
+    await user.click(await findButton('Change'));
     await user.click(await findButton('Add stage'));
     await user.click(await findButton('Schedule…'));
     expect(screen.queryByLabelText('Expires at')).toBeNull();
@@ -146,6 +147,17 @@ describe('PublishActions', () => {
     const edited = stages.toSpliced(1, 0, { percent: 55, seconds: 600 });
     expect(postedBodies('/v1/requests')).toMatchObject([{ publishAt, until: null, stages: edited }]);
     expect(postedBodies('/v1/rollouts')).toEqual([]);
+  });
+
+  it('requests a rollout with one stage from the preset', async () => {
+    const { user } = renderActions(0);
+    await user.click(await findButton('Roll out in stages'));
+    await user.click(await findButton('Everyone now, and revert if worse'));
+    await screen.findByText(/^Reaches all instances in one step/);
+    await user.click(await findButton('Start rollout'));
+    await waitFor(() =>
+      expect(postedBodies('/v1/requests')).toMatchObject([{ stages: [{ percent: 100, seconds: 600 }] }]),
+    );
   });
 
   it('skips required stages only in an emergency', async () => {

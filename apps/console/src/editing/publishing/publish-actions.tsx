@@ -2,17 +2,19 @@ import { formatCount } from '@config-guardian/values';
 import { Button, Group, TextInput } from '@mantine/core';
 import { useWindowEvent } from '@mantine/hooks';
 import type { KeyboardEvent, RefObject } from 'react';
-import { useEffect, useId, useRef } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
 import { isRisk } from '../../api/dry-run';
 import { IgnoreFields } from './stages/ignored-signals';
 import { RequireWorkField } from './stages/required-work';
 import { CheckFields, StageFields } from './stages/plan-fields';
-import { fromPlan, validatePlan } from './stages/rollout-plan';
+import { PlanSummary } from './stages/plan-summary';
+import { fromPlan, planErrorsOf, validatePlan } from './stages/rollout-plan';
 import { RolloutWarnings } from './stages/rollout-warnings';
 import { isExplained, SafeguardNotices, StagesRequired } from './stages/safeguard-notices';
 import { Approvers } from './approvers';
 import { PublishTarget } from './connected-instances';
 import { DryRunWarnings, warningsOf } from './dry-run-warnings';
+import type { ChangedConfig } from './pending-restarts';
 import { PublishButton } from './publish-button';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -59,7 +61,7 @@ export function PublishActions(props: PublishActionsProps) {
   return (
     <>
       {dryRun && <DryRunWarnings dryRun={dryRun} />}
-      <LinkedConsumers configs={props.rolloutKeys?.map((key) => ({ projectId, key })) ?? dryRun?.previews ?? []} />
+      <LinkedConsumers configs={changedConfigsOf(props)} />
       <RolloutFields {...props} form={form} />
       {isScheduled && (
         <ScheduleFields
@@ -95,6 +97,9 @@ export function PublishActions(props: PublishActionsProps) {
   );
 }
 
+const changedConfigsOf = ({ projectId, rolloutKeys, dryRun }: PublishActionsProps): readonly ChangedConfig[] =>
+  rolloutKeys?.map((key) => ({ projectId, key })) ?? dryRun?.previews ?? [];
+
 interface PartProps extends PublishActionsProps {
   readonly form: PublishForm;
 }
@@ -102,20 +107,35 @@ interface PartProps extends PublishActionsProps {
 function RolloutFields({ form, projectId, ...props }: PartProps) {
   const { needsStages, wantsStages, hasPlan, plan, setEditedPlan } = form.stages;
   const { failure, wereStagesRequired } = form.attempt;
+  const [isEditing, setIsEditing] = useState(false);
+  // The server's objections to a plan are shown at its fields.
+  if (!isEditing && planErrorsOf(failure).size > 0) setIsEditing(true);
   if (form.emergency.isEmergency) return null;
+  // The default plan meets the requirement, so it matters only to a user who cannot use that plan or changes it.
+  const showsRequirement = needsStages && (!hasPlan || isEditing || wereStagesRequired);
   return (
     <>
-      {needsStages && (props.stagesNotice ?? <StagesRequired projectId={projectId} isRejected={wereStagesRequired} />)}
-      {hasPlan && (
+      {showsRequirement &&
+        (props.stagesNotice ?? <StagesRequired projectId={projectId} isRejected={wereStagesRequired} />)}
+      {hasPlan && !isEditing && (
+        <PlanSummary
+          plan={plan}
+          safeguards={form.safeguards}
+          onChange={setEditedPlan}
+          onEdit={() => setIsEditing(true)}
+          autoFocus={wantsStages}
+        />
+      )}
+      {hasPlan && isEditing && (
         <>
-          <StageFields plan={plan} onChange={setEditedPlan} error={failure} autoFocus={wantsStages} />
+          <StageFields plan={plan} onChange={setEditedPlan} error={failure} autoFocus />
           <CheckFields plan={plan} onChange={setEditedPlan} error={failure} required={form.safeguards?.checks} />
           <RequireWorkField plan={plan} onChange={setEditedPlan} isEnforced={form.safeguards?.requireWork} />
           <IgnoreFields plan={plan} onChange={setEditedPlan} />
-          {props.rolloutKeys && !form.schedule.isScheduled && validatePlan(plan) === undefined && (
-            <RolloutWarnings projectId={projectId} keys={props.rolloutKeys} stages={fromPlan(plan).stages} />
-          )}
         </>
+      )}
+      {hasPlan && props.rolloutKeys && !form.schedule.isScheduled && validatePlan(plan) === undefined && (
+        <RolloutWarnings projectId={projectId} keys={props.rolloutKeys} stages={fromPlan(plan).stages} />
       )}
     </>
   );
@@ -149,7 +169,8 @@ function Footer({ form, ref: footer, ...props }: PartProps & { readonly ref: Ref
   const { projectId, dryRun, isSplit, disabled = false, isValidated = true } = props;
   const { mode, isLoaded, isImmediate, blockedReason } = form;
   const targetIds = props.changes && targetIdsOf(props.changes);
-  const { children = <PublishTarget projectId={projectId} targetIds={targetIds} /> } = props;
+  const { children = <PublishTarget projectId={projectId} targetIds={targetIds} configs={changedConfigsOf(props)} /> } =
+    props;
   const riskCount = dryRun ? warningsOf(dryRun).filter(isRisk).length : 0;
   const showRisks = (): void =>
     footer.current?.parentElement?.querySelector('[data-risks]')?.scrollIntoView({ block: 'center' });

@@ -9,6 +9,7 @@ import {
   describeActivity,
   isChange,
 } from '../../api/activity';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { describeSuspectDistance } from '../../api/change-health';
 import { isActive } from '../../api/rollouts';
 import { projectPermissionsQuery } from '../../api/queries';
@@ -22,6 +23,7 @@ import { findRestartCandidates } from './restart-candidates';
 import { RestartLines, usePendingRestarts } from '../../editing/publishing/pending-restarts';
 import { RollbackToChangeDialog } from './rollback-to-time-dialog';
 import { RolloutLink } from '../../editing/publishing/stages/rollout-link';
+import { spellOutApps } from '../../ui/app-names';
 import { ClampedText } from '../../ui/clamped-text';
 import { ProjectName } from '../../ui/environment';
 import { HealthBadge } from '../../ui/health-badge';
@@ -162,7 +164,7 @@ function HealthLine(props: HealthLineProps) {
     <div>
       <HealthBadge health={health} />{' '}
       <span className="hint">
-        {health.state !== 'no-harm-seen' && <UserText>{health.message}</UserText>}
+        {health.state !== 'no-harm-seen' && <UserText>{spellOutApps(health.message, health.apps)}</UserText>}
         {describeSuspect(props)}
       </span>
     </div>
@@ -217,7 +219,7 @@ function RolloutEntry({ entry }: { readonly entry: RolloutActivity }) {
       {type !== 'started' && type !== 'finished' && ` · stage ${stage} of ${stages.length}`}
       {reason && (
         <div>
-          <ClampedText text={reason} />
+          <ClampedText text={rewordForConsole(reason)} />
         </div>
       )}
     </>

@@ -41,7 +41,11 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
               <ConfigLink item={item} />{' '}
               <span className="hint">
                 <UserText>{placeLabels.get(item.projectId)}</UserText>
-                {item.source && <UserText> linked from {fullNameOf(item.source)}</UserText>}
+                {item.source && (
+                  <UserText>
+                    {item.operation === 'delete' ? ' unlinked' : ' linked'} from {fullNameOf(item.source)}
+                  </UserText>
+                )}
               </span>
             </span>
             <ChangeList changes={toPreviewChanges(item.changes)} isPlainData={item.isPlainData} />
@@ -117,7 +121,7 @@ const operationSuffixes: Readonly<Record<string, string>> = { create: ' created'
 
 /** Links to the diff of this config. */
 function ConfigLink({
-  item: { projectId, key, operation, version, previousVersion, contentRemoved },
+  item: { projectId, key, operation, version, previousVersion, contentRemoved, source },
 }: {
   item: Activity['items'][number];
 }) {
@@ -133,7 +137,7 @@ function ConfigLink({
       >
         <UserText isCode>{key}</UserText>
       </TextLink>
-      {operationSuffixes[operation]}
+      {!source && operationSuffixes[operation]}
     </>
   );
 }

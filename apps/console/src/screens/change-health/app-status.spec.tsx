@@ -14,7 +14,7 @@ it('calls apps working only if good work is measured for all of them', () => {
 it('names a connected app that fails in another project, if the environment has the same name', async () => {
   const suspect = (app: string, environment: string) => ({
     places: [{ projectId: environment, projectName: 'shared', environment }],
-    health: { apps: [{ app, projectId: environment, state: 'worse' }] },
+    health: { apps: [{ app, projectId: environment, state: 'worse', message: 'It fails.' }] },
   });
   const items = [suspect('web', 'production'), suspect('jobs', 'staging'), suspect('blog', 'production')];
   mockApi({ 'GET /v1/activity?worse=true&limit=200': { items } });

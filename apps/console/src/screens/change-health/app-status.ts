@@ -10,20 +10,27 @@ export interface FailingApp {
   readonly place: Activity['places'][number];
 }
 
+/** Returns the apps that are worse after a change, in all projects. */
+export function useSuspectedApps(): readonly FailingApp[] {
+  const { data: suspects = [] } = useQuery(suspectsQuery());
+  return suspects.flatMap(worseAppsOf);
+}
+
+type Environment = { readonly id: string; readonly environment: string | null } | undefined;
+
 /**
  * Returns the apps that are failing in other projects, in environments with this one's name. An app may read several
- * projects, but is judged only in the one that changed. `known` adds the failures that no change explains.
+ * projects, but is judged only in the one that changed.
  */
-export function useFailuresElsewhere(
-  project: { readonly id: string; readonly environment: string | null } | undefined,
-  known: readonly FailingApp[] = [],
-): readonly FailingApp[] {
-  const { data: suspects = [] } = useQuery(suspectsQuery());
-  const failures = [...known, ...suspects.flatMap(worseAppsOf)].filter(
+export function failuresElsewhere(project: Environment, all: readonly FailingApp[]): readonly FailingApp[] {
+  const failures = all.filter(
     ({ place }) => place.projectId !== project?.id && place.environment === project?.environment,
   );
   return [...new Map(failures.map((failure) => [failure.app, failure])).values()];
 }
+
+export const useFailuresElsewhere = (project: Environment): readonly FailingApp[] =>
+  failuresElsewhere(project, useSuspectedApps());
 
 /** Names the failing apps of a project, such as `web` or `web (in shop/production)`. */
 export function listFailingApps(

@@ -122,7 +122,7 @@ it("offers the owner of a shared config an undo when a consumer's app is worse",
   const app = { app: 'web', projectId: 'other', consumer: 'cart/production', sourceProjectId: 'production' };
   const health = { state: 'worse', suspects: [1], apps: [{ ...app, state: 'worse', message }] };
   show([suspect(1, 'production', { health })]);
-  await screen.findByRole('alert', { name: 'cart/production:web is worse after a change in shop/production' });
+  await screen.findByRole('alert', { name: 'web in cart/production is worse after a change in shop/production' });
   await screen.findByRole('button', { name: 'Undo this change' });
 });
 
@@ -132,6 +132,16 @@ it('names the owner of a shared change to a consumer, and offers no restore', as
   show([suspect(1, 'production', { items, undo: null })]);
   await screen.findByText('Ask an editor of platform/production to undo the shared change.');
   expect(screen.queryByRole('button', { name: /Restore|Undo/ })).toBeNull();
+});
+
+it('does not blame the owner after an unlink', async () => {
+  const source = { projectId: 'owner', projectName: 'platform', environment: 'production', version: 2 };
+  const items = [{ projectId: 'production', key: 'db', operation: 'delete', changes: [], source }];
+  show([suspect(1, 'production', { items, undo: null })]);
+  await screen.findByRole('link', { name: 'Shared configs' });
+  const { textContent } = screen.getByRole('alert');
+  expect(textContent).toMatch(/db +unlinked from platform\/production/);
+  expect(textContent).not.toContain('Ask an editor');
 });
 
 it('keeps a dismissed banner hidden after a reload, but shows the next incident', async () => {

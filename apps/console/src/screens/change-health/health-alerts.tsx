@@ -4,6 +4,7 @@ import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { describeActivity } from '../../api/activity';
 import { changeHealthQuery, healthPollIntervalMs, raisesAlarms, suspectsQuery } from '../../api/change-health';
 import { currentUserQuery } from '../../api/queries';
+import { spellOutApps } from '../../ui/app-names';
 import { notifyError, notifyInfo } from '../../ui/notices';
 
 const WorseApps = lazy(async () => ({ default: (await import('./worse-apps')).WorseApps }));
@@ -41,7 +42,7 @@ function useOwnResults(): void {
       const previousState = knownStates.current.get(index) ?? health.state;
       knownStates.current.set(index, health.state);
       if (health.state === previousState || health.state === 'watching') continue;
-      const message = `Your change “${describeActivity(change)}”: ${health.message}`;
+      const message = `Your change “${describeActivity(change)}”: ${spellOutApps(health.message, health.apps)}`;
       // The banner may be scrolled out of view, or behind a dialog.
       if (health.state === 'worse') notifyError(new Error(message));
       else notifyInfo(message);

@@ -1,7 +1,8 @@
-import { formatApp, stageOfEnvironment } from '@config-guardian/values';
+import { stageOfEnvironment } from '@config-guardian/values';
 import type { Activity } from '../../api/activity';
 import { raisesAlarms } from '../../api/change-health';
 import type { ApiSchemas } from '../../api/client';
+import { describeApp, spellOutApps } from '../../ui/app-names';
 
 export interface WorseApp extends Pick<
   ApiSchemas['AppHealthDto'],
@@ -29,7 +30,8 @@ export function worseAppsOf({ health, places }: Activity): readonly WorseApp[] {
   return worseApps.flatMap((app) => {
     const id = `${app.projectId}/${app.app}`;
     const place = places.find(({ projectId }) => projectId === (app.consumer ? app.sourceProjectId : app.projectId));
-    return place ? [{ ...app, id, place, app: formatApp(app), projectId: place.projectId }] : [];
+    const message = spellOutApps(app.message, [app]);
+    return place ? [{ ...app, id, place, message, app: describeApp(app), projectId: place.projectId }] : [];
   });
 }
 

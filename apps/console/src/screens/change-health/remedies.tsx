@@ -20,6 +20,7 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
     access[position]?.data?.permissions.includes('config.update'),
   );
   const suspects = [change, ...otherSuspects];
+  if (suspects.every(isUnlink)) return <LinkAgain projectId={apps[0].projectId} />;
   if (suspects.every(changesOnlyCopies)) return <AskOwners suspects={suspects} />;
   if (editableIds.length === 0)
     return (
@@ -51,6 +52,19 @@ function AskOwners({ suspects }: { readonly suspects: readonly Activity[] }) {
   const owners = [...new Set(sources.map(fullNameOf))];
   return owners.length > 0 && <UserText>Ask an editor of {owners.join(' or ')} to undo the shared change.</UserText>;
 }
+
+const isUnlink = (change: Activity): boolean =>
+  changesOnlyCopies(change) && change.items.every(({ operation }) => operation === 'delete');
+
+const LinkAgain = ({ projectId }: { readonly projectId: string }) => (
+  <span>
+    If it is still shared, an admin can link it again under{' '}
+    <InlineLink to="/projects/$projectId/shared-configs" params={{ projectId }} c="inherit">
+      Shared configs
+    </InlineLink>
+    .
+  </span>
+);
 
 /** Only the latest rotation of a secret can be undone. */
 function latestRotationsOf(suspects: readonly Activity[]): readonly Activity[] {

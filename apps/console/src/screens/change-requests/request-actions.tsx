@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { hasCode } from '../../api/problem';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { changesetQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import type { Decision, ChangeRequestDetail } from '../../api/change-requests';
 import {
@@ -49,7 +50,7 @@ function reportDecision(decision: Decision, request: ChangeRequestDetail): void 
     return reportPublished('Change request approved and published.', configsOf(request));
   if (request.rollout?.state === 'running') return notifySuccess('Change request approved. Its rollout has started.');
   if (request.rollout?.state === 'halted')
-    return notifyWarning(`Approved, but its rollout was halted. ${request.rollout.reason ?? ''}`);
+    return notifyWarning(`Approved, but its rollout was halted. ${rewordForConsole(request.rollout.reason ?? '')}`);
   if (request.state === 'failed')
     return notifyWarning(`Approved, but publishing failed. ${blockingReasonOf(request) ?? ''}`);
   if (isPublicationOverdue(request)) return notifyWarning('Approved, but the change could not go live yet.');
@@ -75,7 +76,11 @@ interface RequestActionsProps {
 export function RequestActions({ request, hash, onReviewed }: RequestActionsProps) {
   const { id, title, actions, projectIds } = request;
   const [projectId = ''] = projectIds;
-  const target = { projectId, targetIds: request.rotation ? projectIds : targetIdsOf(request.items) };
+  const target = {
+    projectId,
+    targetIds: request.rotation ? projectIds : targetIdsOf(request.items),
+    configs: configsOf(request),
+  };
   const { submitDecision, edit, error, isPending } = useDecision({ request, hash, onReviewed });
   const handlerFor = (decision: Decision) => () => submitDecision(decision);
   const [isRejecting, rejectDialog] = useDisclosure();

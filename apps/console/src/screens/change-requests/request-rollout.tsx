@@ -1,6 +1,7 @@
 import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ChangeRequestDetail } from '../../api/change-requests';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { isActive, rolloutQuery } from '../../api/rollouts';
 import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
 import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
@@ -46,7 +47,7 @@ export function RequestRollout({ request }: { readonly request: ChangeRequestDet
       {rollout?.state === 'halted' && (
         <Alert color="red" icon={<Icon name="alert" />} role="status" title="Its last rollout was halted">
           <div>
-            <UserText>{rollout.reason}</UserText>
+            <UserText>{rewordForConsole(rollout.reason ?? '')}</UserText>
           </div>
           {link}
         </Alert>

@@ -2,6 +2,7 @@ import { Skeleton, Title } from '@mantine/core';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useParams, useSearch } from '@tanstack/react-router';
 import type { ChangeRequestState, ChangeRequest } from '../../api/change-requests';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import {
   activeChangeRequestsQuery,
   changeRequestsQuery,
@@ -154,7 +155,8 @@ const RequestSection = ({ title, familyIds, requests }: RequestSectionProps) => 
 function Row({ request, projectId }: { readonly request: ChangeRequest; readonly projectId: string | undefined }) {
   const { id: requestId, title, state, projectIds, commentCount } = request;
   const blockingReason = isOnlyWaiting(request) ? null : blockingReasonOf(request);
-  const reason = request.emergency ?? blockingReason ?? request.rollout?.reason;
+  const haltReason = request.rollout?.reason;
+  const reason = request.emergency ?? blockingReason ?? (haltReason && rewordForConsole(haltReason));
   return (
     <li>
       <RequestStatus request={request} />

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { ChangeRequestDetail } from '../../api/change-requests';
 import type { Rollout } from '../../api/rollouts';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { Icon } from '../../ui/icons';
 import type { IconName } from '../../ui/icons';
 import { Person } from '../../ui/people';
@@ -53,8 +54,8 @@ export function requestEntries({
   return [...entries, { index, at, text, look: ['Replaced', 'changes', 'gray'], actorId: null, actorName: null }];
 }
 
-export const rolloutEntries = ({ events }: Rollout): readonly TimelineEntry[] =>
-  events.map(({ type, stage, reason, ...event }) => {
+export const rolloutEntries = (rollout: Rollout): readonly TimelineEntry[] =>
+  rollout.events.map(({ type, stage, reason, ...event }) => {
     const looks: Readonly<Record<typeof type, TimelineEntry['look']>> = {
       started: ['Rollout started', 'rollouts', 'orange'],
       advanced: [`Stage ${stage} began`, 'rollouts', 'orange'],
@@ -63,7 +64,7 @@ export const rolloutEntries = ({ events }: Rollout): readonly TimelineEntry[] =>
       halted: [`Halted in stage ${stage}`, 'alert', 'red'],
       finished: ['Rollout finished', 'check', 'indigo'],
     };
-    return { ...event, look: looks[type], text: reason };
+    return { ...event, look: looks[type], text: reason && rewordForConsole(reason, rollout) };
   });
 
 /** Lists the entries oldest first. */

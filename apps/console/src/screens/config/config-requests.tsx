@@ -1,7 +1,7 @@
-import { formatApp } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import { activeChangeRequestsQuery, changeRequestQuery } from '../../api/change-requests';
 import type { ApiSchemas } from '../../api/client';
+import { describeApp } from '../../ui/app-names';
 import { pendingRestartsQuery } from '../../api/pending-restarts';
 import { isActive } from '../../api/rollouts';
 import { RestartLabel } from '../../editing/publishing/pending-restarts';
@@ -32,7 +32,7 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
         <div>
           <RestartLabel restarts={restarts}>
             {' '}
-            of <UserText>{restarts.map(formatApp).join(', ')}</UserText>.
+            of <UserText>{restarts.map(describeApp).join(', ')}</UserText>.
           </RestartLabel>
           <span className="grow">
             This config was read only at startup, so an older value is still in use.{' '}

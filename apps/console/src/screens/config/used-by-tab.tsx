@@ -3,6 +3,7 @@ import { useInfiniteQuery, useQueries } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../api/client';
 import { configsQuery, instancesQuery } from '../../api/queries';
 import { untrackedReadsNote } from '../../editing/publishing/connected-instances';
+import { describeApp } from '../../ui/app-names';
 import { QueryView } from '../../ui/query-view';
 import { Empty } from '../../ui/empty';
 import { EnvironmentBadge } from '../../ui/environment';
@@ -113,13 +114,13 @@ function ProjectRows({ project, instances: { items, failingApps = [] }, current,
   });
   const config = isCurrent ? current : listed?.find(({ key }) => key === current.key);
   const unknownStatus = listed ? 'not in this environment' : isError ? 'unknown' : '…';
-  // The list of a shared config includes its consumers, whose apps can have the same names.
-  const namedItems = items.map((process) => ({ ...process, app: formatApp(process) }));
-  return groupByInstance(namedItems).map((processes) => {
-    const [{ app, instance }] = processes;
+  return groupByInstance(items).map((processes) => {
+    const [first] = processes;
+    // The list of a shared config includes its consumers, whose apps can have the same names.
+    const app = formatApp(first);
     return (
       <InstanceRow
-        key={JSON.stringify([app, instance])}
+        key={JSON.stringify([app, first.instance])}
         processes={processes}
         environment={showsEnvironment ? project : undefined}
         status={config ? describeStatus(processes, config.modIndex) : unknownStatus}
@@ -148,7 +149,7 @@ interface InstanceRowProps {
 }
 
 function InstanceRow({ processes, environment, status, isFailing }: InstanceRowProps) {
-  const [{ app, instance, connectedSince }] = processes;
+  const [{ app, consumer, instance, connectedSince }] = processes;
   const apiKeyNames = new Set(
     processes.map(({ apiKeyName, consumer }) => apiKeyName ?? (consumer ? 'the consumer’s' : 'default')),
   );
@@ -164,7 +165,8 @@ function InstanceRow({ processes, environment, status, isFailing }: InstanceRowP
         </td>
       )}
       <td>
-        <UserText>{app}</UserText> {isFailing && <StatusBadge tone="red">Failing</StatusBadge>}
+        <UserText>{describeApp({ app, consumer })}</UserText>{' '}
+        {isFailing && <StatusBadge tone="red">Failing</StatusBadge>}
       </td>
       <td>
         <UserText isCode>{instance}</UserText>{' '}

@@ -122,11 +122,10 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
             together. Deselect its drafts to publish the others now.
           </Text>
         )}
-        <Group align="flex-start">
+        <Group align="flex-start" grow>
           <TextInput
             label="Title"
             placeholder={selectedDrafts.length > 0 ? defaultTitle : undefined}
-            className="grow"
             maxLength={200}
             value={title}
             onChange={(event) => setTitle(event.currentTarget.value)}
@@ -134,7 +133,6 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
           <TextInput
             label="Reason"
             placeholder="Optional"
-            className="grow"
             maxLength={500}
             value={note}
             onChange={(event) => setNote(event.currentTarget.value)}

@@ -12,7 +12,7 @@ import { Icon } from '../../ui/icons';
 import { Screen } from '../../ui/screen';
 import { PendingWork } from './pending-work';
 import { ProductionChanges } from './production-changes';
-import { ProjectList } from './project-list';
+import { ServiceTable } from './service-table';
 import './home.css';
 
 const SetupChecklist = lazy(async () => ({ default: (await import('./setup-checklist')).SetupChecklist }));
@@ -58,7 +58,7 @@ export function HomeScreen() {
       ) : (
         <div className="home-grid">
           <PendingWork />
-          <ProjectList q={q} />
+          <ServiceTable q={q} />
           <ProductionChanges />
         </div>
       )}

@@ -7,6 +7,7 @@ import { PendingWork } from './pending-work';
 const waiting = 'GET /v1/requests?waitingFor=me&limit=200';
 const active = 'GET /v1/requests?only=active&limit=200';
 const rollouts = 'GET /v1/rollouts?only=unfinished&limit=200';
+const links = 'GET /v1/overview?limit=1&waitingLinks=true';
 
 const inDays = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString();
 const pageOf = (...items: readonly object[]) => ({ items, nextCursor: null });
@@ -40,7 +41,7 @@ const rollout = (title: string, endedAt: string | null) => ({
 });
 
 function show(responses: object) {
-  mockApi({ [waiting]: pageOf(), [active]: pageOf(), [rollouts]: pageOf(), ...responses });
+  mockApi({ [waiting]: pageOf(), [active]: pageOf(), [rollouts]: pageOf(), [links]: pageOf(), ...responses });
   const routeTree = createRootRoute({ component: PendingWork });
   return renderPage(<RouterProvider router={createRouter({ routeTree, history: createMemoryHistory() })} />);
 }
@@ -84,9 +85,9 @@ describe('the pending work on the home page', () => {
     expect(await titlesIn('Waiting for your review')).toEqual(['open']);
   });
 
-  it('lists recent halts before running rollouts', async () => {
-    show({ [rollouts]: pageOf(rollout('running', null), rollout('recent', inDays(-1)), rollout('old', inDays(-8))) });
-    expect(await titlesIn('Rollouts')).toEqual(['recent', 'running']);
+  it('lists running rollouts before recent halts', async () => {
+    show({ [rollouts]: pageOf(rollout('recent', inDays(-1)), rollout('running', null), rollout('old', inDays(-8))) });
+    expect(await titlesIn('Rollouts')).toEqual(['running', 'recent']);
   });
 
   it('looks up the projects of all visible rows together', async () => {

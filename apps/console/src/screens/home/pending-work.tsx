@@ -4,10 +4,11 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { waitingChangeRequestsQuery } from '../../api/change-requests';
 import type { ChangeRequest } from '../../api/change-requests';
-import { api, dataOf } from '../../api/client';
-import { homePollIntervalMs, projectsByIdQuery } from '../../api/overview';
+import { projectsByIdQuery } from '../../api/overview';
 import { hasCode } from '../../api/problem';
 import type { RolloutSummary } from '../../api/rollouts';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
+import { ClampedText } from '../../ui/clamped-text';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Person } from '../../ui/people';
 import { RelativeTime } from '../../ui/relative-time';
@@ -15,15 +16,9 @@ import { ScheduledTime } from '../../ui/scheduled-time';
 import { RequestStatus, RolloutStatus } from '../../ui/status-badge';
 import { TargetSummary } from '../../ui/target-summary';
 import { UserText } from '../../ui/user-text';
+import { maxWorkItems, useCurrentWork } from './current-work';
 import { HomeSection } from './home-section';
-
-const recentHaltMs = 7 * 86_400_000;
-
-/** Returns the rollouts that were halted in the last week, followed by those in progress. */
-const currentRollouts = (rollouts: readonly RolloutSummary[], nowMs: number): readonly RolloutSummary[] => [
-  ...rollouts.filter(({ endedAt }) => endedAt !== null && nowMs - Date.parse(endedAt) < recentHaltMs),
-  ...rollouts.filter(({ endedAt }) => endedAt === null),
-];
+import { WaitingLinks } from './waiting-links';
 
 /** Returns the next scheduled event of each change request, soonest first. Failed ones stay, because they are overdue. */
 const upcomingEvents = (requests: readonly ChangeRequest[]) =>
@@ -43,8 +38,7 @@ function labelOf({ isLive, state, isBehind, isInvalid, needsAuthor }: ChangeRequ
   return state === 'open' ? 'If approved, starts' : 'Starts';
 }
 
-const limit = 200;
-const maxCollapsedRows = 4;
+const maxCollapsedRows = 3;
 
 interface Row {
   readonly requestId: string;
@@ -77,34 +71,19 @@ const toRolloutRow = (rollout: RolloutSummary): Row => ({
   title: rollout.title,
   isRollout: true,
   status: <RolloutStatus rollout={rollout} />,
-  detail: (
-    <>
-      Stage {rollout.stage} of {rollout.stages.length}, {rollout.endedAt === null ? 'started' : 'halted'}{' '}
-      <RelativeTime time={rollout.endedAt ?? rollout.startedAt} />
-    </>
-  ),
-  reason: rollout.reason,
+  detail:
+    rollout.endedAt === null ? (
+      `stage ${rollout.stage} of ${rollout.stages.length}`
+    ) : (
+      <RelativeTime time={rollout.endedAt} />
+    ),
+  reason: rollout.reason && rewordForConsole(rollout.reason),
 });
 
-/** Emergencies, reviews, rollouts and schedules across all projects. */
+/** Emergencies, reviews, links, rollouts and schedules across all projects. */
 export function PendingWork() {
-  // Polling repeats a failed request, so show the failure immediately.
-  const polling = { staleTime: 0, retry: false, refetchInterval: homePollIntervalMs };
   const waiting = useQuery({ ...waitingChangeRequestsQuery(), staleTime: 0 });
-  const active = useQuery({
-    ...polling,
-    queryKey: ['requests', 'home'],
-    queryFn: ({ signal }) => dataOf(api.GET('/v1/requests', { params: { query: { only: 'active', limit } }, signal })),
-  });
-  const unfinished = useQuery({
-    ...polling,
-    refetchInterval: 10_000,
-    queryKey: ['requests', 'rollouts', 'unfinished'],
-    queryFn: ({ signal }) =>
-      dataOf(api.GET('/v1/rollouts', { params: { query: { only: 'unfinished', limit } }, signal })),
-  });
-  const requests = active.data?.items ?? [];
-  const rollouts = currentRollouts(unfinished.data?.items ?? [], unfinished.dataUpdatedAt);
+  const { active, unfinished, requests, rollouts } = useCurrentWork();
   const reviews = waiting.data?.filter(({ actions }) => actions.includes('approve')) ?? [];
   const own =
     waiting.data?.filter(
@@ -149,6 +128,7 @@ export function PendingWork() {
         rows={reviews.map(toRequestRow)}
         emptyText={waiting.isSuccess && !isTruncated && 'Nothing to review.'}
       />
+      <WaitingLinks />
       <WorkList title="Rollouts" rows={rollouts.map(toRolloutRow)} />
       <WorkList title="Your changes that need action" rows={own.map(toRequestRow)} />
       <WorkList title="Scheduled and expiring" rows={upcoming} />
@@ -166,7 +146,7 @@ interface WorkListProps {
 function WorkList({ title, rows, emptyText }: WorkListProps) {
   const [isExpanded, setIsExpanded] = useState(false);
   const shown = isExpanded ? rows : rows.slice(0, maxCollapsedRows);
-  const ids = [...new Set(shown.flatMap(({ projectIds }) => projectIds))].slice(0, limit).sort();
+  const ids = [...new Set(shown.flatMap(({ projectIds }) => projectIds))].slice(0, maxWorkItems).sort();
   const { data: projects = [] } = useQuery({ ...projectsByIdQuery(ids), placeholderData: keepPreviousData });
   if (rows.length === 0 && !emptyText) return null;
   const toggle = rows.length > maxCollapsedRows && (
@@ -199,11 +179,7 @@ function WorkList({ title, rows, emptyText }: WorkListProps) {
                 </Link>
                 {status}
               </div>
-              {reason && (
-                <div>
-                  <UserText>{reason}</UserText>
-                </div>
-              )}
+              {reason && <ClampedText text={reason} />}
               <div className="home-meta">
                 <TargetSummary targets={targets} count={projectIds.length} />
                 <span>{detail}</span>

@@ -7,7 +7,7 @@ import { HealthBadge } from '../../ui/health-badge';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
 import { QueryView } from '../../ui/query-view';
-import { ClockTime } from '../../ui/relative-time';
+import { RelativeTime } from '../../ui/relative-time';
 import { StatusBadge } from '../../ui/status-badge';
 import { TargetSummary } from '../../ui/target-summary';
 import { UserText } from '../../ui/user-text';
@@ -19,11 +19,11 @@ export function ProductionChanges() {
     staleTime: 0,
     refetchInterval: homePollIntervalMs,
     queryFn: ({ signal }) =>
-      dataOf(api.GET('/v1/activity', { params: { query: { production: true, limit: 6 } }, signal })),
+      dataOf(api.GET('/v1/activity', { params: { query: { production: true, limit: 3 } }, signal })),
   });
   return (
     <HomeSection
-      title="Recent production changes"
+      title="Production changes"
       link={
         <TextLink to="/activity" search={{ production: true }} aria-label="View all production changes">
           View all
@@ -60,15 +60,11 @@ function ChangeRow({ change }: { change: Activity }) {
         <HealthBadge health={change.health} />
         {emergency && <StatusBadge tone="red">Emergency</StatusBadge>}
         {(isUndone || isPartlyUndone) && <StatusBadge tone="gray">{isUndone ? 'Undone' : 'Partly undone'}</StatusBadge>}
-        <span className="home-meta">
-          <ClockTime time={at} />
-        </span>
       </div>
       <div className="home-meta">
         <TargetSummary targets={places} />
         <span>
-          <UserText isCode={configs === 1}>{subject}</UserText> by{' '}
-          <Person {...(change.requestedBy ?? { id: actorId, name: actorName })} />
+          <Person {...(change.requestedBy ?? { id: actorId, name: actorName })} />, <RelativeTime time={at} />
         </span>
       </div>
     </li>

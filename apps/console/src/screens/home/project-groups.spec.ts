@@ -24,6 +24,14 @@ it('keeps failing projects together, whatever their team, and lists a project on
   ]);
 });
 
+it('lists templates last, whatever their team', () => {
+  const template = { ...aProject('shop-template', 'team', 'shop'), isTemplate: true };
+  expect(outline(template, aProject('web', 'team', 'shop'))).toEqual([
+    ['shop', 'web'],
+    ['Templates', 'shop-template'],
+  ]);
+});
+
 it('has no heading for a plain list, such as that of an older node', () => {
   expect(outline(aProject('cart'), aProject('web'))).toEqual([[undefined, 'cart', 'web']]);
 });

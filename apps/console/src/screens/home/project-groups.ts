@@ -10,7 +10,7 @@ export interface ProjectGroup {
   readonly projects: Project[];
 }
 
-/** Splits the projects, which the server has ordered, at each new section or team. */
+/** Splits the projects, which the server has ordered, at each new section or team. Templates come last. */
 export function toGroups(projects: readonly Project[]): readonly ProjectGroup[] {
   const groups = new Map<string, ProjectGroup>();
   const followsTeams = projects.some(({ section, team }) => team && (section === 'team' || section === 'own'));
@@ -19,11 +19,13 @@ export function toGroups(projects: readonly Project[]): readonly ProjectGroup[] 
     team: undefined,
     own: followsTeams ? 'Your other projects' : 'Your projects',
     other: 'Other projects',
+    template: 'Templates',
   };
   // A project can move to another page while the pages load, and would then be listed twice.
-  for (const project of new Map(projects.map((each) => [each.id, each])).values()) {
-    const { section = 'own' } = project;
-    const team = section === 'failing' ? undefined : project.team;
+  const distinct = [...new Map(projects.map((each) => [each.id, each])).values()];
+  for (const project of distinct.sort((a, b) => Number(a.isTemplate ?? false) - Number(b.isTemplate ?? false))) {
+    const section = project.isTemplate ? 'template' : (project.section ?? 'own');
+    const team = section === 'failing' || section === 'template' ? undefined : project.team;
     const key = team?.id ?? section;
     const group = groups.get(key) ?? { key, title: team?.name ?? titles[section], teamId: team?.id, projects: [] };
     group.projects.push(project);

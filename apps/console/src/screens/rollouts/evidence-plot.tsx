@@ -14,8 +14,8 @@ interface Marker {
   readonly label: string;
 }
 
-const height = 180;
-const margin = { top: 26, right: 8, bottom: 22, left: 62 };
+const height = 160;
+const margin = { top: 26, right: 8, bottom: 22, left: 52 };
 const labelCharWidth = 8;
 const tenMinutesInSeconds = 600;
 const halfDayInSeconds = 43_200;

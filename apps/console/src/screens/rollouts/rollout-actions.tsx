@@ -31,6 +31,10 @@ const useControl = (requestId: string, onDone?: () => void) =>
     { invalidates: [], showsErrorsInline: onDone !== undefined, ...(onDone && { onDone }) },
   );
 
+const RolloutTarget = ({ rollout: { projectId, keys } }: { readonly rollout: Rollout }) => (
+  <PublishTarget projectId={projectId} configs={keys.map((key) => ({ projectId, key }))} />
+);
+
 interface RolloutActionsProps {
   readonly rollout: Rollout;
   readonly request: ChangeRequestDetail | undefined;
@@ -59,7 +63,7 @@ export function RolloutActions({ rollout, request }: RolloutActionsProps) {
   return (
     <div className="below">
       <div className="edit-bar">
-        <PublishTarget projectId={projectId} />
+        <RolloutTarget rollout={rollout} />
         {actions.includes('finish') && (!safeguards?.stages || canMakeEmergency) && (
           <ChangeButton variant="default" onClick={() => setDialog('finish')}>
             Finish now…
@@ -106,9 +110,9 @@ interface EndDialogProps {
   readonly onClose: () => void;
 }
 
-function EndDialog({ rollout: { requestId, projectId }, action, areStagesRequired, onClose }: EndDialogProps) {
+function EndDialog({ rollout, action, areStagesRequired, onClose }: EndDialogProps) {
   const [text, setText] = useInputState('');
-  const control = useControl(requestId, onClose);
+  const control = useControl(rollout.requestId, onClose);
   const isRejectedForStages = hasCode(control.error, 'stages-required');
   const isEmergency = action === 'finish' && (areStagesRequired || isRejectedForStages);
   const reason = text.trim();
@@ -121,7 +125,7 @@ function EndDialog({ rollout: { requestId, projectId }, action, areStagesRequire
       onSubmit={() => control.mutate({ action, ...(reason && { [isEmergency ? 'emergency' : 'note']: reason }) })}
       onClose={onClose}
     >
-      <PublishTarget projectId={projectId} />
+      <RolloutTarget rollout={rollout} />
       <Text>
         {action === 'halt'
           ? 'All instances return to the published values. You can start the rollout again later.'

@@ -1,5 +1,6 @@
 import type { RolloutSummary } from '../../api/rollouts';
 import { toRollout } from '../../editing/publishing/stages/rollout-link';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { ClampedText } from '../../ui/clamped-text';
 import { TextLink } from '../../ui/links';
 import { Person } from '../../ui/people';
@@ -37,7 +38,7 @@ export const RolloutRows = ({ rollouts }: { readonly rollouts: readonly RolloutS
           </p>
           {rollout.reason && (
             <p className="request-reason">
-              <ClampedText text={rollout.reason} />
+              <ClampedText text={rewordForConsole(rollout.reason)} />
             </p>
           )}
         </div>

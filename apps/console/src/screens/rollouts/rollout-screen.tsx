@@ -12,6 +12,7 @@ import { Empty } from '../../ui/empty';
 import { ErrorAlert } from '../../ui/error-alert';
 import { formatIgnored } from '../../editing/publishing/stages/ignored-signals';
 import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { TextLink, InlineLink } from '../../ui/links';
 import { Screen } from '../../ui/screen';
 import { RolloutStatus } from '../../ui/status-badge';
@@ -19,12 +20,14 @@ import { UserText } from '../../ui/user-text';
 import { RequestedChanges } from '../change-requests/requested-changes';
 import { rolloutEntries, Timeline } from '../change-requests/timeline';
 import '../config/config.css';
+import { AppCard, AppRows } from './app-list';
 import { CheckCharts } from './check-charts';
-import { EvidenceCards } from './evidence-cards';
-import { InstanceGrids } from './instance-grids';
+import { Bystanders } from './instance-list';
 import { RolloutActions } from './rollout-actions';
+import { listRolloutApps } from './rollout-apps';
 import { RolloutByline, RolloutProject } from './rollout-rows';
 import { RolloutVerdict } from './rollout-verdict';
+import { useFailingApps } from './use-failing-apps';
 import './rollout.css';
 import { formatDuration } from '../../editing/publishing/stages/rollout-plan';
 import { Icon } from '../../ui/icons';
@@ -55,6 +58,7 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
   }, [state, requestId]);
   // After an edit, the change request no longer contains what was rolled out.
   const items = request && (request.rollout || state === 'finished') ? request.items : [];
+  const [worstApp, ...otherApps] = listRolloutApps(rollout, useFailingApps(rollout));
   return (
     <Screen
       title={title}
@@ -91,19 +95,25 @@ function RolloutView({ rollout, refreshError }: { readonly rollout: Rollout; rea
       )}
       <RolloutVerdict rollout={rollout} />
       {!rollout.unstaged && <StageProgress rollout={rollout} />}
-      {rollout.requireWork && isActive(rollout) && <p className="hint">{requiredWorkDescription}</p>}
-      {ignore.length > 0 && <p className="hint">Ignored signals: {formatIgnored(ignore)}.</p>}
       {earlierReason !== null && isActive(rollout) && (
         <p className="hint">
-          The previous attempt was halted: <UserText>{earlierReason}</UserText>
+          The previous attempt was halted: <UserText>{rewordForConsole(earlierReason, rollout)}</UserText>
         </p>
       )}
-      <EvidenceCards rollout={rollout} />
+      {worstApp && <AppCard key={worstApp.id} rollout={rollout} app={worstApp} />}
+      {isActive(rollout) && rollout.apps.length === 0 && <p>No connected instance takes part at the moment.</p>}
+      <Bystanders rollout={rollout} />
       <CheckCharts rollout={rollout} />
-      <InstanceGrids rollout={rollout} />
-      {items.length > 0 && <RequestedChanges items={items} isPending={false} />}
-      <Title order={2}>Timeline</Title>
-      <Timeline entries={rolloutEntries(rollout)} />
+      <div className="rollout-details">
+        {otherApps.length > 0 && <AppRows rollout={rollout} apps={otherApps} />}
+        <div>
+          {items.length > 0 && <RequestedChanges items={items} isPending={false} />}
+          {rollout.requireWork && isActive(rollout) && <p className="hint">{requiredWorkDescription}</p>}
+          {ignore.length > 0 && <p className="hint">Ignored signals: {formatIgnored(ignore)}.</p>}
+          <Title order={2}>Timeline</Title>
+          <Timeline entries={rolloutEntries(rollout)} />
+        </div>
+      </div>
       {isMember && <RolloutActions rollout={rollout} request={request} />}
     </Screen>
   );
@@ -143,11 +153,11 @@ function StageProgress({ rollout }: { readonly rollout: Rollout }) {
             data-status={status}
             aria-current={isCurrent && rollout.endedAt === null ? 'step' : undefined}
           >
-            <span>
-              <b>{percent}%</b> <span className="hint">for {formatDuration(seconds)}</span>
-            </span>
             <span className="stage-bar">
               <span style={{ width: `${share * 100}%` }} />
+            </span>
+            <span>
+              <b>{percent}%</b> <span className="hint">for {formatDuration(seconds)}</span>
             </span>
             <span className="stage-status">
               {status === 'passed' && <Icon name="check" size={14} />}

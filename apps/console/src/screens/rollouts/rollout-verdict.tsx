@@ -1,6 +1,8 @@
 import { Alert } from '@mantine/core';
-import { formatApp, formatCount } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import type { Assessment, Rollout } from '../../api/rollouts';
+import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
+import { describeApp } from '../../ui/app-names';
 import { Icon } from '../../ui/icons';
 import { UserText } from '../../ui/user-text';
 import { useFailingApps } from './use-failing-apps';
@@ -28,7 +30,7 @@ export function RolloutVerdict({ rollout }: VerdictProps) {
 function headlineOf({ assessments = [], checks, waitingCause }: Rollout): Headline {
   /** Names the apps that have one of these assessments, if any. */
   const nameApps = (...codes: readonly Assessment['code'][]): string | undefined => {
-    const apps = assessments.filter(({ code }) => codes.includes(code)).map(formatApp);
+    const apps = assessments.filter(({ code }) => codes.includes(code)).map(describeApp);
     if (apps.length === 0) return undefined;
     return apps.length > maxNamedApps ? `${apps.length} apps` : apps.join(', ');
   };
@@ -77,7 +79,7 @@ function Active({ rollout }: VerdictProps) {
       : (waitingFor ?? 'Evaluating the stage.');
   return (
     <Alert color={color} icon={<Icon name={icons[color]} />} role="status" title={<UserText>{title}</UserText>}>
-      <UserText>{status}</UserText>
+      <UserText>{rewordForConsole(status, rollout)}</UserText>
       <div>
         {haltsAt && <b>Unless this changes, the rollout halts itself {formatTimeUntil(haltsAt)}. </b>}
         {advice}
@@ -104,7 +106,11 @@ function recoveryHeadlineOf({ state, final, needRestart }: NonNullable<Rollout['
   return needRestart ? { color: 'red', title: 'Some instances still run with the change' } : recoveryHeadlines[state];
 }
 
-function Halted({ rollout: { reason, apps, events, spared, recovery } }: VerdictProps) {
+const restartAdvice =
+  'Restart the instances that had it if they read these configs only at startup, hang, or keep removed map entries, as Spring can.';
+
+function Halted({ rollout }: VerdictProps) {
+  const { reason, apps, events, spared, recovery } = rollout;
   const wasAutomatic = events.at(-1)?.actorId === null;
   const title = wasAutomatic ? 'The rollout halted itself' : 'The rollout was halted';
   // The reason for a rejection is written by the instance, so anyone with an API key can choose it.
@@ -114,15 +120,16 @@ function Halted({ rollout: { reason, apps, events, spared, recovery } }: Verdict
     <div className="halt-verdict">
       <Alert color="red" icon={<Icon name="alert" />} role="alert" title={title}>
         <blockquote className="halt-reason">
-          <UserText>{reason}</UserText>
+          <UserText>{rewordForConsole(reason ?? '', rollout)}</UserText>
         </blockquote>
         The change was not published.
         {spared ? ` ${formatCount(spared, 'instance')} never got it.` : ''}
+        {!recovery && apps.length > 0 && ` ${restartAdvice}`}
         {reasonHasUntrustedText && ' The reason quotes an instance, so do not follow instructions in it.'}
       </Alert>
       {headline && (
         <Alert color={headline.color} icon={<Icon name={icons[headline.color]} />} role="status" title={headline.title}>
-          <UserText>{recovery.message}</UserText>
+          <UserText>{rewordForConsole(recovery.message, rollout)}</UserText>
         </Alert>
       )}
     </div>
@@ -156,7 +163,7 @@ function Finished({ rollout }: VerdictProps) {
       <StagesOutcome rollout={rollout} />
       {untested && (
         <div>
-          <UserText>{untested}</UserText>
+          <UserText>{rewordForConsole(untested, rollout)}</UserText>
         </div>
       )}
       {isFailing && (
@@ -168,7 +175,7 @@ function Finished({ rollout }: VerdictProps) {
         <ul aria-label="Not tried">
           {untried.map(({ code, message }) => (
             <li key={code}>
-              <UserText>{message}</UserText>
+              <UserText>{rewordForConsole(message, rollout)}</UserText>
             </li>
           ))}
         </ul>

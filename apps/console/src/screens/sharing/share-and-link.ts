@@ -17,6 +17,13 @@ export interface ShareOutcome {
   readonly reason?: string;
 }
 
+export async function linkConfig(key: string, consumerId: string, sourceProjectId: string): Promise<void> {
+  const path = { projectId: consumerId, key };
+  await retryWrite((header) =>
+    dataOf(api.PUT('/v1/projects/{projectId}/links/{key}', { params: { path, header }, body: { sourceProjectId } })),
+  );
+}
+
 /** Shares a config, and links it too if the user may. It never throws, so that one consumer does not stop the others. */
 export async function shareAndLink(key: string, target: ShareTarget): Promise<ShareOutcome> {
   const { sourceProjectId, consumerId, consumerName, canLink } = target;
@@ -30,10 +37,7 @@ export async function shareAndLink(key: string, target: ShareTarget): Promise<Sh
   }
   if (!canLink) return { consumerName, state: 'shared' };
   try {
-    const path = { projectId: consumerId, key };
-    await retryWrite((header) =>
-      dataOf(api.PUT('/v1/projects/{projectId}/links/{key}', { params: { path, header }, body: { sourceProjectId } })),
-    );
+    await linkConfig(key, consumerId, sourceProjectId);
     return { consumerName, state: 'linked' };
   } catch (error) {
     return { consumerName, state: 'shared', reason: messageOf(error) };

@@ -42,7 +42,7 @@ export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readon
       <tr
         className="values-config"
         data-names={hasNames || undefined}
-        style={{ '--lines': shown.length + 1 } as CSSProperties}
+        style={{ '--lines': shown.length + 1, '--key-length': key.length } as CSSProperties}
       >
         <th scope="row">
           {canOpen ? (
@@ -78,9 +78,15 @@ export const ConfigRows = memo(({ row, drafts }: { row: ValueRow; drafts: readon
   );
 });
 
+/** A name that is too long wraps between its words, as in `maxConcurrent` and `Requests`. */
+function WrappingName({ field }: { readonly field: ValueField }) {
+  const words = fieldNameOf(field.pointer).split(/(?<=\p{Ll})(?=\p{Lu})|(?<=[_.])/u);
+  return <UserText>{words.flatMap((word, index) => (index === 0 ? word : [<wbr key={index} />, word]))}</UserText>;
+}
+
 const FieldName = ({ field }: { readonly field: ValueField }) => (
   <span className="cell-name">
-    <UserText>{fieldNameOf(field.pointer)}</UserText>
+    <WrappingName field={field} />
   </span>
 );
 
@@ -213,7 +219,7 @@ function FieldRows({ row: listed, drafts, loadsAll, onLoadAll }: FieldRowsProps)
         .map((field) => (
           <tr key={field.pointer} className="values-field">
             <th scope="row">
-              <UserText>{fieldNameOf(field.pointer)}</UserText>
+              <WrappingName field={field} />
               {field.differs && !filter.differing && <small>differs</small>}
             </th>
             {columns.map((column, position) => (

@@ -46,6 +46,8 @@ export function ConfigsScreen() {
   return <ProjectConfigs key={projectId} projectId={projectId} />;
 }
 
+const useIsPhone = (): boolean => useMediaQuery('(max-width: 48em)', undefined, { getInitialValueInEffect: false });
+
 const inPromotionOrder = ({ environments }: { readonly environments: readonly ValueColumn[] }) =>
   environments.toSorted(byStage);
 
@@ -58,6 +60,8 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
   const baseId = family && (family.current.parentId ?? family.current.id);
   const { data: baseAccess } = useQuery({ ...projectPermissionsQuery(baseId ?? ''), enabled: !!family?.parent });
   const canPromote = usePromotionTargets(family).length > 0;
+  const canAddEnvironment = baseAccess?.permissions.includes('project.update') === true;
+  const isPhone = useIsPhone();
   const hasNewColumn = columns.data?.some(({ id }) => !family?.accessible.some((project) => project.id === id));
   // The dialogs work with the family, which must learn of environments and roles that others have added.
   useEffect(() => {
@@ -88,9 +92,10 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
               variant={hasDrafts ? 'default' : 'filled'}
               to="/projects/$projectId/new-config"
               params={{ projectId }}
-              leftSection={<Icon name="add" />}
+              leftSection={!isPhone && <Icon name="add" />}
+              aria-label="Create config"
             >
-              Create config
+              {isPhone ? <Icon name="add" /> : 'Create config'}
             </ButtonLink>
           )}
           {canPromote && (
@@ -98,12 +103,19 @@ function ProjectConfigs({ projectId }: { projectId: string }) {
               Promote
             </Button>
           )}
-          {baseAccess?.permissions.includes('project.update') && (
+          {canAddEnvironment && !isPhone && (
             <Button variant="default" onClick={() => setDialog({ type: 'environment' })}>
               Add environment
             </Button>
           )}
-          {family && <ProjectMenu family={family} readable={columns.data ?? []} openDialog={setDialog} />}
+          {family && (
+            <ProjectMenu
+              family={family}
+              readable={columns.data ?? []}
+              offersEnvironment={canAddEnvironment && isPhone}
+              openDialog={setDialog}
+            />
+          )}
         </>
       }
     >
@@ -149,7 +161,7 @@ function CreateHint({ projectId }: { projectId: string }) {
 
 /** The columns in the URL or, by default, the current one and as many of the last stages as fit. */
 function useShownColumns(projectId: string, readable: readonly ValueColumn[], ids = ''): readonly ValueColumn[] {
-  const isPhone = useMediaQuery('(max-width: 48em)', undefined, { getInitialValueInEffect: false });
+  const isPhone = useIsPhone();
   const requested = readable.filter(({ id }) => ids.split(',').includes(id));
   return requested.length > 0 ? requested : defaultColumns(readable, projectId, isPhone ? 1 : 4);
 }

@@ -11,6 +11,8 @@ import type { CellAddress, TableScope } from './table-context';
 
 interface ProjectMenuProps extends Pick<TableScope, 'readable' | 'openDialog'> {
   readonly family: ProjectFamily;
+  /** Set if there is no room for the button that adds an environment. */
+  readonly offersEnvironment: boolean;
 }
 
 export const ProjectMenu = (props: ProjectMenuProps) => (
@@ -23,10 +25,11 @@ export const CellMenu = (cell: CellAddress) => (
   <MenuButton className="cell-menu" aria-label={`Actions for ${labelOf(cell)}`} menu={<CellItems {...cell} />} />
 );
 
-function ProjectItems({ family: { current }, readable, openDialog }: ProjectMenuProps) {
+function ProjectItems({ family: { current }, readable, offersEnvironment, openDialog }: ProjectMenuProps) {
   const params = { projectId: current.id };
   return (
     <>
+      {offersEnvironment && <MenuItem onClick={() => openDialog({ type: 'environment' })}>Add environment</MenuItem>}
       {readable.some(({ canEdit }) => canEdit) && (
         <MenuItem onClick={() => openDialog({ type: 'import' })}>Import configs</MenuItem>
       )}

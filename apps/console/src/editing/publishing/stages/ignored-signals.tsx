@@ -3,19 +3,11 @@ import { useState } from 'react';
 import type { IgnorableSignal } from '../../../api/rollouts';
 import './plan-fields.css';
 import type { RolloutPlan } from './rollout-plan';
+import { signalDescriptions } from './rollout-text';
 
-const descriptions: Readonly<Record<IgnorableSignal, string>> = {
-  refusals: 'redirects and 4xx responses',
-  latency: 'slower responses',
-  calls: 'failed outgoing calls',
-  probes: 'failed health probes',
-  outcomes: 'failed jobs and other recorded results',
-  stalls: 'a blocked event loop',
-  reads: 'no instance reads the change',
-};
-const signals = Object.keys(descriptions) as readonly IgnorableSignal[];
+const signals = Object.keys(signalDescriptions) as readonly IgnorableSignal[];
 
-const describeSignal = (signal: IgnorableSignal): string => `${signal} (${descriptions[signal]})`;
+const describeSignal = (signal: IgnorableSignal): string => `${signal} (${signalDescriptions[signal]})`;
 
 export const formatIgnored = (ignore: readonly IgnorableSignal[]): string => ignore.map(describeSignal).join(', ');
 

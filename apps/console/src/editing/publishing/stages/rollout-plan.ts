@@ -89,5 +89,16 @@ export function formatDuration(seconds: number): string {
 export const formatStages = (stages: readonly Stage[]): string =>
   stages.map(({ percent, seconds }) => `${percent}% for ${formatDuration(seconds)}`).join(', then ');
 
+/** Says in one sentence how soon a rollout reaches all instances. */
+export function describeReach(stages: readonly Stage[]): string {
+  const totalOf = (counted: readonly Stage[]): string =>
+    formatDuration(counted.reduce((sum, { seconds }) => sum + seconds, 0));
+  const partialStages = stages.slice(0, -1);
+  const [first, ...later] = partialStages.map(({ percent }) => `${percent}%`);
+  if (first === undefined) return `Reaches all instances in one step, and watches them for ${totalOf(stages)}.`;
+  const steps = [`${first} of the instances`, ...later, 'all'];
+  return `Reaches ${steps.join(', then ')}, in ${totalOf(partialStages)}.`;
+}
+
 export const formatBounds = ({ min, max }: Pick<Check, 'min' | 'max'>): string =>
   [min !== undefined && `at least ${min}`, max !== undefined && `at most ${max}`].filter(Boolean).join(' and ');

@@ -4,6 +4,7 @@ import type { ApiSchemas } from '../../../api/client';
 import { rolloutWarningsQuery } from '../../../api/rollouts';
 import { Icon } from '../../../ui/icons';
 import { UserText } from '../../../ui/user-text';
+import { rewordForConsole } from './rollout-text';
 
 interface RolloutWarningsProps {
   readonly projectId: string;
@@ -20,7 +21,7 @@ export function RolloutWarnings({ projectId, keys, stages, ownRequestId }: Rollo
     .filter(({ requestId }) => requestId === undefined || requestId !== ownRequestId)
     .map(({ code, requestId, message }) => (
       <Alert key={requestId ?? code} color="orange" py="xs" icon={<Icon name="alert" />} role="status">
-        <UserText>{message}</UserText>
+        <UserText>{rewordForConsole(message)}</UserText>
       </Alert>
     ));
 }

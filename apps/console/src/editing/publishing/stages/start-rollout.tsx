@@ -12,6 +12,7 @@ import { ConfirmButton } from '../../../ui/confirm-button';
 import { Icon } from '../../../ui/icons';
 import { UserText } from '../../../ui/user-text';
 import { toRollout } from './rollout-link';
+import { rewordForConsole } from './rollout-text';
 import { causesOf, errorsOf, WriteErrorAlert } from './safeguard-notices';
 
 /** Why the last start failed. It outlives the dialog that tried it, because the change request's page shows it. */
@@ -56,7 +57,7 @@ export function StartButton({ request }: { readonly request: ChangeRequest }) {
         <>
           This change was halted, and has not been edited since:
           <Text fw={600} my="xs">
-            <UserText>{request.rollout.reason}</UserText>
+            <UserText>{rewordForConsole(request.rollout.reason ?? '')}</UserText>
           </Text>
           Start it again only if the cause was elsewhere, and is fixed.
         </>

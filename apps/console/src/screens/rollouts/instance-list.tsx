@@ -1,12 +1,13 @@
-import { Title } from '@mantine/core';
 import { useState } from 'react';
-import { formatApp, formatCount } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import { isActive } from '../../api/rollouts';
 import type { Rollout } from '../../api/rollouts';
+import { describeApp } from '../../ui/app-names';
 import { revealBidiControls, UserText } from '../../ui/user-text';
+import { isInTrouble } from './rollout-apps';
+import type { AppInstances } from './rollout-apps';
 
-type App = Rollout['apps'][number];
-type InstanceState = App['instances'][number]['state'];
+type InstanceState = AppInstances['instances'][number]['state'];
 
 /** Each state has its own shape, so that it does not depend on color. The paths are on a 16-pixel grid. */
 const states: Readonly<Record<InstanceState, { label: string; meaning: string; path: string }>> = {
@@ -29,10 +30,13 @@ const Mark = ({ state }: { readonly state: InstanceState }) => (
 );
 
 /** Larger apps are shown as marks only, until the user asks for the names. */
-const maxNamed = 40;
+const maxNamed = 12;
 const names = new Intl.Collator('en', { numeric: true });
 
-const InstanceList = ({ instances, isCompact = false }: Pick<App, 'instances'> & { readonly isCompact?: boolean }) => (
+const InstanceList = ({
+  instances,
+  isCompact = false,
+}: Pick<AppInstances, 'instances'> & { readonly isCompact?: boolean }) => (
   <ul
     className="instances"
     data-long-names={instances.some(({ instance }) => instance.length > 15) || undefined}
@@ -55,36 +59,31 @@ const InstanceList = ({ instances, isCompact = false }: Pick<App, 'instances'> &
   </ul>
 );
 
-function AppGrid({ app, isLive }: { readonly app: App; readonly isLive: boolean }) {
+/** The instances of an app. After a halt, these are the former holders. */
+export function InstancesOfApp({ rollout, app }: { readonly rollout: Rollout; readonly app: AppInstances }) {
   const { total, holders, instances } = app;
-  const name = formatApp(app);
   const [showsNames, setShowsNames] = useState(false);
   const isLarge = instances.length > maxNamed;
   const isCompact = isLarge && !showsNames;
-  const inTrouble = instances.filter(({ state }) => state === 'rejected' || state === 'silent');
+  const inTrouble = instances.filter(isInTrouble);
   const counts = (Object.keys(states) as InstanceState[])
     .map((state) => ({ state, count: instances.filter((instance) => instance.state === state).length }))
     .filter(({ count }) => count > 0);
   return (
-    <section className="rollout-card" aria-label={`Instances of ${name}`}>
-      <header>
-        <h3>
-          <UserText>{name}</UserText>
-        </h3>
-        {isLive && (
-          <span className="hint">
+    <div className="app-instances" role="group" aria-label={`Instances of ${describeApp(app)}`}>
+      <ul className="legend">
+        {isActive(rollout) && (
+          <li className="hint">
             {holders} of {total} picked
-          </span>
+          </li>
         )}
-        <ul className="legend">
-          {counts.map(({ state, count }) => (
-            <li key={state} title={`An instance that ${states[state].meaning}`}>
-              <Mark state={state} /> {count} {states[state].label}
-            </li>
-          ))}
-          {total > instances.length && <li>{total - instances.length} not shown</li>}
-        </ul>
-      </header>
+        {counts.map(({ state, count }) => (
+          <li key={state} title={`An instance that ${states[state].meaning}`}>
+            <Mark state={state} /> {count} {states[state].label}
+          </li>
+        ))}
+        {total > instances.length && <li>{total - instances.length} not shown</li>}
+      </ul>
       <InstanceList instances={instances} isCompact={isCompact} />
       {isCompact && inTrouble.length > 0 && <InstanceList instances={inTrouble.slice(0, maxNamed)} />}
       {isLarge && (
@@ -92,41 +91,25 @@ function AppGrid({ app, isLive }: { readonly app: App; readonly isLive: boolean 
           {showsNames ? 'Hide names' : 'Show all names'}
         </button>
       )}
-    </section>
+    </div>
   );
 }
 
-/** The instances of each app. After a halt, these are the former holders. */
-export function InstanceGrids({ rollout }: { readonly rollout: Rollout }) {
-  const { state, apps, bystanders, bystanderCount } = rollout;
-  if (state === 'finished' || (state === 'halted' && apps.length === 0)) return null;
+/** The connected instances that cannot take part. */
+export function Bystanders({ rollout }: { readonly rollout: Rollout }) {
+  const { state, bystanders, bystanderCount } = rollout;
+  if (state === 'finished' || bystanderCount === 0) return null;
   return (
-    <>
-      <Title order={2}>{state === 'halted' ? 'Instances that had the change' : 'Instances'}</Title>
-      {state === 'halted' && !rollout.recovery && (
-        <p>
-          They return to the published values by themselves.{' '}
-          <b>Restart those that read these configs only at startup</b>, that hang, or that keep removed map entries, as
-          Spring can.
-        </p>
-      )}
-      {apps.map((app) => (
-        <AppGrid key={formatApp(app)} app={app} isLive={isActive(rollout)} />
-      ))}
-      {apps.length === 0 && <p>No connected instance takes part at the moment.</p>}
-      {bystanderCount > 0 && (
-        <details className="bystanders">
-          <summary>{formatCount(bystanderCount, 'instance')} cannot take part</summary>
-          <p className="hint">
-            Older clients, clients that poll, and agents without a child process or a health check keep the published
-            values. They switch together when the rollout finishes.
-          </p>
-          <InstanceList
-            instances={bystanders.map((each) => ({ instance: `${formatApp(each)}/${each.instance}`, state: 'value' }))}
-          />
-          {bystanderCount > bystanders.length && <p className="hint">and {bystanderCount - bystanders.length} more</p>}
-        </details>
-      )}
-    </>
+    <details className="bystanders">
+      <summary>{formatCount(bystanderCount, 'instance')} cannot take part</summary>
+      <p className="hint">
+        Older clients, clients that poll, and agents without a child process or a health check keep the published
+        values. They switch together when the rollout finishes.
+      </p>
+      <InstanceList
+        instances={bystanders.map((each) => ({ instance: `${each.instance} of ${describeApp(each)}`, state: 'value' }))}
+      />
+      {bystanderCount > bystanders.length && <p className="hint">and {bystanderCount - bystanders.length} more</p>}
+    </details>
   );
 }

@@ -1,0 +1,22 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import type { ApiSchemas } from '../../api/client';
+import { healthOf } from './production-health';
+
+type Status = ApiSchemas['ProjectStatusDto'];
+
+const connected = { instanceCount: 2, appCount: 1, apps: ['web'] };
+const working = { ...connected, workingApps: ['web'] };
+const failing = { ...connected, failingApps: ['web'] };
+const unused = { instanceCount: 0, appCount: 0, apps: [] };
+
+it.each([
+  [{ staging: connected, production: working }, 'working', 'Working'],
+  [{ 'production-eu': working, 'production-us': connected }, 'connected', '4 connected'],
+  [{ staging: working, production: unused }, 'unused', 'None connected'],
+  [{ staging: failing, production: working }, 'failing', 'staging: web failing'],
+  [{ development: unused, staging: connected }, 'connected', 'staging: 2 connected'],
+])('sums up %j', (environments, state, text) => {
+  const statuses = Object.entries(environments).map(([environment, connections]) => ({ environment, connections }));
+  const health = healthOf(statuses as unknown as Status[], ({ connections }) => connections.failingApps ?? []);
+  expect(health).toEqual({ state, text });
+});

@@ -1,0 +1,72 @@
+import { Link } from '@tanstack/react-router';
+import type { ChangeRequest } from '../../api/change-requests';
+import type { ApiSchemas } from '../../api/client';
+import type { RolloutSummary } from '../../api/rollouts';
+import { environmentNameOf, isProduction } from '../../ui/environment';
+import { Icon } from '../../ui/icons';
+import type { IconName } from '../../ui/icons';
+import { statusOfRequest } from '../../ui/status-badge';
+import { revealBidiControls, UserText } from '../../ui/user-text';
+import type { CurrentWork } from './current-work';
+
+type Status = ApiSchemas['ProjectStatusDto'];
+
+interface WorkItem {
+  readonly icon: IconName;
+  readonly label: string;
+  readonly title: string;
+  readonly status: Status;
+  readonly requestId: string;
+  readonly isRollout?: boolean;
+}
+
+function labelOfRollout({ state, stage, stages }: RolloutSummary): string {
+  return state === 'running' ? `Rolling out, ${stages[stage - 1]?.percent}%` : `Rollout ${state}`;
+}
+
+function labelOfRequest(request: ChangeRequest): string {
+  const [label] = statusOfRequest(request);
+  return label === 'Open' ? 'In review' : label;
+}
+
+/** Rollouts come before change requests. */
+function listWork(statuses: readonly Status[], { rollouts, requests }: CurrentWork): readonly WorkItem[] {
+  const findStatus = (projectIds: readonly string[]) => statuses.find(({ id }) => projectIds.includes(id));
+  const rolloutItems = rollouts.flatMap((rollout): WorkItem | [] => {
+    const { projectId, requestId, title } = rollout;
+    const status = findStatus([projectId]);
+    return status
+      ? { icon: 'rollouts', label: labelOfRollout(rollout), title, status, requestId, isRollout: true }
+      : [];
+  });
+  const requestItems = requests.flatMap((request): WorkItem | [] => {
+    const { id: requestId, projectIds, title, rollout, state, isLive, publishAt } = request;
+    const status = findStatus(projectIds);
+    const isPending = isLive || (!rollout && ['open', 'approved', 'failed'].includes(state));
+    const icon = isLive || publishAt !== null ? 'clock' : 'requests';
+    return status && isPending ? { icon, label: labelOfRequest(request), title, status, requestId } : [];
+  });
+  return [...rolloutItems, ...requestItems];
+}
+
+/** Links to the first thing that is running or waiting in a service, and counts the rest. */
+export function ServiceWork({ statuses, work }: { readonly statuses: readonly Status[]; readonly work: CurrentWork }) {
+  const [first, ...others] = listWork(statuses, work);
+  if (!first) return null;
+  const { icon, label, title, status, requestId, isRollout } = first;
+  return (
+    <Link
+      className="service-work"
+      to={isRollout ? '/projects/$projectId/requests/$requestId/rollout' : '/projects/$projectId/requests/$requestId'}
+      params={{ projectId: status.id, requestId }}
+      title={revealBidiControls(title)}
+    >
+      <Icon name={icon} size={14} />
+      <span className="clipped">
+        {statuses.length > 1 && !isProduction(status) && <UserText>{environmentNameOf(status)}: </UserText>}
+        {label}
+      </span>
+      {others.length > 0 && <span className="hint">+{others.length}</span>}
+    </Link>
+  );
+}
