@@ -16,8 +16,8 @@ it('reports that a config remains in the environments until the deletion is prom
   const environments = [{ projectId: 'p', name: 'production', configs: 1, instances: 7 }];
   const preview = { name: 'web', configs: 1, environments, instances: 8, restorableUntil: null };
   expect(describeUsage(preview, 'config')).toEqual([
-    'In use by 1 process.',
-    'It remains in production, in use by 7 processes, until the deletion is promoted.',
+    'Delivered to 1 process.',
+    'It remains in production, delivered to 7 processes, until the deletion is promoted.',
   ]);
 });
 

@@ -35,10 +35,10 @@ export function describeUsage(preview: DeletionPreview | undefined, kind: Resour
   const warnings = unreachableNodes.map(describeUnreachableNode);
   if (kind === 'config')
     return [
-      `In use by ${describeProcesses(countBaseProcesses(preview))}.`,
+      `Delivered to ${describeProcesses(countBaseProcesses(preview))}.`,
       ...environments.map(
         ({ name, instances }) =>
-          `It remains in ${name}, in use by ${describeProcesses(instances)}, until the deletion is promoted.`,
+          `It remains in ${name}, delivered to ${describeProcesses(instances)}, until the deletion is promoted.`,
       ),
       ...warnings,
     ];

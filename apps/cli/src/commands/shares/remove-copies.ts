@@ -66,7 +66,7 @@ const mayBeInUse = ({ instances, unreachableNodes = [] }: DeletionPreview): bool
   instances > 0 || unreachableNodes.length > 0;
 
 const describeCopy = ([{ key, consumer }, preview]: readonly [Removal, DeletionPreview]): readonly string[] => [
-  `${key} in ${consumer.label}, in use by ${describeProcesses(preview.instances)}.`,
+  `${key} in ${consumer.label}, delivered to ${describeProcesses(preview.instances)}.`,
   ...(preview.unreachableNodes ?? []).map(describeUnreachableNode),
 ];
 

@@ -67,7 +67,7 @@ export class CopyDeletions {
     const location = `${copy.key} in ${describeProject(this.consensus.state, copy.projectId)}`;
     const cause =
       instances > 0
-        ? `${location} is used by ${formatCount(instances, 'running instance')}.`
+        ? `${location} is delivered to ${formatCount(instances, 'running instance')}.`
         : `${location} may be in use, because not every node could report its instances.`;
     reject('config-in-use', `${cause} To delete it anyway, repeat the request with confirm=true.`);
   }

@@ -18,7 +18,9 @@ export async function warnAboutDeletionsInUse(
     const preview = await previewDeletion(api, configUrlPath(project, key));
     const processCount = preview ? countBaseProcesses(preview) : 0;
     if (processCount > 0)
-      out.message(`${key} will be deleted from ${project.name}, but is in use by ${describeProcesses(processCount)}.`);
+      out.message(
+        `${key} will be deleted from ${project.name}, but is delivered to ${describeProcesses(processCount)}.`,
+      );
   }
 }
 
