@@ -1,5 +1,5 @@
 # The agent as an init container: it writes the config files and exits. Use this for a CronJob, Job or Deployment that
-# reads its configs once. Replace both images, and `report` with your service's name. See docs/clients/agent.md.
+# reads its configs once. Replace both images, and `report` with your service's name. See docs/guides/kubernetes.md.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -1,5 +1,5 @@
 # The agent as a sidecar: the service starts once the config files exist. Replace both images, and `shop` with your
-# service's name. The API key is in the Secret shop-api-key. See docs/clients/agent.md.
+# service's name. The API key is in the Secret shop-api-key. See docs/guides/kubernetes.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -87,7 +87,7 @@ spec:
           emptyDir:
             medium: Memory
             sizeLimit: 16Mi
-        # Survives container restarts. Use a persistent volume if new pods must start while no node is reachable.
+        # Survives container restarts. Add --fallback if new pods must start while no node is reachable.
         - name: cache
           emptyDir:
             medium: Memory

@@ -1,5 +1,5 @@
 # Syncs a config to a Kubernetes Secret with the External Secrets Operator. Each field of the config checkout becomes a
-# key of the Secret shop-checkout. See docs/clients/agent.md.
+# key of the Secret shop-checkout. See docs/guides/kubernetes.md.
 apiVersion: external-secrets.io/v1
 kind: SecretStore
 metadata:

@@ -1,8 +1,10 @@
+import { ExternalSecret } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/ExternalSecret';
 import { SecretStore } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/SecretStore';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { agentOptions } from '../../apps/cli/src/agent/settings/agent-options';
+import { parseSettings } from '../../apps/cli/src/agent/settings/parse-settings';
 import { agentExamples, objectsIn, objectsOf, root } from './chart';
 import { validateObject } from './object-validation';
 
@@ -84,6 +86,44 @@ describe.each(workloads.map((object) => [object.kind, object] as const))('the ag
     expect(pod.shareProcessNamespace).toBe(true);
     const userIds = [...pod.initContainers, ...pod.containers].map(({ securityContext }) => securityContext.runAsUser);
     expect(new Set(userIds)).toEqual(new Set([undefined]));
+  });
+});
+
+describe("the agent in the service's container", () => {
+  interface Probe {
+    readonly periodSeconds: number;
+    readonly failureThreshold: number;
+  }
+  const [deployment] = objectsIn(join(root, 'helm', 'examples', 'agent-restart.yaml'));
+  const { command, readinessProbe, livenessProbe } = findPod(deployment)!.containers[0] as Container &
+    Record<'readinessProbe' | 'livenessProbe', Probe>;
+  const options = command!.slice(2, -1).map((word) => word.slice('--'.length).split('='));
+  const toCamelCase = (flag = ''): string => flag.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const given = Object.fromEntries(options.map(([flag, value]) => [toCamelCase(flag), value ?? true]));
+  const { health, turns, stopTimeoutMs = 30_000, projects } = parseSettings(given, {}, ['shop']);
+
+  it('is a valid Kubernetes object', () => {
+    expect(() => validateObject(deployment!)).not.toThrow();
+  });
+
+  it('leaves its Service in the first half of the drain, and is not killed during a restart', () => {
+    const failsAfterMs = ({ periodSeconds, failureThreshold }: Probe): number =>
+      periodSeconds * failureThreshold * 1_000;
+    expect(failsAfterMs(readinessProbe)).toBeLessThanOrEqual(turns!.drainMs / 2);
+    expect(failsAfterMs(livenessProbe)).toBeGreaterThan(stopTimeoutMs + health!.timeoutMs);
+  });
+
+  it('has a fallback Secret with the same configs, which is valid under the v1beta1 schemas', () => {
+    const [store, secret] = objectsIn(join(root, 'helm', 'examples', 'fallback-secret.yaml')).map((object) => ({
+      ...object,
+      apiVersion: 'external-secrets.io/v1beta1',
+    }));
+    expect(() => new SecretStore(store as never).validate()).not.toThrow();
+    expect(() => new ExternalSecret(secret as never).validate()).not.toThrow();
+    expect(secret?.spec).toMatchObject({
+      secretStoreRef: { name: store?.metadata.name },
+      data: [{ remoteRef: { key: projects[0]?.keys?.join() } }],
+    });
   });
 });
 

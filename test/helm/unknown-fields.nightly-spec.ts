@@ -36,10 +36,12 @@ function unknownFields(objects: readonly KubernetesObject[]): readonly string[] 
 }
 
 it('finds no unknown field in the chart and the examples, other than one that the test misspells', () => {
-  const backup = objectsIn(join(root, 'helm', 'examples', 'backup.yaml'));
+  const others = ['agent-restart', 'backup'].flatMap((name) =>
+    objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)),
+  );
   const set = onlyOfKind(objectsOf('production'), 'StatefulSet');
   const misspelled = { ...set, spec: { ...(set.spec as object), replica: 3 } };
-  expect(unknownFields([...availableSets.flatMap(objectsOf), ...agentExamples, ...backup, misspelled])).toEqual([
+  expect(unknownFields([...availableSets.flatMap(objectsOf), ...agentExamples, ...others, misspelled])).toEqual([
     expect.stringMatching(/'"replica"' does not exist/),
   ]);
 });

@@ -14,7 +14,7 @@ const filesIn = (folder: string): readonly string[] =>
 const packages = [...filesIn('apps'), ...filesIn('libs')]
   .flatMap(filesIn)
   .filter((path) => path.endsWith('/package.json') && 'version' in fieldsOf(path));
-const imageTag = /image: config-guardian:(.*)/g;
+const imageTag = /image: config-guardian(?:-agent)?:(.*)/g;
 const examples = filesIn('helm/examples').filter((path) => textOf(path).match(imageTag));
 const sdkFiles = [
   'apps/console/src/ui/connect-snippets.tsx',

@@ -121,7 +121,7 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
     // The Prometheus operator's kinds are not installed.
     const render = `helm -n ${namespace} template config-guardian ${chart} --set serviceMonitor.enabled=false,prometheusRule.enabled=false`;
     for (const set of valueSets) await plane.sh(`${render} -f ${chart}/ci/${set}.yaml | ${apply}`);
-    for (const name of ['agent-init', 'agent-sidecar', 'backup'])
+    for (const name of ['agent-init', 'agent-restart', 'agent-sidecar', 'backup'])
       await plane.sh(`grep -v 'namespace: config' ${root}/helm/examples/${name}.yaml | ${apply}`);
     const asRoot = `${render} -f ${chart}/ci/staging.yaml --set podSecurityContext.runAsUser=0 | ${apply}`;
     await expect(plane.sh(asRoot)).rejects.toThrow('would violate PodSecurity "restricted');
