@@ -95,6 +95,7 @@ export class HealthReports {
       role,
       status,
       isUsed: used,
+      ...(dto.unreadKeys && keys.every((key) => dto.unreadKeys?.includes(key)) && { areAllUnread: true }),
       // After a halt, clients list every pending config.
       unreadKeys: dto.unreadKeys ? keys.filter((key) => dto.unreadKeys?.includes(key)) : undefined,
       reason: status === 'rejected' ? sanitizeReason(dto.reason ?? '') : null,

@@ -27,6 +27,8 @@ export interface HealthReport extends Measurements {
   readonly isUsed: boolean;
   /** The rollout's configs that the process read only at startup, and that have changed since. */
   readonly unreadKeys?: readonly string[] | undefined;
+  /** Set if that is all of them. The process may still use a part of each, as a Spring application does. */
+  readonly areAllUnread?: true;
   readonly reason: string | null;
   readonly at: number;
   readonly healthySince: number;

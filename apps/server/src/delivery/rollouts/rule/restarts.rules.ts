@@ -74,6 +74,9 @@ export function findReaders({ app, processes, now }: AppView): readonly Observed
   );
 }
 
-/** While an app has pending holders, a reader must last a whole stage, which a cron job does not. */
+/**
+ * A reader must use at least one config completely. While an app has pending holders, it must also last a whole stage,
+ * which a cron job does not.
+ */
 export const canVouch = (reader: ObservedProcess, { rollout, app }: AppView): boolean =>
-  app.pendingHolders === undefined || wasHealthyFor(reader, rollout.stageMs);
+  !reportOf(reader)?.areAllUnread && (app.pendingHolders === undefined || wasHealthyFor(reader, rollout.stageMs));

@@ -304,6 +304,11 @@ describe('a holder that read the config at startup', () => {
     expect(outcomeAt(1_251, aRollout('a'), at(1_251))).toBe('pass');
   });
 
+  it('is waited for even if it uses a part of each config', () => {
+    const partlyLive = pending('a', 700, { isUsed: true, areAllUnread: true });
+    expect(verdictAt(700, aRollout('a', { percent: 100 }), [partlyLive]).outcome).toMatchObject({ cause: 'restart' });
+  });
+
   it('does not make its instance pending if an older process uses the change', () => {
     const processes = [alive('a', -1_000, 700), pending('a', 700)];
     expect(verdictAt(700, aRollout('a'), processes)).toMatchObject({
