@@ -84,14 +84,14 @@ describe('a bad rollout', () => {
     const rejectRolloutOf = async (candidate: unknown): Promise<string> => {
       const id = await suite.roll(candidate);
       await rollouts.holdersOf(id);
-      await holder.reject('Unexpected token "hunter"');
+      await holder.reject('menu: Validation failed: Unexpected token "hunter"');
       await world.asAdmin('post', `/v1/requests/${id}/withdraw`).send({}).expect(200);
       return JSON.stringify(await rollouts.get(id));
     };
 
     for (const candidate of [{ $secret: 'db' }, 20]) {
       const rollout = await rejectRolloutOf(candidate);
-      expect(rollout).toContain("rejected the change: See the instance's log.");
+      expect(rollout).toContain("rejected the change: menu: Validation failed. See the instance's log.");
       expect(rollout).not.toContain('hunter');
     }
   });

@@ -18,7 +18,7 @@ import { History } from '../../storage/consensus/history';
 import { maxOutcomeNameLength } from './counters.dto';
 import { createShortTextCheck, quotesSecret, toBoundedText } from './reason.rules';
 
-const withheldText = "See the instance's log. The reason is not shown here, because it may quote a secret.";
+export const withheldText = "See the instance's log. The reason is not shown here, because it may quote a secret.";
 const withheldName = '***';
 const maxCacheEntries = 1_000;
 const historyTimeoutMs = 1_000;

@@ -15,12 +15,13 @@ import { toReportedCounters } from '../../instances/counters.dto';
 import type { HealthReportDto } from './health-report.dto';
 import { HolderTracker } from '../conductor/holder-tracker';
 import { toPlainText } from '../../instances/reason.rules';
-import { ReportTexts } from '../../instances/report-texts';
+import { ReportTexts, withheldText } from '../../instances/report-texts';
 import { isStaleRolloutError } from '../conductor/rollout-conductor';
 import { findPart, qualifyName } from '../conductor/rollout-parts';
 import type { RolloutPart } from '../conductor/rollout-parts';
 import { maxNodeAgeMs } from '../conductor/rollout-survey';
 import type { HealthReport, InstanceName, Role } from '../rule/evidence.rules';
+import { summarizeRejection } from '../rule/rejections.rules';
 import { describeRejection } from '../rule/verdict.rules';
 
 /**
@@ -66,7 +67,7 @@ export class HealthReports {
     if (report.status !== 'rejected') return;
     const reason =
       consumerName === undefined ? await this.texts.sanitizeReason(dto.reason ?? '', grant) : withheldFromOwner;
-    await this.#haltOnce(rollout, qualifyName(consumerName, { app, instance }), reason);
+    await this.#haltOnce(rollout, qualifyName(consumerName, { app, instance }), withSummary(reason, dto, part.keys));
   }
 
   #requireUpToDateNode(attempt: number): void {
@@ -98,7 +99,7 @@ export class HealthReports {
       ...(dto.unreadKeys && keys.every((key) => dto.unreadKeys?.includes(key)) && { areAllUnread: true }),
       // After a halt, clients list every pending config.
       unreadKeys: dto.unreadKeys ? keys.filter((key) => dto.unreadKeys?.includes(key)) : undefined,
-      reason: status === 'rejected' ? sanitizeReason(dto.reason ?? '') : null,
+      reason: status === 'rejected' ? withSummary(sanitizeReason(dto.reason ?? ''), dto, keys) : null,
       at,
       healthySince: at - healthyMs,
       signals: dto.signals ?? undefined,
@@ -117,6 +118,12 @@ export class HealthReports {
       if (!isStaleRolloutError(error)) throw error;
     });
   }
+}
+
+/** Adds the config and the kind of failure to the text that replaces a withheld reason. */
+function withSummary(shown: string, { reason }: HealthReportDto, keys: readonly string[]): string {
+  const isWithheld = shown === withheldText || shown === withheldFromOwner;
+  return isWithheld ? `${summarizeRejection(reason ?? '', keys)} ${shown}` : shown;
 }
 
 /** Outcomes must stay apart, because a busy one would dilute the failures of a rare one. */

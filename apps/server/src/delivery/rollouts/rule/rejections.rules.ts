@@ -1,0 +1,22 @@
+// Summarizes a rejection whose text must not be shown. The summary has only the rollout's keys and the fixed sentences
+// below, so it cannot quote a value. Clients send no code for a rejection, but their reasons read `KEY: SENTENCE`.
+import { listNames } from '../../../common/problems/list-names';
+
+/** The first match counts. */
+const kinds: readonly (readonly [pattern: RegExp, summary: string])[] = [
+  [/^(A listener failed|The handler threw)/, 'A listener failed.'],
+  [/^Validation failed/, 'Validation failed.'],
+  [/^The parser /, 'The value could not be parsed.'],
+  [/^It was deleted/, 'It was deleted, and has no default.'],
+  [/^The service was not healthy/, 'The service did not become healthy.'],
+  [/ cannot take the change: /, 'A Spring bean could not bind the value.'],
+  [/: (failed with exit code|terminated because) /, 'The reload command failed.'],
+  [/ exited with code /, 'The service exited.'],
+];
+
+export function summarizeRejection(reason: string, keys: readonly string[]): string {
+  const key = keys.find((candidate) => reason.startsWith(`${candidate}: `));
+  const sentence = key === undefined ? reason : reason.slice(`${key}: `.length);
+  const [, summary = 'The value could not be applied.'] = kinds.find(([pattern]) => pattern.test(sentence)) ?? [];
+  return `${key ?? listNames(keys)}: ${summary}`;
+}
