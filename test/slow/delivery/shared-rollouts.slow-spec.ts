@@ -157,7 +157,9 @@ it("shows a consumer's viewers their own holders only, and the owner no text of 
   await inBilling.reject('private reason');
   const halted = await get(path, ownerViewer);
   expect(halted.reason).toContain(`${billing.name}:web/web-1 rejected`);
-  expect(halted.evidence).toMatchObject([{ app: 'web', consumer: billing.name, with: { all: 30 } }]);
+  expect(halted.evidence).toMatchObject([
+    { app: 'web', consumer: billing.name, signal: 'outcomes:job 1', with: { all: 30 } },
+  ]);
   expect(JSON.stringify(halted)).not.toContain('private');
 
   const lists = [

@@ -15,6 +15,7 @@ import { describeRecovery, hasRejectedOrCrashed, newWatch } from '../evidence/re
 import { noEvidence } from '../evidence/summary.rules';
 import type { EvidenceSummary, SummaryRow } from '../evidence/summary.rules';
 import type { Count } from '../../instances/counters.rules';
+import { showSignal } from '../rule/hidden-outcomes.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import type { EvidenceCountsDto, EvidenceDto } from './evidence.dto';
@@ -46,9 +47,10 @@ export class EvidenceReader {
   ): Promise<EvidenceFields> {
     const stored = await this.#findStored(rollout, deadline);
     const summary = stored ?? (await this.#askLeader(rollout));
-    const rows = summary.rows.filter(({ app }) => view.showsApp(app));
-    const recovery = summary.recovery && showRecovery(view, summary.recovery);
     const { apps, percent } = progressOf(rollout);
+    const visibleRows = summary.rows.filter(({ app }) => view.showsApp(app));
+    const rows = withShownSignals(visibleRows, apps);
+    const recovery = summary.recovery && showRecovery(view, summary.recovery);
     const progress = { apps: apps.filter(({ app }) => view.showsApp(app)), percent };
     const isHalted = rollout.state === 'halted';
     const wasHarmSeen = rows.some(isHarmed) || progress.apps.some(hasFailedHolder);
@@ -90,6 +92,14 @@ export class EvidenceReader {
     const current = state.of(rollouts).get(requestId);
     return current !== undefined && isInRecoveryWindow(state, current, now);
   }
+}
+
+function withShownSignals(rows: readonly SummaryRow[], apps: readonly AppProgress[]): readonly SummaryRow[] {
+  return rows.map((row) => {
+    const app = apps.find((it) => it.app === row.app);
+    const appSignals = rows.filter((it) => it.app === row.app).map(({ signal }) => signal);
+    return { ...row, signal: showSignal(row.signal, app, appSignals) };
+  });
 }
 
 /** Whether a holder rejected the change, crashed or went silent. */

@@ -1,4 +1,3 @@
-import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import type { ContextRequest } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
@@ -21,6 +20,7 @@ import { findPart, qualifyName } from '../conductor/rollout-parts';
 import type { RolloutPart } from '../conductor/rollout-parts';
 import { maxNodeAgeMs } from '../conductor/rollout-survey';
 import type { HealthReport, InstanceName, Role } from '../rule/evidence.rules';
+import { hideOutcomeName } from '../rule/hidden-outcomes.rules';
 import { summarizeRejection } from '../rule/rejections.rules';
 import { describeRejection } from '../rule/verdict.rules';
 
@@ -89,7 +89,7 @@ export class HealthReports {
       isConsumer ? withheldFromOwner : this.texts.sanitizeReasonImmediately(reason, projectId);
     const maskSecrets = (name: string): string => {
       const masked = this.texts.sanitizeOutcomeName(name, projectId);
-      return isConsumer ? toPseudonym(masked) : masked;
+      return isConsumer ? hideOutcomeName(masked) : masked;
     };
     const at = this.tracker.now;
     return {
@@ -125,9 +125,6 @@ function withSummary(shown: string, { reason }: HealthReportDto, keys: readonly 
   const isWithheld = shown === withheldText || shown === withheldFromOwner;
   return isWithheld ? `${summarizeRejection(reason ?? '', keys)} ${shown}` : shown;
 }
-
-/** Outcomes must stay apart, because a busy one would dilute the failures of a rare one. */
-const toPseudonym = (name: string): string => `#${hash('sha256', name, 'hex').slice(0, 6)}`;
 
 /** Returns undefined for a stale report. */
 function roleOfReport({ attempt, status }: HealthReportDto, rollout: Rollout): 'holder' | 'control' | undefined {

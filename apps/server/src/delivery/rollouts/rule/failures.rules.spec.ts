@@ -1,6 +1,7 @@
 // Plays steady traffic through the ledger and the verdict. The fleet simulator tests the same rule under noise.
 import type { Count, Counters } from '../../instances/counters.rules';
 import type { ObservedProcess } from './evidence.rules';
+import { hideOutcomeName } from './hidden-outcomes.rules';
 import { openLedger, stepLedger } from './ledger.rules';
 import type { Ledger } from './ledger.rules';
 import type { Progress } from './progress.rules';
@@ -160,6 +161,17 @@ describe('failing holders', () => {
     });
     expect(play([failing()], { signal: 'outcomes:mail' })).toMatchObject({
       reason: expect.stringMatching(/^shop: 200 of 200 "mail" outcomes failed .* --ignore outcomes\.$/),
+    });
+  });
+
+  it("halt with the number of a consumer's outcome, which stays the same", () => {
+    const [invoices, mails] = ['invoices', 'mails'].map((name) => `outcomes:${hideOutcomeName(name)}`) as [
+      string,
+      string,
+    ];
+    const apps = [{ app: 'shop', cut: 0, reportCut: null, picked: [], hiddenOutcomes: [invoices] }];
+    expect(play([failing()], { signal: mails, apps })).toMatchObject({
+      reason: expect.stringMatching(/ "job 2" outcomes failed /),
     });
   });
 

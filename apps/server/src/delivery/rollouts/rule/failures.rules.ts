@@ -13,6 +13,7 @@ import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules'
 import { describeScope, scaleToStage, wholeApp } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
+import { showSignal } from './hidden-outcomes.rules';
 import type { AppView } from './losses.rules';
 import { findIsolatedFailure } from './outlier.rules';
 import type { AppProgress, Progress } from './progress.rules';
@@ -71,7 +72,7 @@ export const judgeFailedWork = (view: AppView, scorecards: readonly SuspiciousSc
     return {
       // Holders that are idle or recovering still have a debt, but must not cause a halt.
       isConclusive: isWaitOver && episode.isWorsening,
-      text: `${describeScope(app, group)}: ${describeCounts(signal, { ...episode, before })}.`,
+      text: `${describeScope(app, group)}: ${describeCounts(showSignal(signal, view.app), { ...episode, before })}.`,
       advice: kind === 'responses' ? undefined : `If that is intended, repeat the change with --ignore ${kind}.`,
       haltsAt,
     };

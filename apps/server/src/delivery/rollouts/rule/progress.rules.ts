@@ -61,6 +61,8 @@ export interface AppProgress {
   readonly earlierShares?: BySignal<number>;
   /** The good events per second of one process before the change. */
   readonly earlierRates?: BySignal<number>;
+  /** The signals of a consumer's outcomes, in the order in which users see them numbered. */
+  readonly hiddenOutcomes?: readonly string[] | undefined;
   readonly failingSince?: BySignal<number>;
   /** The group to which each time in `failingSince` belongs. Empty for the whole app. */
   readonly failingGroups?: BySignal<string>;

@@ -18,6 +18,7 @@ import { hasDropped, hasReadChange, instancesOf, isCurrentHolder, isHealthy, isL
 import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
 import { judgeExits } from './exits.rules';
 import { isSuspicious, judgeFailedWork, summarizeFailures } from './failures.rules';
+import { listHiddenOutcomes } from './hidden-outcomes.rules';
 import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
 import { findLosses, judgeLosses } from './losses.rules';
 import type { AppView, Loss } from './losses.rules';
@@ -130,7 +131,8 @@ function summarizeCounts(view: AppView): Partial<AppProgress> {
   const storedBaseline: AppBaseline = view.app;
   const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
   // These let a finished rollout name the signals that had too little data.
-  return { earlierShares, earlierRates, ...findMeasured(view) };
+  const measured = findMeasured(view);
+  return { earlierShares, earlierRates, ...measured, hiddenOutcomes: listHiddenOutcomes(view.app, view.processes) };
 }
 
 /** Returns the app's next state for the log. The fields are independent, and `AppProgress` describes each of them. */
