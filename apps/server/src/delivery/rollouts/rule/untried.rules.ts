@@ -1,4 +1,5 @@
 // Names what a finished rollout has not shown to be safe. The API and webhooks both return these sentences.
+import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { findConsumerOf } from '../../instances/consumers.rules';
@@ -22,7 +23,7 @@ const appCodes = [
   'no-baseline',
 ] as const;
 
-export const untriedCodes = [...appCodes, 'absent-consumers'] as const;
+export const untriedCodes = [...appCodes, 'idle-consumers', 'absent-consumers'] as const;
 
 export interface Untried {
   readonly code: (typeof untriedCodes)[number];
@@ -79,7 +80,23 @@ const kinds: Record<
 export const describeUntried = (
   apps: readonly AppProgress[],
   consumers: readonly Consumer[] = [],
-): readonly Untried[] => [...describeApps(apps), ...describeAbsentConsumers(apps, consumers)];
+): readonly Untried[] => [
+  ...describeApps(apps),
+  ...describeIdleConsumers(apps, consumers),
+  ...describeAbsentConsumers(apps, consumers),
+];
+
+/** The work of one app passes a stage, even with `requireWork`, and says nothing about the other consumers. */
+function describeIdleConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
+  const appsByConsumer = groupBy(apps, ({ app }) => findConsumerOf(consumers, app));
+  const idle = [...appsByConsumer].flatMap(([consumer, own]) =>
+    consumer && !own.some(({ isRead, hasWorked }) => isRead && hasWorked) ? { name: consumer.name, apps: own } : [],
+  );
+  if (idle.length === 0) return [];
+  const names = listNames(idle.map(({ name }) => name));
+  const message = `No app of these consumers completed ${minWorkCount} requests or jobs with the change: ${names}.`;
+  return [{ code: 'idle-consumers', apps: idle.flatMap((consumer) => consumer.apps.map(({ app }) => app)), message }];
+}
 
 function describeAbsentConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
   const present = new Set(apps.map(({ app }) => findConsumerOf(consumers, app)));

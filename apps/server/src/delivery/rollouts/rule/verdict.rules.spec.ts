@@ -1,6 +1,6 @@
 // The fleet simulator (test/sim/fleet) tests the thresholds. These are the cases and messages that it does not show.
 import type { CheckResult } from './check-results.rules';
-import { rolesOf } from './cuts.rules';
+import { newApp, rolesOf } from './cuts.rules';
 import { mergeObserved } from './evidence.rules';
 import type { Evidence, HealthReport, ObservedProcess, Role, StageTurns } from './evidence.rules';
 import { splitByEnd } from './pools.rules';
@@ -328,6 +328,26 @@ describe('a holder that read the config at startup', () => {
     ]);
     expect(verdictAt(700, aRollout('a', { requireWork: true }), processes).outcome).toMatchObject({ cause: 'restart' });
   });
+});
+
+it('names the consumers that did no work with a shared config, apart from those that took no part', () => {
+  const consumers = ['busy', 'idle', 'unread', 'absent'].map((name) => ({ projectId: name, name, keys: ['web'] }));
+  const anApp = (app: string, hasWorked: boolean, isRead = true): AppProgress => ({
+    ...newApp(app),
+    hasWorked,
+    isRead,
+  });
+  const apps = [
+    anApp('own', false),
+    anApp('busy:web', true),
+    anApp('busy:cron', false),
+    anApp('idle:web', false),
+    anApp('unread:web', true, false),
+  ];
+  expect(describeUntried(apps, consumers).slice(-2)).toMatchObject([
+    { code: 'idle-consumers', apps: ['idle:web', 'unread:web'], message: expect.stringMatching(/: idle, unread\.$/) },
+    { code: 'absent-consumers', message: expect.stringMatching(/: absent\.$/) },
+  ]);
 });
 
 describe('controls', () => {
