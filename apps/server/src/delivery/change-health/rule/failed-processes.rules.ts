@@ -5,7 +5,7 @@ import type { Finding } from '../../rollouts/rule/comparison.rules';
 import { heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../rollouts/rule/evidence.rules';
 import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
 import { judgeExits } from '../../rollouts/rule/exits.rules';
-import { earlyMs, findLosses, judgeLosses, replacementMs } from '../../rollouts/rule/losses.rules';
+import { earlyMs, findLosses, judgeLosses, mayBeSigterm, replacementMs } from '../../rollouts/rule/losses.rules';
 import type { AppView, Loss } from '../../rollouts/rule/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { ReportedFailure, WatchedProcess } from './evidence.rules';
@@ -59,14 +59,13 @@ function toSymptom(
   view: AppView,
 ): Omit<Symptom, 'isConclusive'> {
   const clients = new Set(ended.map(({ client }) => client));
-  const endTimes = context.processes
-    .filter(({ client }) => clients.has(client))
-    .map((process) => workedUntil(process, context.window));
+  const processes = context.processes.filter(({ client }) => clients.has(client));
+  const onsetAt = Math.min(...processes.map((process) => workedUntil(process, context.window)));
   const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
   const after = { all: instancesOf([...ended, ...live]).length, bad: instancesOf(ended).length };
   const restarts = ended.some(({ group }) => group === restartedGroup) ? context.restarts : [];
   const changes = withRestartChanges(withUnreportedChanges(context), restarts);
-  return { failure: { signal, onsetAt: Math.min(...endTimes), after }, changes };
+  return { failure: { signal, onsetAt, after, mayBeSigterm: processes.some(mayBeSigterm) || undefined }, changes };
 }
 
 const isLossOf = ({ instance, at }: Loss, process: ObservedProcess): boolean =>

@@ -38,7 +38,7 @@ export function describeFailure(app: string, failure: Failure, suspect: number |
   return `${scope} is worse after the restart that first used this change: ${describeEvidence(failure, 'since then')}.`;
 }
 
-export const adviseOn = ({ signal }: Failure): string => (signal === 'losses' ? ` ${goodbyeAdvice}` : '');
+export const adviseOn = ({ mayBeSigterm }: Failure): string => (mayBeSigterm ? ` ${goodbyeAdvice}` : '');
 
 export const describeLessLikely = (app: string): string =>
   `${app} worked well after this change, and began to fail right after a later one. This change is a less likely cause.`;

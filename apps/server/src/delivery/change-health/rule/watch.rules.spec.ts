@@ -1,4 +1,5 @@
 import { WatchedProject } from '../../../../../../test/support/change-health/watched-project';
+import type { ScriptedProcess } from '../../../../../../test/support/change-health/watched-project';
 import { maxNotedChanges } from './noted-changes';
 import { closeWindow, failingAppsOf, openSuspectsOf, workingAppsOf } from './window.rules';
 
@@ -185,6 +186,16 @@ describe('failed work', () => {
     for (const process of project.processes) process.isIdle = false;
     project.run(60);
     expect(project.healthOf(bad)).toMatchObject({ suspects: [bad], lessLikely: [harmless] });
+  });
+
+  it.each<[string, Partial<ScriptedProcess>]>([
+    ['a JVM', { handlesSigterm: true }],
+    ['an agent that said goodbye', { hasLeft: true, failures: [{ key: 'limits', kind: 'crash', at: Infinity }] }],
+  ])('gives no advice about SIGTERM for the crash of %s', (_name, fields) => {
+    const index = publishWithErrors(0, 2);
+    project.endAll(fields);
+    project.run(60);
+    expect(project.healthOf(index)?.message).toMatch(/crashed or went silent after the change\.$/);
   });
 
   it('tells the change that ended a failure from a wrong fix', () => {

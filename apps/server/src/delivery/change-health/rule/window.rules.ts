@@ -69,6 +69,8 @@ export interface Failure {
   readonly group?: string | undefined;
   /** The config of a reported failure. */
   readonly key?: string | undefined;
+  /** Set if the lost processes may have been stopped by SIGTERM. */
+  readonly mayBeSigterm?: true | undefined;
   readonly onsetAt: number;
   /** The indexes of up to ten changes, the most likely first. Empty if no change explains the failure. */
   readonly suspects: readonly number[];

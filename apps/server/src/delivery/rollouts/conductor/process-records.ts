@@ -20,6 +20,7 @@ export function toProcess(process: KnownProcess, now: number): Process {
     group: follower?.group ?? '',
     pool: follower?.pool,
     takesTurns: follower?.takesTurns || undefined,
+    handlesSigterm: follower?.handlesSigterm,
     startedAt,
     lastSeenAt: isConnected ? now : lastSeenAt,
     isConnected,

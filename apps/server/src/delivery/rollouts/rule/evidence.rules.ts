@@ -43,6 +43,8 @@ export interface Process extends InstanceName {
   readonly pool?: string | undefined;
   /** Set if it restarts its instance's service in turns. See turns.rules.ts. */
   readonly takesTurns?: true | undefined;
+  /** True for the agent and the JVM, which SIGTERM does not simply kill. */
+  readonly handlesSigterm?: boolean | undefined;
   readonly startedAt: number;
   readonly lastSeenAt: number;
   readonly isConnected: boolean;
@@ -124,6 +126,7 @@ export function mergeProcess<View extends Process>(a: View, b: View): View {
     group: a.group || b.group,
     pool: a.pool ?? b.pool,
     takesTurns: a.takesTurns ?? b.takesTurns,
+    handlesSigterm: a.handlesSigterm ?? b.handlesSigterm,
     startedAt: Math.min(a.startedAt, b.startedAt),
     hasLeft: a.hasLeft || b.hasLeft,
   };

@@ -86,6 +86,7 @@ function updateEntry(
     pickedAt,
     lostAt: isBack ? undefined : lostAt,
     isReplaced: (!isBack && (entry.isReplaced || loss?.isReplaced)) || undefined,
+    mayBeSigterm: (!isBack && (entry.mayBeSigterm || loss?.mayBeSigterm)) || undefined,
     leftAt: processes.every(({ hasLeft }) => hasLeft) ? leftAt : undefined,
     hasRejected: processes.some((process) => reportOf(process)?.status === 'rejected') || undefined,
   };

@@ -5,7 +5,7 @@ import { listNames } from '../../../common/problems/list-names';
 import { describeScope, excessOf, groupsOf, scaleToStage, youthMs } from './comparison.rules';
 import type { Finding } from './comparison.rules';
 import { hasDropped, heardAtOf, instancesOf, isLive, isSilent, reports } from './evidence.rules';
-import type { ObservedProcess, StageTurns } from './evidence.rules';
+import type { ObservedProcess, Process, StageTurns } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 
 export interface Loss {
@@ -16,6 +16,7 @@ export interface Loss {
   readonly isReplaced: boolean;
   /** False if it looks like a redeployment, a scale-in or a reclaimed machine, or if another rollout explains it. */
   readonly counts: boolean;
+  readonly mayBeSigterm: boolean;
 }
 
 /** One app at one point in time. */
@@ -48,6 +49,10 @@ const maxExcess = 2.5;
 export const goodbyeAdvice =
   'A plain process must turn SIGTERM into an ordinary exit, or stopping it counts as a crash.';
 
+/** The advice does not apply to a process that hangs, or that handles the signal. */
+export const mayBeSigterm = ({ isConnected, hasLeft, handlesSigterm }: Process): boolean =>
+  !isConnected && !hasLeft && !handlesSigterm;
+
 /** Returns the losses of holders and controls, oldest first. */
 export function findLosses({ rollout, app, processes, now }: AppView): readonly Loss[] {
   const newcomers = processes.filter(({ startedAt }) => startedAt > rollout.startedAt);
@@ -70,7 +75,8 @@ export function findLosses({ rollout, app, processes, now }: AppView): readonly 
     const isExcused = process.triesOtherChange && !app.isRead;
     const wasLostAsControl = report?.role === 'control' && report.status !== 'dropped' && at - report.at > overdueMs;
     const isHolder = role === 'holder' && !wasLostAsControl;
-    return { instance, group, at, isHolder, isReplaced, counts: (isRepeated || isSudden || isPermanent) && !isExcused };
+    const counts = (isRepeated || isSudden || isPermanent) && !isExcused;
+    return { instance, group, at, isHolder, isReplaced, counts, mayBeSigterm: mayBeSigterm(process) };
   });
 }
 
@@ -142,11 +148,10 @@ export function judgeLosses(view: AppView, losses: readonly Loss[]): readonly Fi
     const controlCount = members.filter(({ role }) => role === 'control').length;
     const comparison = controlCount > 0 ? `, ${others} of ${Math.max(others, controlCount)} without` : '';
     const evidence = `${lost.length} of ${holders.length} processes crashed or went silent with the change${comparison}`;
-    const hasEndedWithoutGoodbye = holders.some(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
     return {
       isConclusive,
       text: `${describeScope(app.app, group)}: ${evidence}: ${listNames(instancesOf(lost))}.`,
-      advice: hasEndedWithoutGoodbye ? goodbyeAdvice : undefined,
+      advice: lost.some((loss) => loss.mayBeSigterm) ? goodbyeAdvice : undefined,
     };
   });
 }

@@ -10,6 +10,8 @@ export interface PickedInstance {
   /** When it first crashed or went silent. */
   readonly lostAt?: number | undefined;
   readonly isReplaced?: true | undefined;
+  /** Set if the loss may have been an ordinary stop by SIGTERM. */
+  readonly mayBeSigterm?: true | undefined;
   /** When it shut down cleanly. It stays picked for a while, because it may return under the same name. */
   readonly leftAt?: number | undefined;
   readonly hasRejected?: true | undefined;

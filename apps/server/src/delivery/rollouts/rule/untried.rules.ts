@@ -110,7 +110,8 @@ const describeApps = (apps: readonly AppProgress[]): readonly Untried[] =>
     const [label, namesIn] = kinds[code];
     const affected = apps.filter((app) => namesIn(app).length > 0);
     if (affected.length === 0) return [];
-    const message = `${label}: ${listNames(affected.flatMap(namesIn))}.${code === 'lost' ? ` ${goodbyeAdvice}` : ''}`;
+    const needsAdvice = code === 'lost' && affected.some(({ picked }) => picked.some((it) => it.mayBeSigterm));
+    const message = `${label}: ${listNames(affected.flatMap(namesIn))}.${needsAdvice ? ` ${goodbyeAdvice}` : ''}`;
     return { code, apps: affected.map(({ app }) => app), message };
   });
 

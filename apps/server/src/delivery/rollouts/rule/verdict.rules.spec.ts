@@ -89,7 +89,7 @@ describe('a stage passes', () => {
     const { outcome, apps } = verdictAt(601, rollout, [...all('abcdefghi', 601), ...all('j', 1)]);
     expect([outcome.kind, describeUntried(apps)[0]?.message]).toEqual([
       'pass',
-      expect.stringMatching(/^Crashed or went silent with the change: shop\/j\. .*SIGTERM/),
+      expect.stringMatching(/^Crashed or went silent with the change: shop\/j\.$/),
     ]);
     expect(outcomeAt(601, rollout, [...all('abcdefghi', 601), ...all('j', 590)])).toMatch(/^wait 1 of 10/);
     expect(outcomeAt(31, rollout, [...all('abcdefgh', 31), ...all('ij', 1)])).toMatch(
@@ -138,6 +138,16 @@ describe('a loss', () => {
   it('counts for an instance that no node knows, or that has one hung process', () => {
     expect(outcomeAt(30, aRollout('a'), [])).toMatch(/^halt .*SIGTERM/);
     expect(outcomeAt(50, aRollout('a'), [alive('a', -5, 10), alive('a', -6, 49)])).toMatch(/^halt/);
+  });
+
+  it.each([
+    [true, undefined],
+    [false, true],
+  ])('gets advice about SIGTERM (%s) unless the process handles that signal', (hasAdvice, handlesSigterm) => {
+    const processes = [{ ...dead('a', -5, 1), handlesSigterm }];
+    const { apps } = verdictAt(40, aRollout('a'), processes);
+    const messages = [outcomeAt(40, aRollout('a'), processes), describeUntried(apps)[0]?.message ?? ''];
+    expect(messages.map((message) => message.includes('SIGTERM'))).toEqual([hasAdvice, hasAdvice]);
   });
 
   it('is forgotten when the same process reports again', () => {
