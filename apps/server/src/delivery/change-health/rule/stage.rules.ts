@@ -48,8 +48,10 @@ export function withRestartChanges(
     [firstAt, lastAt].map((at): NotedChange => ({ ...change, at, isRestart: true })),
   );
   const isRestartChange = ({ index }: NotedChange): boolean => restarts.some(({ change }) => change.index === index);
+  // A turn names only the newest change of each config.
+  const complete = restarts.filter(({ isInTurns }) => !isInTurns);
   const precedesRestart = ({ at, keys }: NotedChange): boolean =>
-    keys.every((key) => restarts.some((restart) => at < restart.at && restart.change.keys.includes(key)));
+    keys.every((key) => complete.some((restart) => at < restart.at && restart.change.keys.includes(key)));
   const published = changes.filter((change) => isRestartChange(change) || !precedesRestart(change));
   return [...published, ...dated].sort((a, b) => a.at - b.at || a.index - b.index);
 }
