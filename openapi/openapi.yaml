@@ -14254,6 +14254,7 @@ components:
           type: string
           enum:
             - shared-name
+            - no-request-metric
             - expiry-due
             - schedule-due
           example: shared-name
@@ -14650,6 +14651,7 @@ components:
             - stopped-working
             - failing-before
             - no-baseline
+            - idle-consumers
             - absent-consumers
           example: unread
         apps:

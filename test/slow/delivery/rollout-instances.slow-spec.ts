@@ -331,6 +331,21 @@ describeUnless(withoutProc, 'the agent', () => {
     expect(result).toMatchObject({ code: 1, err: expect.stringContaining('The change added menu#/extra. Restart') });
   });
 
+  it('whose --metrics page has no request metric is named in the preview and the result', async () => {
+    service = createServer((_, response) => response.end('queue_length 1')).listen(0, '127.0.0.1');
+    await once(service, 'listening');
+    await start('--metrics', `http://127.0.0.1:${(service.address() as AddressInfo).port}/metrics`);
+    const path = `/v1/projects/${suite.shop.id}/rollout-previews`;
+    const preview = async () => (await suite.world.asAdmin('post', path).send({ keys: ['menu'] })).body.warnings[0];
+    expect(await eventually(preview)).toMatchObject({ code: 'no-request-metric' });
+
+    const { code, err } = await shell.cg('set', 'menu#/discount', '20', '--stages', '100%/1s');
+
+    expect(code).toBe(0);
+    expect(err).toMatch(/has no request metric[^]*Published untested.*has no request metric/);
+    expect(err).not.toContain('needs `cg agent --metrics`');
+  });
+
   it('takes no part without a child, --health or --metrics', async () => {
     await start();
     const response = await suite.rollouts.start(await suite.menu.open(discount(20), oneSecond));

@@ -9,6 +9,7 @@ import type { Nodes } from '../http/nodes';
 import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { Settings } from '../options/options';
 import type { PlainRequest } from '../http/outgoing-request';
+import type { SignalSource } from '../signals/signal-source';
 import { toReportText } from '../common/report-text';
 
 /** A random delay batches changes that are close together, and keeps a project's clients from all reporting at once. */
@@ -31,7 +32,11 @@ export class AppliedReports {
     private readonly requests: NodeRequests,
     private readonly nodes: Nodes,
     private readonly apiKey: ApiKey,
-    private readonly runtime: { readonly clock: Clock; readonly random: () => number },
+    private readonly runtime: {
+      readonly clock: Clock;
+      readonly random: () => number;
+      readonly signalSource?: SignalSource | undefined;
+    },
     private readonly applied: AppliedIndex,
     private readonly failures: Failures,
     private readonly restarts: PendingRestarts,
@@ -39,6 +44,7 @@ export class AppliedReports {
     failures.onChange(() => {
       if (this.#sendsFailures) this.scheduleReport();
     });
+    runtime.signalSource?.page?.onChange(() => this.scheduleReport());
   }
 
   /** The headers to send with the watch request. */
@@ -51,7 +57,13 @@ export class AppliedReports {
       ...(group !== null && { 'X-Config-Group': encodeURIComponent(group) }),
       // Without this header, a node assumes that everything the client has received is applied.
       ...(this.applied.isManual && { 'X-Config-Applied': String(this.applied.value) }),
+      ...this.#metricsHeaders,
     };
+  }
+
+  /** This is a header, because older nodes reject a report with an unknown field. */
+  get #metricsHeaders(): Readonly<Record<string, string>> {
+    return this.runtime.signalSource?.page?.isUnusable ? { 'X-Config-Metrics': 'unusable' } : {};
   }
 
   /** Call this when a new stream shows that its node accepts failures. That node does not know the current ones. */
@@ -152,6 +164,6 @@ export class AppliedReports {
       ...this.restarts.forAppliedReport(),
       ...extraFields,
     };
-    return { method: 'POST', path: '/v1/watch/applied', body: JSON.stringify(report) };
+    return { method: 'POST', path: '/v1/watch/applied', headers: this.#metricsHeaders, body: JSON.stringify(report) };
   }
 }

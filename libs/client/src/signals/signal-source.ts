@@ -26,6 +26,12 @@ export interface SignalTotals {
   readonly outcomes?: Readonly<Record<string, Count>>;
 }
 
+export interface MetricsPage {
+  /** Whether the page has no request metric that the agent can use. */
+  readonly isUnusable: boolean;
+  onChange(listener: () => void): void;
+}
+
 /** Measures a service: this process, or the one behind an agent. */
 export interface SignalSource {
   /**
@@ -33,6 +39,8 @@ export interface SignalSource {
    * appear at any time, and may be absent for a while.
    */
   read(): SignalTotals;
+  /** Set by an agent, which measures its service through a Prometheus page. */
+  readonly page?: MetricsPage;
 }
 
 export const maxOutcomes = 10;

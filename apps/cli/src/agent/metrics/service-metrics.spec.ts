@@ -87,10 +87,12 @@ describe('the metrics of a service', () => {
     'suggests --outcome for the recorded page %s, once the service has had time to start',
     async (name) => {
       await scrape(recorded(name));
-      expect(lines).toEqual([]);
+      expect([lines, metrics.page.isUnusable]).toEqual([[], true]);
       now += 60_000;
       expect(await scrape(recorded(name), recorded(name))).toEqual({});
       expect(lines).toEqual([expect.stringMatching(/not measured.*no known request metrics.*--outcome/)]);
+      await scrape(requests(1));
+      expect(metrics.page.isUnusable).toBe(false);
     },
   );
 

@@ -8,6 +8,7 @@ import { CounterResets } from './counter-resets';
 import { downloadPage, PageError } from './download-page';
 import { type Family, knownFamilies, outcomeFamily } from './families';
 import { maxProbeRoutes, PageSummary } from './page-summary';
+import { PageStatus } from './page-status';
 import type { AgentPaths } from './routes';
 import { RunningTotals } from './running-totals';
 import { emptyTally, increaseOf } from './tally';
@@ -42,6 +43,7 @@ interface Reading {
  * responses.
  */
 export class ServiceMetrics implements SignalSource {
+  readonly page = new PageStatus();
   readonly #families: readonly Family[];
   readonly #paths: AgentPaths;
   readonly #totals = new RunningTotals();
@@ -110,6 +112,7 @@ export class ServiceMetrics implements SignalSource {
 
     this.log.warnIfNew('metrics', problems);
     this.#isMeasured = true;
+    this.page.update({ isUnusable: false });
     this.#problemSince = undefined;
     // A service may fail requests while it starts, so that period is skipped: comparing a reading with itself adds
     // zero. If the service never comes up, the agent's --health check rejects the change instead.
@@ -162,6 +165,8 @@ export class ServiceMetrics implements SignalSource {
   }
 
   #markUnmeasuredAfterGrace(problem: string): void {
+    // A rollout can end within the grace, so a page that has never been usable is reported immediately.
+    if (!this.#isMeasured) this.page.update({ isUnusable: true });
     this.#problemSince ??= performance.now();
     if (performance.now() - this.#problemSince >= missingPageGraceMs) this.#markUnmeasured(problem);
   }
@@ -169,6 +174,7 @@ export class ServiceMetrics implements SignalSource {
   /** This lasts until the next usable page. The message omits the URL, which may contain a password. */
   #markUnmeasured(problem: string): void {
     this.#isMeasured = false;
+    this.page.update({ isUnusable: true });
     this.log.warnIfNew('metrics', [`--metrics: the service is not measured. ${problem}`]);
   }
 }

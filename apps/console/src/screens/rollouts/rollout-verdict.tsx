@@ -173,8 +173,8 @@ function Finished({ rollout }: VerdictProps) {
       )}
       {untried.length > 0 && (
         <ul aria-label="Not tried">
-          {untried.map(({ code, message }) => (
-            <li key={code}>
+          {untried.map(({ message }) => (
+            <li key={message}>
               <UserText>{rewordForConsole(message, rollout)}</UserText>
             </li>
           ))}

@@ -7,7 +7,7 @@ import { ApiKeys } from '../../access/projects/api-keys';
 import { lastVersionOf } from '../../changes/changesets/changeset.rules';
 import { ReadAdmission } from '../read/read-admission';
 import { toCounters } from './counters.dto';
-import { sdkOf } from './instance';
+import { hasUnusableMetrics, sdkOf } from './instance';
 import type { ValueFailure } from './instance';
 import type { AppliedDto } from './instances.dto';
 import { InstancesService } from './instances.service';
@@ -53,6 +53,7 @@ export class AppliedReportsService {
       ...(failures.length > 0 && { failures }),
       ...(unreadKeys.length > 0 && { unreadKeys, uptimeMs: dto.uptimeMs }),
       ...(baseline && { baseline }),
+      ...(hasUnusableMetrics(request.headers) && { hasUnusableMetrics: true }),
     };
     await this.instances.report({ ...report, patterns: permitted?.patterns }, sdkOf(request.headers), grant);
   }

@@ -66,6 +66,9 @@ export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string =
 
 export const takesTurnsOf = (headers: IncomingHttpHeaders): boolean => headers['x-config-turns'] === '1';
 
+/** An agent sends this header with its stream and its applied reports while its `--metrics` page is of no use. */
+export const hasUnusableMetrics = (headers: IncomingHttpHeaders): boolean => headers['x-config-metrics'] === 'unusable';
+
 /**
  * Parses the identity from a stream's request headers. Returns undefined if it is missing, or if a report could not
  * repeat it, because a process that cannot say goodbye would look crashed.

@@ -41,6 +41,7 @@ export interface AppliedReport extends InstanceIdentity {
   readonly unreadKeys?: readonly string[];
   readonly uptimeMs?: number | undefined;
   readonly baseline?: Counters;
+  readonly hasUnusableMetrics?: boolean;
   /** Set if the instance's API key is limited to some configs. */
   readonly patterns?: readonly string[] | undefined;
 }

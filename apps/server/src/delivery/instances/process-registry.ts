@@ -8,7 +8,7 @@ import type { WatchStream } from '../read/watch/watch-stream';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { Watchers } from '../read/watch/watchers';
 import type { Counters } from './counters.rules';
-import { identityKeyOf, identityOf, parseName, sdkOf, takesTurnsOf } from './instance';
+import { hasUnusableMetrics, identityKeyOf, identityOf, parseName, sdkOf, takesTurnsOf } from './instance';
 import type { InstanceIdentity, ValueFailure } from './instance';
 import { InstancesService } from './instances.service';
 import type { AppliedReport } from './instances.service';
@@ -50,6 +50,8 @@ interface ProcessEntry extends InstanceIdentity {
   /** Its pending configs and its work, as of its latest applied report. */
   unreadKeys?: readonly string[] | undefined;
   baseline?: Counters | undefined;
+  /** Whether it is an agent whose `--metrics` page has no usable request metric. */
+  hasUnusableMetrics?: boolean | undefined;
 }
 
 /** The registry updates a process in place, so a feature can keep a reference and attach its own data to it. */
@@ -161,6 +163,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     };
     const process = this.#findOrCreate(projectId, identity);
     process.follower = follower;
+    process.hasUnusableMetrics = hasUnusableMetrics(headers);
     this.#update(projectId, process, 'streaming');
     const closeListeners = this.#listeners.map((listener) => listener(follower, stream, process));
     return () => {
@@ -183,6 +186,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     process.startedAt = Math.min(process.startedAt, now - (report.uptimeMs ?? 0));
     process.unreadKeys = report.unreadKeys;
     process.baseline = report.baseline;
+    process.hasUnusableMetrics = report.hasUnusableMetrics;
     if (!report.isLeaving) return;
     process.goodbye = { permitted: report.patterns ? new PermittedConfigs(report.patterns) : null };
     this.#update(report.projectId, process, process.presence);

@@ -128,7 +128,7 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   });
   if (!before && periods.length === 0)
     return tooLittleWork(
-      `${app} has reported no requests or jobs. Counting starts 30 s after a process does, and an agent needs --metrics.`,
+      `${app} has reported no requests or jobs. Counting starts 30 s after a process does, and an agent needs a --metrics page with a request metric.`,
     );
   if (count < minSampleSize)
     return tooLittleWork(`${app} has handled too few requests or jobs to tell. Refusals do not count.`);

@@ -21,6 +21,7 @@ export function toProcess(process: KnownProcess, now: number): Process {
     pool: follower?.pool,
     takesTurns: follower?.takesTurns || undefined,
     handlesSigterm: follower?.handlesSigterm,
+    hasUnusableMetrics: process.hasUnusableMetrics,
     startedAt,
     lastSeenAt: isConnected ? now : lastSeenAt,
     isConnected,

@@ -1,6 +1,6 @@
 // States in one sentence what is known about each app of a rollout.
 import { listNames } from '../../../common/problems/list-names';
-import { minCounts } from '../rule/coverage.rules';
+import { describeUnusableMetrics, minCounts } from '../rule/coverage.rules';
 import { instancesOf } from '../rule/evidence.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { describeRestartingHolders } from '../rule/restarts.rules';
@@ -82,7 +82,8 @@ function explainMissingEvidence(app: AppProgress): Conclusion | undefined {
   if (pendingHolders) return { code: 'unread', message: `Waiting for a restart: ${listNames(pendingHolders)}.` };
   if (!isRead)
     return { code: 'unread', message: 'No instance has read the change, so its work says nothing about it.' };
-  if (!sendsCounts) return { code: 'not-measured', message: notMeasured };
+  if (!sendsCounts)
+    return { code: 'not-measured', message: app.hasUnusableMetrics ? describeUnusableMetrics([app.app]) : notMeasured };
   return undefined;
 }
 

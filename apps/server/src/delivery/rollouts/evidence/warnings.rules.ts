@@ -1,10 +1,11 @@
 // Finds the reasons why a rollout that can start would protect less than its stages suggest.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
+import { describeUnusableMetrics } from '../rule/coverage.rules';
 import { instancesOf } from '../rule/evidence.rules';
 import type { Process } from '../rule/evidence.rules';
 
-export const warningCodes = ['shared-name', 'expiry-due', 'schedule-due'] as const;
+export const warningCodes = ['shared-name', 'no-request-metric', 'expiry-due', 'schedule-due'] as const;
 
 export interface RolloutWarning {
   readonly code: (typeof warningCodes)[number];
@@ -14,7 +15,7 @@ export interface RolloutWarning {
   readonly message: string;
 }
 
-type NamedProcess = Pick<Process, 'app' | 'instance' | 'pool'>;
+type NamedProcess = Pick<Process, 'app' | 'instance' | 'pool' | 'hasUnusableMetrics'>;
 
 /** The workers of a pool share their supervisor's name by design, so they count as one. */
 function countServers(processes: readonly NamedProcess[]): number {
@@ -23,7 +24,18 @@ function countServers(processes: readonly NamedProcess[]): number {
 }
 
 /** Takes one entry for each connected process. */
-export function findWarnings(processes: readonly NamedProcess[]): readonly RolloutWarning[] {
+export const findWarnings = (processes: readonly NamedProcess[]): readonly RolloutWarning[] => [
+  ...findSharedNames(processes),
+  ...findUnusableMetrics(processes),
+];
+
+function findUnusableMetrics(processes: readonly NamedProcess[]): readonly RolloutWarning[] {
+  const agents = processes.filter(({ hasUnusableMetrics }) => hasUnusableMetrics);
+  const apps = [...new Set(agents.map(({ app }) => app))].sort();
+  return apps.length > 0 ? [{ code: 'no-request-metric', apps, message: describeUnusableMetrics(apps) }] : [];
+}
+
+function findSharedNames(processes: readonly NamedProcess[]): readonly RolloutWarning[] {
   const apps = [...groupBy(processes, ({ app }) => app)]
     .filter(([, own]) => countServers(own) > 1 && instancesOf(own).length === 1)
     .map(([app]) => app)

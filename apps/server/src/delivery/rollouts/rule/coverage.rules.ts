@@ -1,5 +1,6 @@
 // Finds out what a rollout could and could not measure in an app. A finished rollout lists the gaps as caveats.
 // It reads scorecards, each of which has the running statistics of one signal in the app or in one of its groups.
+import { listNames } from '../../../common/problems/list-names';
 import type { Scorecard } from './scorecard.rules';
 import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
 import type { AppBaseline } from './baseline.rules';
@@ -20,8 +21,15 @@ export const minWorkCount = 20;
 /** If this share failed before the rollout, the rule tolerates so many failures that passing shows little. */
 const failingShare = 0.5;
 
+export const describeUnusableMetrics = (apps: readonly string[]): string =>
+  `The --metrics page of ${listNames(apps)} has no request metric that the agent can use, so it counts no failed requests. ` +
+  "Check the URL and the agent's log, or name a counter with --outcome.";
+
 /** A signal is measured once the holders have counted `minCounts` events with the change. It then stays measured. */
-export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasWorked'> {
+export function findMeasured({
+  app,
+  processes,
+}: AppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked'> {
   const holders = processes.filter((process) => reportOf(process)?.role === 'holder');
   // `since` has the counters since the process became a holder.
   const countersWithChange = holders
@@ -34,6 +42,8 @@ export function findMeasured({ app, processes }: AppView): Pick<AppProgress, 'me
     // This is false if holders report without counters, as an agent without --metrics does.
     // The last result stays while no holder reports.
     sendsCounts: holders.length === 0 ? app.sendsCounts : holders.some((holder) => countersOf(reportOf(holder))),
+    hasUnusableMetrics:
+      holders.length === 0 ? app.hasUnusableMetrics : holders.some((holder) => holder.hasUnusableMetrics) || undefined,
     hasWorked: app.hasWorked === true || countSuccesses(countersWithChange) >= minWorkCount,
   };
 }

@@ -45,6 +45,8 @@ export interface Process extends InstanceName {
   readonly takesTurns?: true | undefined;
   /** True for the agent and the JVM, which SIGTERM does not simply kill. */
   readonly handlesSigterm?: boolean | undefined;
+  /** True for an agent whose `--metrics` page has no usable request metric. */
+  readonly hasUnusableMetrics?: boolean | undefined;
   readonly startedAt: number;
   readonly lastSeenAt: number;
   readonly isConnected: boolean;

@@ -59,6 +59,8 @@ export interface AppProgress {
   readonly measured?: readonly ExpectedSignal[];
   /** Whether the latest report of any holder has counts. Undefined until one has reported. */
   readonly sendsCounts?: boolean | undefined;
+  /** Set if a holder's agent has a `--metrics` page without a usable request metric. */
+  readonly hasUnusableMetrics?: true | undefined;
   /** The bad share of each signal before the change. Holders that started with it have no past of their own. */
   readonly earlierShares?: BySignal<number>;
   /** The good events per second of one process before the change. */

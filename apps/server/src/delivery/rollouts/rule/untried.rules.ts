@@ -4,7 +4,7 @@ import { listNames } from '../../../common/problems/list-names';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { findConsumerOf } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
-import { minWorkCount } from './coverage.rules';
+import { describeUnusableMetrics, minWorkCount } from './coverage.rules';
 import { nameOf } from './evidence.rules';
 import { goodbyeAdvice } from './losses.rules';
 import type { AppProgress, ExpectedSignal } from './progress.rules';
@@ -33,6 +33,8 @@ export interface Untried {
 
 const lacks = ({ isRead, sendsCounts, measured }: AppProgress, signal: ExpectedSignal): boolean =>
   isRead === true && sendsCounts !== false && !measured?.includes(signal);
+
+const isUnmeasured = ({ isRead, sendsCounts }: AppProgress): boolean => isRead === true && sendsCounts === false;
 
 function listUnread({ app, isRead, size, picked, pendingHolders = [] }: AppProgress): readonly string[] {
   if (isRead) return pendingHolders.map((instance) => nameOf({ app, instance }));
@@ -64,7 +66,7 @@ const kinds: Record<
   'no-stall-data': ['Stalls not measured', (app) => (lacks(app, 'stalls') ? [app.app] : [])],
   'not-measured': [
     'Not measured (needs `cg agent --metrics`, or a current SDK with signals on)',
-    ({ app, isRead, sendsCounts }) => (isRead && sendsCounts === false ? [app] : []),
+    (app) => (isUnmeasured(app) && !app.hasUnusableMetrics ? [app.app] : []),
   ],
   'stopped-working': [
     'Stopped handling requests or jobs during the rollout',
@@ -82,9 +84,15 @@ export const describeUntried = (
   consumers: readonly Consumer[] = [],
 ): readonly Untried[] => [
   ...describeApps(apps),
+  ...describeAgentsWithoutMetrics(apps),
   ...describeIdleConsumers(apps, consumers),
   ...describeAbsentConsumers(apps, consumers),
 ];
+
+function describeAgentsWithoutMetrics(apps: readonly AppProgress[]): readonly Untried[] {
+  const names = apps.filter((app) => isUnmeasured(app) && app.hasUnusableMetrics).map(({ app }) => app);
+  return names.length > 0 ? [{ code: 'not-measured', apps: names, message: describeUnusableMetrics(names) }] : [];
+}
 
 /** The work of one app passes a stage, even with `requireWork`, and says nothing about the other consumers. */
 function describeIdleConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
