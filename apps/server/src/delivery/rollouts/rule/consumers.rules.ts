@@ -1,5 +1,9 @@
-// A rollout of shared configs also runs in the projects that link them. It stores these consumers at its start, with the
-// names that qualify their apps, so that renaming a project does not turn its holders into strangers.
+// A project that shares a config is its owner. A consumer is another project that links the config, and so has a
+// read-only copy of it. A rollout of shared configs also runs in their consumers.
+//
+// At its start, the rollout stores each consumer with its name and linked keys. The name prefixes the consumer's apps, as
+// in `checkout:web`, and is stored so that renaming the project does not rename apps during the rollout. A consumer has
+// lost a link if one of its stored keys is no longer a copy, because it was unlinked or the project was deleted.
 import { findCopy } from '../../../content/configs/copies/copy.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
@@ -10,7 +14,7 @@ import { appsOf } from './progress.rules';
 export const consumersOf = ({ consumers }: Pick<Rollout, 'consumers'>): readonly Consumer[] =>
   consumers ? (JSON.parse(consumers) as Consumer[]) : [];
 
-/** The copies of a deleted project are not found either. */
+/** Returns those of the consumer's stored keys that are still copies of the owner's configs. */
 const linkedKeysOf = (state: StateView, ownerId: string, { projectId, keys }: Consumer): readonly string[] =>
   keys.filter((key) => findCopy(state, { projectId, key })?.sourceProjectId === ownerId);
 
@@ -26,11 +30,11 @@ export const hasLostLinks = (state: StateView, rollout: Rollout): boolean =>
  */
 export function withoutLostLinks<Row extends Rollout>(state: StateView, rollout: Row): Row {
   const stored = consumersOf(rollout);
-  const changed = stored.filter((consumer) => !hasAllLinks(state, rollout.projectId, consumer));
-  if (changed.length === 0) return rollout;
+  const unlinked = stored.filter((consumer) => !hasAllLinks(state, rollout.projectId, consumer));
+  if (unlinked.length === 0) return rollout;
   const consumers = stored
     .map((consumer) => ({ ...consumer, keys: linkedKeysOf(state, rollout.projectId, consumer) }))
     .filter(({ keys }) => keys.length > 0);
-  const apps = appsOf(rollout).filter(({ app }) => !findConsumerOf(changed, app));
+  const apps = appsOf(rollout).filter(({ app }) => !findConsumerOf(unlinked, app));
   return { ...rollout, consumers: JSON.stringify(consumers), apps: JSON.stringify(apps) };
 }
