@@ -6,9 +6,7 @@ import type { AppName } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
 import { decide } from '../rule/grant.rules';
 import type { Ask, Decision } from '../rule/grant.rules';
-import { recordResult } from '../rule/result.rules';
-import type { Result } from '../rule/result.rules';
-import type { AppTurns } from '../rule/turn.rules';
+import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 
 /** An instance that waits for a turn on this node. */
 export interface Waiter {
@@ -21,8 +19,11 @@ export interface Waiter {
   onDecision(status: Decision['status'], ask: Ask): void;
 }
 
+/** Applies what an instance has reported. Returns the same object if that changes nothing. */
+type RecordResult = (app: AppTurns, values: CurrentValues, now: number) => AppTurns;
+
 interface QueuedResult {
-  readonly result: Result;
+  readonly record: RecordResult;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 }
@@ -62,9 +63,9 @@ export class TurnQueue {
   }
 
   /** Resolves once the result is in the log, or has turned out to change nothing. */
-  addResult(result: Result): Promise<void> {
+  addResult(record: RecordResult): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#results = [...this.#results, { result, resolve, reject }];
+      this.#results = [...this.#results, { record, resolve, reject }];
       this.wake();
     });
   }
@@ -97,7 +98,7 @@ export class TurnQueue {
     const { state, now } = consensus;
     const logged = loadTurns(state, this.name);
     const values = currentValuesOf(state, this.name.projectId);
-    const afterResults = results.reduce((app, { result }) => recordResult(app, result, values, now), logged);
+    const afterResults = results.reduce((app, { record }) => record(app, values, now), logged);
     const { next, decisions } = this.#decideAll(afterResults, instanceCount);
     if (next !== logged) {
       const { result } = await consensus.executeAsSystem(recordTurns, toPayload(state, this.name, next));

@@ -6,6 +6,8 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
 import { restartTurnsFeature } from '../../instances/instance';
+import { InstancesService } from '../../instances/instances.service';
+import type { AppliedReport } from '../../instances/instances.service';
 import { Watchers } from '../../read/watch/watchers';
 import { currentValuesOf, loadTurns } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
@@ -13,6 +15,7 @@ import { turnsRecorded } from '../log/turns.events';
 import { findChanges } from '../rule/grant.rules';
 import type { Ask } from '../rule/grant.rules';
 import { countInstances } from '../rule/progress.rules';
+import { recordGoodbye, recordResult } from '../rule/result.rules';
 import type { Result } from '../rule/result.rules';
 import type { Change } from '../rule/turn.rules';
 import { Recoveries } from './recoveries';
@@ -36,6 +39,7 @@ export class TurnsService implements OnModuleInit {
     private readonly consensus: ConsensusService,
     private readonly events: DomainEvents,
     private readonly watchers: Watchers,
+    private readonly instances: InstancesService,
     private readonly takers: TurnTakers,
     private readonly recoveries: Recoveries,
     private readonly logger: PinoLogger,
@@ -43,6 +47,9 @@ export class TurnsService implements OnModuleInit {
 
   onModuleInit(): void {
     this.events.on(turnsRecorded, ({ payload }) => this.#queues.get(queueKeyOf(payload))?.wake());
+    this.instances.onReport((report) => {
+      if (report.isLeaving) this.#recordGoodbye(report);
+    });
   }
 
   /** Resolves when the instance has a turn, after `maxWaitMs`, or when it has disconnected. */
@@ -74,7 +81,17 @@ export class TurnsService implements OnModuleInit {
 
   report(dto: TurnResultDto, { projectId }: ApiKeyGrant): Promise<void> {
     this.#requireSupport();
-    return this.#queueOf({ projectId, app: dto.app }).addResult(toResult(dto, this.consensus.now));
+    const result = toResult(dto, this.consensus.now);
+    const queue = this.#queueOf({ projectId, app: dto.app });
+    return queue.addResult((app, values, now) => recordResult(app, result, values, now));
+  }
+
+  /** If this fails, the leader ends the turn once the holder has stayed away, and another instance is healthy. */
+  #recordGoodbye(report: AppliedReport): void {
+    const logged = loadTurns(this.consensus.state, report);
+    if (recordGoodbye(logged, report) === logged) return;
+    const queue = this.#queueOf({ projectId: report.projectId, app: report.app });
+    queue.addResult((app) => recordGoodbye(app, report)).catch(() => undefined);
   }
 
   #requireSupport(): void {
@@ -125,7 +142,7 @@ export class TurnsService implements OnModuleInit {
     const refresh = async (): Promise<number> => {
       surveyedAt = performance.now();
       const takers = await this.takers.survey(name.projectId);
-      count = countInstances(loadTurns(this.consensus.state, name), takers.get(name.app) ?? []);
+      count = countInstances(takers.get(name.app) ?? []);
       return count;
     };
     return async () => {

@@ -18,24 +18,23 @@ const namesOf = (items: readonly { readonly instance: string }[]): readonly stri
 export const selectTakingTurns = (instances: readonly ListedInstance[]): readonly ListedInstance[] =>
   instances.filter(({ takesTurns, lost }) => takesTurns && !lost);
 
-/** Counts the connected instances of one app, and the holders that are away. */
-export const countInstances = ({ turns }: AppTurns, connected: readonly ListedInstance[]): number =>
-  namesOf([...connected, ...turns]).length;
+/** A holder that is away does not count, because its successor may already be connected under a new name. */
+export const countInstances = (connected: readonly ListedInstance[]): number => namesOf(connected).length;
 
 /** Returns undefined unless an instance restarts, or waits to. `connected` has the app's instances that take turns. */
 export function describeRestarts(
   app: string,
-  state: AppTurns,
+  { turns, round }: AppTurns,
   connected: readonly ListedInstance[],
 ): AppRestartsDto | undefined {
-  const { turns, round } = state;
   const holders = namesOf(turns);
   const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !holders.includes(instance));
   const waitingCount = namesOf(waiting).length;
   if (holders.length + waitingCount === 0) return undefined;
 
   // An instance still looks pending for a moment after its turn, and must not count twice.
-  const doneCount = Math.min(round.finishedCount, countInstances(state, connected) - holders.length - waitingCount);
+  const otherCount = countInstances(connected.filter(({ instance }) => !holders.includes(instance))) - waitingCount;
+  const doneCount = Math.min(round.finishedCount, otherCount);
   const counts = { doneCount, waitingCount, totalCount: doneCount + holders.length + waitingCount };
   const stopped = turns.find(({ stop }) => stop !== undefined);
   const changes = (stopped ? [stopped] : turns).flatMap((turn) => turn.changes);

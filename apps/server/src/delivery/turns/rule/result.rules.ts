@@ -1,7 +1,7 @@
 // Ends or stops turns by the results that instances report after a start.
 import { hasReportedFailure, haveSameChanges, includesChange, isSameClient } from './turn.rules';
 import { replaceTurn, withoutTurn } from './turn.rules';
-import type { AppTurns, Client, CurrentValues, RestartFailure, Turn, Values } from './turn.rules';
+import type { AppTurns, Client, ClientName, CurrentValues, RestartFailure, Turn, Values } from './turn.rules';
 
 export interface Start extends Client {
   readonly values: Values;
@@ -42,9 +42,20 @@ const findOwnTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues):
     (turn) => isSameClient(turn, start) && (hasStartedSince(start, turn) || hasValuesOf(start, turn, current)),
   ) ?? turns.find((turn) => turn.instance === start.instance && hasStartedSince(start, turn));
 
-/** Finds the oldest turn whose holder has exited, and may have been replaced by this process under a new name. */
+/**
+ * Finds a turn whose holder has exited, and may have been replaced by this process under a new name. It takes the newest,
+ * because a process that started earlier can end only the older ones.
+ */
 const findInheritedTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined =>
-  turns.find((turn) => turn.exits && !turn.stop && hasStartedSince(start, turn) && hasValuesOf(start, turn, current));
+  turns.findLast(
+    (turn) => turn.hasLeft && !turn.stop && hasStartedSince(start, turn) && hasValuesOf(start, turn, current),
+  );
+
+/** A goodbye ends no turn, but from then on another process can. */
+export function recordGoodbye(app: AppTurns, client: ClientName): AppTurns {
+  const turn = app.turns.find((other) => other.exits && !other.hasLeft && isSameClient(other, client));
+  return turn ? replaceTurn(app, turn, { ...turn, hasLeft: true }) : app;
+}
 
 /** The start of one holder says nothing about another, which may have failed on a different machine. */
 function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
@@ -57,7 +68,7 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
   const inherited = findInheritedTurn(app, start, current);
   if (inherited) return finish(app, inherited, start, now);
   const missed = app.turns.find(
-    (turn) => turn.exits && hasStartedSince(start, turn) && !hasValuesOf(start, turn, current),
+    (turn) => turn.hasLeft && hasStartedSince(start, turn) && !hasValuesOf(start, turn, current),
   );
   return missed ? noteReturn(app, missed, start) : vouchForTurns(app, start, current, now);
 }

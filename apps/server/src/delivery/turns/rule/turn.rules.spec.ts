@@ -3,7 +3,7 @@ import type { Ask, Decision } from './grant.rules';
 import { announceStops, HolderWatch } from './holder-watch';
 import { describeRestarts } from './progress.rules';
 import type { ListedInstance } from './progress.rules';
-import { recordResult } from './result.rules';
+import { recordGoodbye, recordResult } from './result.rules';
 import type { Result } from './result.rules';
 import { noTurns, withoutReleased } from './turn.rules';
 import type { AppTurns, CurrentValues, HeldCandidate } from './turn.rules';
@@ -69,6 +69,10 @@ class App implements CurrentValues {
     const start = { instance, client: instance, command: 'web', values, startedAt: ++this.now };
     const report = { ...start, result, failure: { kind: 'exit' }, ...fields } as Result;
     this.#state = recordResult(this.state, report, this, ++this.now);
+  }
+
+  leave(instance: string, client = instance): void {
+    this.#state = recordGoodbye(this.state, { instance, client });
   }
 
   /** Lets the leader see these instances for some time. */
@@ -279,13 +283,15 @@ describe('a holder that exits in order to restart', () => {
   it('passes one turn to each process that starts with the values, preferably by name', () => {
     const app = new App().prove();
     app.askAll('bcd', { exits, maxUnavailable: '3' });
+    app.report('early', 'healthy');
+    for (const instance of 'bcd') app.leave(instance);
     app.report('c', 'healthy', { client: 'c2' });
     expect(app.holders).toEqual(['b', 'd']);
     app.report('new', 'healthy');
     app.report('new', 'healthy');
-    expect(app.holders).toEqual(['d']);
+    expect(app.holders).toEqual(['b']);
     app.report('newer', 'failed');
-    expect(app.holders).toEqual(['d exit']);
+    expect(app.holders).toEqual(['b exit']);
   });
 
   it.each([
@@ -294,8 +300,10 @@ describe('a holder that exits in order to restart', () => {
   ])('gets one retry if it comes back without the values, under %s', (_name, second, third) => {
     const app = new App();
     app.ask('a', { exits });
+    app.leave('a');
     app.report(second, 'healthy', { ...oldValues, client: 'a2' });
     expect(app.ask(second, { exits, client: 'a2' })).toBe('granted');
+    app.leave(second, 'a2');
     app.report(third, 'healthy', { ...oldValues, client: 'a3' });
     expect([app.ask(third, { exits, client: 'a3' }), app.ask('b', { exits })]).toEqual(['stopped', 'stopped']);
     expect(app.holders).toEqual([`${second} loop`]);

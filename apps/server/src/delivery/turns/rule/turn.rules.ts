@@ -40,7 +40,9 @@ export interface Stop {
   readonly isAnnounced?: true | undefined;
 }
 
-export interface Client extends Omit<InstanceIdentity, 'app'> {
+export type ClientName = Omit<InstanceIdentity, 'app'>;
+
+export interface Client extends ClientName {
   /** Equal for instances that run the same program. */
   readonly command: string;
 }
@@ -51,6 +53,8 @@ export interface Turn extends Client {
   readonly grantedAt: number;
   /** Set if the holder exits in order to restart, so that another process ends the turn. */
   readonly exits?: true | undefined;
+  /** Set once such a holder has said goodbye. */
+  readonly hasLeft?: true | undefined;
   /** The client of a process that may have replaced the holder, but has started without the values. */
   readonly returnedClient?: string | undefined;
   /** Set if the turn has passed to such a process. */
@@ -88,7 +92,8 @@ export interface CurrentValues {
 
 export const noTurns: AppTurns = { turns: [], round: { changes: [], finishedCount: 0, proven: [], finishers: [] } };
 
-export const isSameClient = (a: Client, b: Client): boolean => a.instance === b.instance && a.client === b.client;
+export const isSameClient = (a: ClientName, b: ClientName): boolean =>
+  a.instance === b.instance && a.client === b.client;
 
 export const isSameChange = (a: Change, b: Change): boolean => a.key === b.key && a.index === b.index;
 
