@@ -1,4 +1,6 @@
 import { TurnConductor } from '../../../apps/server/src/delivery/turns/api/turn-conductor';
+import { CommandLine, like, waitForExit } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
 import { HealthSuite } from '../../support/delivery/health-suite';
 import { TurnTakers } from '../../support/delivery/turn-takers';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
@@ -91,4 +93,36 @@ it('restarts half of a failing app at a time for a new change, but not for the c
 
   await app.ask(await suite.publish('fixed'));
   expect(await app.takeGrants(4)).toMatchObject(Array.from({ length: 4 }, () => ({ drain: false })));
+});
+
+describe('cg wait', () => {
+  let shell: CommandLine;
+  beforeEach(() => (shell = CommandLine.in(suite.world, suite.fixture.project)));
+  afterEach(() => shell.remove());
+
+  it('shows the progress, and fails with the undo when the restarts stop, although the holder has left', async () => {
+    const index = await suite.publish('bad on the second machine');
+    await app.ask(index, { maxUnavailable: '1' });
+    await app.finish((await app.takeGrants(1))[0], index);
+    const [{ instance }] = await app.takeGrants(1);
+    const child = shell.start(['wait', 'menu']);
+    const result = waitForExit(child);
+    let output = '';
+    child.stderr?.on('data', (text: string) => (output += text));
+    await eventually(() => output.includes('web: Restarting: 1 of 8 done'));
+
+    await instance.reportRestart('failed', { index, failure: crash });
+    await instance.post('applied', { index: index - 1, leaving: true });
+    const message = `web: Restarts stopped after 2 of 8: .* 6 instances have not restarted.\\s+To undo this change, run: cg undo ${index}`;
+    expect(await result).toMatchObject({ code: 1, err: like(new RegExp(message)) });
+  });
+
+  it('waits for applications that have received the version, but have yet to restart', async () => {
+    const index = await suite.publish('harmless');
+    await app.ask(index);
+    for (const instance of app.instances) await instance.post('applied', { index, unreadKeys: ['menu'] });
+    await app.takeGrants(1);
+    const timedOut = like(/Timed out waiting for version 2 of menu:\s+web: Restarting: 0 of 8 done/);
+    expect(await shell.cg('wait', 'menu', '--timeout', '1ms')).toMatchObject({ code: 1, err: timedOut });
+  });
 });

@@ -142,7 +142,10 @@ export async function requireNotWorse({ api, targetFlags }: Context, target: Awa
   ]);
 }
 
-function describeUndo({ index, isUndone, rotation, undoableSecret, items }: Change, targetFlags: string): string {
+export function describeUndo(
+  { index, isUndone, rotation, undoableSecret, items }: Change,
+  targetFlags: string,
+): string {
   if (isUndone) return 'The change has been undone.';
   const source = items.find((item) => item.source)?.source;
   if (source) return `This change came from ${formatProject(source)}. Ask one of its editors to run: cg undo ${index}`;

@@ -9,6 +9,7 @@ import { warnAboutFailedCheck, ignoreUnsupported } from '../change-requests/fail
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
 import { describeRestarts, fetchInstances, type Instances } from './pending-restarts';
+import { describeTurns, isProgressing, requireNotStopped, selectRestarts } from './restart-turns';
 import { type AwaitedVersion, parseHealthyFor, requireNotWorse, waitForHealth } from './wait-for-health';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
@@ -23,6 +24,15 @@ interface Options {
   readonly version?: number;
   readonly timeout: number;
   readonly healthyFor?: number;
+  readonly hasDefaultTimeout: boolean;
+}
+
+interface Delivery {
+  readonly instances: Instances;
+  /** The last time that an instance was seen without the version. */
+  readonly lastBlockedAt: number;
+  /** Restarts in turns can move it. */
+  readonly deadline: number;
 }
 
 const pollIntervalMs = 500;
@@ -38,7 +48,10 @@ export const waitCommand = (): Command =>
     .argument('<key>', 'Config key')
     .option('--version <n>', 'Version to wait for; defaults to the current one', parsePositiveInteger)
     .addOption(
-      new Option('--timeout <duration>', 'Exit with 1 if the delivery takes longer')
+      new Option(
+        '--timeout <duration>',
+        'Exit with 1 if the delivery takes longer. The default does not run out while instances restart in turns',
+      )
         .argParser(parseDurationMs)
         .default(60_000, '60s'),
     )
@@ -50,34 +63,30 @@ export const waitCommand = (): Command =>
     .addHelpText(
       'after',
       '\nNames the instances that use the version only after a restart, which does not change the exit code.\n' +
+        'Waits for instances that restart in turns, and exits with 1 if their restarts have stopped.\n' +
         'With --healthy-for, exits with 1 if an app is worse after the change, or if it cannot tell.',
     )
-    .action(withContext(waitForVersion));
+    .action((key: string, flags: Omit<Options, 'hasDefaultTimeout'>, command: Command) => {
+      const hasDefaultTimeout = command.getOptionValueSource('timeout') === 'default';
+      return withContext(waitForVersion)(key, { ...flags, hasDefaultTimeout }, command);
+    });
 
 async function waitForVersion(context: Context, key: string, options: Options): Promise<void> {
   const { api, out, progress } = context;
   const { healthyFor: durationMs } = options;
-  const deadline = Date.now() + options.timeout;
+  const firstDeadline = Date.now() + options.timeout;
+  const target = await retryDuringOutage(context, () => findTarget(context, key, options), options.timeout);
+  const { project, label } = target;
+  const { instances, lastBlockedAt, deadline } = await waitForInstances(context, target, options, firstDeadline);
   const retry = <Result>(call: () => Promise<Result>): Promise<Result> =>
     retryDuringOutage(context, call, deadline - Date.now());
-  const target = await retry(() => findTarget(context, key, options));
-  const { project, label } = target;
-  const { instances, lastBlockedAt } = await progress.during(`Waiting for all instances to apply ${label}`, () =>
-    waitForDelivery(context, target, { deadline, checksHealth: durationMs !== undefined }),
-  );
-  // With --healthy-for, the watch itself shows whether the value is read.
-  const deliveredAt = Math.max(lastBlockedAt, Math.min(target.publishedAt, Date.now()));
-  const reportsDueAt = durationMs === undefined ? Math.min(deliveredAt + restartReportDelayMs, deadline) : 0;
-  const pendingRestarts = await progress.during(`Checking that the instances read ${key}`, () =>
-    waitForRestartReports(instances, reportsDueAt, () => retry(() => fetchInstances(api, project.id, key))),
-  );
   const rollouts = await retry(() => fetchUnfinishedRollouts(api, project.id, key)).catch(
     warnAboutFailedCheck({ out }, 'rollouts'),
   );
   out.message(
     hangingIndent([
       ...describeArrival(label, instances.items, rollouts ?? []),
-      ...describeRestarts({ pendingRestarts }, key),
+      ...describeRestarts(instances, key),
       ...describeFailures(instances, key),
     ]),
   );
@@ -101,43 +110,80 @@ async function findCurrentVersion(api: Api, project: Project, key: string, { hea
   return (await requireConfig(api, project, key)).version;
 }
 
+/** An application can have received a version some seconds before it reports that it needs a restart for it. */
+async function waitForInstances(
+  context: Context,
+  target: AwaitedVersion,
+  options: Options,
+  deadline: number,
+): Promise<Delivery> {
+  const { progress } = context;
+  const deliver = (until: number): Promise<Delivery> =>
+    progress.during(`Waiting for all instances to apply ${target.label}`, () =>
+      waitForDelivery(context, target, options, until),
+    );
+  const delivery = await deliver(deadline);
+  // With --healthy-for, the watch itself shows whether the value is read.
+  if (options.healthyFor !== undefined && !delivery.instances.items.some(({ takesTurns }) => takesTurns))
+    return delivery;
+  const latest = await progress.during(`Checking that the instances read ${target.key}`, () =>
+    waitForRestartReports(context, target, delivery),
+  );
+  if (selectRestarts(latest).length > 0) return deliver(delivery.deadline);
+  const { pendingRestarts } = latest;
+  return { ...delivery, instances: { ...delivery.instances, ...(pendingRestarts && { pendingRestarts }) } };
+}
+
 async function waitForDelivery(
   context: Context,
   target: AwaitedVersion,
-  { deadline, checksHealth }: { readonly deadline: number; readonly checksHealth: boolean },
-): Promise<{ readonly instances: Instances; readonly lastBlockedAt: number }> {
+  { healthyFor, timeout, hasDefaultTimeout }: Options,
+  firstDeadline: number,
+): Promise<Delivery> {
   const { project, key, modIndex, label } = target;
   const poll = async (): Promise<Instances> => {
+    const instances = await fetchInstances(context.api, project.id, key);
+    await requireNotStopped(context, target, selectRestarts(instances));
     // An instance that crashes on the version never reports it as applied.
-    if (checksHealth) await requireNotWorse(context, target);
-    return fetchInstances(context.api, project.id, key);
+    if (healthyFor !== undefined) await requireNotWorse(context, target);
+    return instances;
   };
+  let deadline = firstDeadline;
   let lastBlockedAt = -Infinity;
+  let shownTurns: readonly string[] = [];
   for (;;) {
     const instances = await retryDuringOutage(context, poll, deadline - Date.now());
-    const blockers = listBlockers(instances, modIndex);
-    if (blockers.length === 0) return { instances, lastBlockedAt };
+    const restarts = selectRestarts(instances);
+    const turns = restarts.map(describeTurns);
+    const blockers = [...turns, ...listBlockers(instances, modIndex)];
+    if (blockers.length === 0) return { instances, lastBlockedAt, deadline };
     lastBlockedAt = Date.now();
+    if (hasDefaultTimeout && restarts.some(isProgressing)) deadline = lastBlockedAt + timeout;
     if (lastBlockedAt > deadline)
       abortCommand(
         'differs',
         hangingIndent([`Timed out waiting for ${label}:`, ...blockers, ...describeFailures(instances, key)]),
       );
+    for (const line of turns) if (!shownTurns.includes(line)) context.out.message(line);
+    shownTurns = turns;
     await wait(pollIntervalMs);
   }
 }
 
 async function waitForRestartReports(
-  delivered: Instances,
-  dueAt: number,
-  refetch: () => Promise<Instances>,
-): Promise<Instances['pendingRestarts']> {
-  let latest = delivered;
+  context: Context,
+  { project, key, publishedAt }: AwaitedVersion,
+  { instances, lastBlockedAt, deadline }: Delivery,
+): Promise<Instances> {
+  const deliveredAt = Math.max(lastBlockedAt, Math.min(publishedAt, Date.now()));
+  const dueAt = Math.min(deliveredAt + restartReportDelayMs, deadline);
+  const refetch = (): Promise<Instances> => fetchInstances(context.api, project.id, key);
+  let latest = instances;
   while (mayReportMoreRestarts(latest) && Date.now() < dueAt) {
     await wait(pollIntervalMs);
-    latest = await refetch();
+    latest = await retryDuringOutage(context, refetch, deadline - Date.now());
   }
-  return latest.pendingRestarts;
+  return latest;
 }
 
 const mayReportMoreRestarts = ({ pendingRestarts, items }: Instances): boolean =>
