@@ -9,6 +9,8 @@ import { drawHolderScenario, drawPoolScenario, drawScenario, drawStartupScenario
 import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
+import { checkTurnGoals } from './turns/goals';
+import { drawTurns } from './turns/scenario';
 import { checkUnstagedGoals } from './unstaged/goals';
 import { checkRestartGoals, drawRestart } from './unstaged/restarts';
 import { drawUnstaged } from './unstaged/scenario';
@@ -16,7 +18,8 @@ import { drawUnstaged } from './unstaged/scenario';
 const usage = `npm run sim:fleet -- [--fleets 20000] [--first 3000000] [--changes NAME,...] [--unstaged | --ambiguous | --mutants [--only TEXT]]
   --fleets 1  also prints the scenario and its result
   --changes   runs only the fleets with these changes, such as good,outage
-  --unstaged  runs only changes without stages. Otherwise, they are run for half of the seeds. Restarts are run for a fifth
+  --unstaged  runs only changes without stages. Otherwise, they are run for half of the seeds. Restarts are run for a fifth,
+              and restarts in turns for a tenth
   --ambiguous runs only the good changes that meet an ambiguous event, and counts the halts by event and stage
   --mutants   removes each part of the rule in turn, and requires a goal to fail
 Tune the rule on seeds below 2000000, so that the default ones remain a fair test.`;
@@ -109,6 +112,10 @@ function main(): number {
     .slice(0, values.changes ? count : count / 5)
     .map(drawRestart)
     .filter(({ kind }) => isSelected(kind));
+  const turns = seeds
+    .slice(0, values.changes ? count : count / 10)
+    .map(drawTurns)
+    .filter(({ kind }) => isSelected(kind));
   if (values.ambiguous) {
     printAmbiguous(scenarios.filter(({ hasAmbiguousEvent }) => hasAmbiguousEvent).map(simulate));
     return 0;
@@ -119,6 +126,7 @@ function main(): number {
         values.unstaged || checkGoals(scenarios),
         checkUnstagedGoals(unstaged, count < fullRun),
         checkRestartGoals(restarts, count < fullRun),
+        checkTurnGoals(turns),
       ];
   console.log(`${count} fleets, ${(process.cpuUsage().user / 1e6).toFixed(0)} s of CPU time`);
   return outcomes.every(Boolean) ? 0 : 1;
