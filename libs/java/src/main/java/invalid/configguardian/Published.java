@@ -52,6 +52,12 @@ record Published(
         revision);
   }
 
+  boolean hasContentsOf(Listing listing) {
+    return listing.items().size() == configs.size()
+        && listing.items().stream()
+            .allMatch(item -> configs.containsKey(item.key()) && configs.get(item.key()).original().equals(item.content()));
+  }
+
   Published changedTo(Map<String, Config> changed, long changeIndex) {
     return new Published(
         changed, changeIndex, scope, Source.LIVE, currentAtMs, unavailable, revision + 1);

@@ -107,13 +107,11 @@ final class Restarter {
       skipTurn();
       return false;
     }
-    if (!isCurrent(restart.get())) {
+    if (!hasHandledLatestChange()) {
       return false;
     }
     Response response = ask(restart.get(), ASK_TIMEOUT_MS);
-    // The values may have changed during the wait.
-    boolean isStillNeeded = findRestart().filter(restart.get()::hasSameEffectAs).isPresent();
-    return response != Response.WAIT && isStillNeeded && useTurn(restart.get(), response);
+    return response != Response.WAIT && isStillNeeded(restart.get()) && useTurn(restart.get(), response);
   }
 
   private Optional<Restart> findRestart() {
@@ -134,9 +132,19 @@ final class Restarter {
     return candidate != null && !candidate.equals(values.candidates().get(key));
   }
 
-  /** Returns false while the service has not yet accepted or rejected the latest change. */
-  private boolean isCurrent(Restart restart) {
-    return restart.values().texts().equals(store.values().texts());
+  private boolean hasHandledLatestChange() {
+    return store.dispatcher.delivered().texts().equals(store.values().texts());
+  }
+
+  /**
+   * An undo releases a turn, and the grant can overtake it on the way here. Reading the configs as
+   * the next process would also shows that it can load them.
+   */
+  private boolean isStillNeeded(Restart restart) throws NodeException {
+    Listing latest = requests.readConfigs();
+    return store.published().hasContentsOf(latest)
+        && hasHandledLatestChange()
+        && findRestart().filter(restart::hasSameEffectAs).isPresent();
   }
 
   private Response ask(Restart restart, long timeoutMs) throws NodeException {
@@ -192,7 +200,7 @@ final class Restarter {
     Optional<Restart> restart = findRestart();
     return restart.isPresent()
         && ask(restart.get(), CONFIRMATION_TIMEOUT_MS) != Response.WAIT
-        && isCurrent(restart.get());
+        && isStillNeeded(restart.get());
   }
 
   private void warnUnlessStopped(String message) {

@@ -65,6 +65,10 @@ final class TurnRequests {
     return skipsDrain ? Response.RESTART_IMMEDIATELY : Response.DRAIN_AND_RESTART;
   }
 
+  Listing readConfigs() throws NodeException {
+    return onNextNode(node -> session.nodes.read(node, Nodes.ReadMode.CONFIRMED, Exchange.Limits.IDLE));
+  }
+
   void reportHealthy() throws NodeException {
     report(Map.of("result", "healthy"));
   }

@@ -182,6 +182,21 @@ class RestarterTest extends ConnectedTest {
   }
 
   @Test
+  void ignoresAGrantThatHasOvertakenAnUndo() {
+    start(SHORT_DRAIN);
+    node.publish(Map.of("a", "2"));
+    advanceUntilReported("turns", "keys", "[\"a\"]");
+    node.changeWithoutEvent("a", "1");
+    node.respondToTurns(GRANTED);
+    int earlierAsks = node.reports("turns").size();
+    advanceUntil(() -> assertThat(node.reports("turns")).hasSizeGreaterThan(earlierAsks + 1));
+
+    node.publish(Map.of("a", "1"));
+    advanceUntilReported("turns/results", "result", "\"skipped\"");
+    assertThat(service.calls).isEmpty();
+  }
+
+  @Test
   void takesTrafficAgainIfNoNodeConfirmsTheTurnAndSkipsItTwice() {
     start(SHORT_DRAIN);
     service.onRefusal = () -> node.respondToTurns(null);

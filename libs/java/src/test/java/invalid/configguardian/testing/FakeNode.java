@@ -66,6 +66,11 @@ public final class FakeNode implements AutoCloseable {
     return index;
   }
 
+  /** Changes what reads return, as if the change were still on its way to the streams. */
+  public synchronized void changeWithoutEvent(String key, String json) {
+    configs.put(key, json);
+  }
+
   /** Offers candidates to all instances, as a new attempt. */
   public synchronized void offer(Map<String, String> jsonByKey) {
     rollouts =
