@@ -111,7 +111,9 @@ final class Restarter {
       return false;
     }
     Response response = ask(restart.get(), ASK_TIMEOUT_MS);
-    return response != Response.WAIT && isStillNeeded(restart.get()) && useTurn(restart.get(), response);
+    return response != Response.WAIT
+        && isStillNeeded(restart.get())
+        && useTurn(restart.get(), response);
   }
 
   private Optional<Restart> findRestart() {

@@ -66,7 +66,8 @@ final class TurnRequests {
   }
 
   Listing readConfigs() throws NodeException {
-    return onNextNode(node -> session.nodes.read(node, Nodes.ReadMode.CONFIRMED, Exchange.Limits.IDLE));
+    return onNextNode(
+        node -> session.nodes.read(node, Nodes.ReadMode.CONFIRMED, Exchange.Limits.IDLE));
   }
 
   void reportHealthy() throws NodeException {

@@ -28,37 +28,37 @@ final class ChangeApplier implements Integration.Handler {
       List<Runnable> commits) {}
 
   private final ConfigurableApplicationContext context;
-  private final Connection connection;
+  private final ImportedConfigs configs;
   private final Supplier<List<PropertyBinding>> bindings;
   private final ConfigUsage usage;
   private PropertyValues accepted;
 
   ChangeApplier(
       ConfigurableApplicationContext context,
-      Connection connection,
+      ImportedConfigs configs,
       Supplier<List<PropertyBinding>> bindings,
       ConfigUsage usage) {
     this.context = context;
-    this.connection = connection;
+    this.configs = configs;
     this.bindings = bindings;
     this.usage = usage;
-    accepted = connection.values();
+    accepted = configs.values();
   }
 
   /** Follows changes from now on. The application may have started with a rollout's candidates. */
   void attach() {
-    Integration integration = connection.guardian().integration();
+    Integration integration = configs.guardian().integration();
     PropertyValues published = new PropertyValues(integration.publishedSnapshot().texts());
     usage.recordStartedWith(changesSince(published));
-    integration.attach(connection.initialSnapshot(), this);
+    integration.attach(configs.initialSnapshot(), this);
   }
 
   private ChangedProperties changesSince(PropertyValues published) {
     if (areSourcesReplaced()) {
-      return ChangedProperties.allVisible(published, accepted, connection.keys());
+      return ChangedProperties.allVisible(published, accepted, configs.keys());
     }
     try (Sandbox sandbox = new Sandbox(context, accepted)) {
-      return ChangedProperties.between(published, accepted, connection.keys(), sandbox);
+      return ChangedProperties.between(published, accepted, configs.keys(), sandbox);
     }
   }
 
@@ -70,11 +70,11 @@ final class ChangeApplier implements Integration.Handler {
   @Override
   public void apply(Snapshot snapshot) throws Rejection {
     PropertyValues next = new PropertyValues(snapshot.texts());
-    List<String> keys = accepted.changedKeys(next, connection.keys());
+    List<String> keys = accepted.changedKeys(next, configs.keys());
     if (keys.isEmpty() || !context.isActive()) {
       return;
     }
-    connection.warnAboutNonObjects(next);
+    configs.warnAboutNonObjects(next);
     // Validation finds its provider and messages through the thread's class loader.
     ClassLoader previous = ClassUtils.overrideThreadContextClassLoader(context.getClassLoader());
     try {
@@ -94,7 +94,7 @@ final class ChangeApplier implements Integration.Handler {
    * sandbox.
    */
   private boolean areSourcesReplaced() {
-    return connection.sources().stream()
+    return configs.sources().stream()
         .<PropertySource<?>>map(
             it -> context.getEnvironment().getPropertySources().get(it.getName()))
         .anyMatch(source -> source != null && !(source instanceof GuardianPropertySource));
@@ -122,8 +122,7 @@ final class ChangeApplier implements Integration.Handler {
   private Plan prepare(PropertyValues next) throws Rejection {
     try (Sandbox before = new Sandbox(context, accepted);
         Sandbox after = new Sandbox(context, next)) {
-      ChangedProperties changes =
-          ChangedProperties.between(accepted, next, connection.keys(), after);
+      ChangedProperties changes = ChangedProperties.between(accepted, next, configs.keys(), after);
       List<PropertyBinding> affected =
           bindings.get().stream().filter(it -> !keysAffecting(it, changes).isEmpty()).toList();
       List<Runnable> commits = new ArrayList<>();
@@ -140,7 +139,7 @@ final class ChangeApplier implements Integration.Handler {
 
   private void commit(Plan plan) throws Rejection {
     usage.beforeCommit();
-    connection.commit(plan.values());
+    configs.commit(plan.values());
     accepted = plan.values();
     plan.commits().forEach(Runnable::run);
     usage.recordCommitted(plan.changes());

@@ -47,10 +47,10 @@ final class ConfigUsage {
   private volatile List<String> pendingNames = List.of();
   private int pollsWithSameNames;
 
-  ConfigUsage(Connection connection, Supplier<List<PropertyBinding>> bindings) {
-    reads = connection.reads();
+  ConfigUsage(ImportedConfigs configs, Supplier<List<PropertyBinding>> bindings) {
+    reads = configs.reads();
     this.bindings = bindings;
-    connection.keys().forEach(key -> initialUses.put(key, initialUse(connection.values(), key)));
+    configs.keys().forEach(key -> initialUses.put(key, initialUse(configs.values(), key)));
   }
 
   private Use initialUse(PropertyValues values, String key) {

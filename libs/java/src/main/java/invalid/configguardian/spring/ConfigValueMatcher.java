@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Recognizes the values of configs. Secrets arrive resolved, so each value may be one. */
-record ConfigValueMatcher(Connection connection) {
+record ConfigValueMatcher(ImportedConfigs configs) {
   /** Shorter values occur in unrelated text by chance. */
   private static final int MIN_PART_LENGTH = 4;
 
@@ -23,9 +23,9 @@ record ConfigValueMatcher(Connection connection) {
 
   /** Beans that need a restart still hold the initial values. */
   private Stream<Map.Entry<String, Object>> properties() {
-    return Stream.of(connection.initialValues(), connection.values())
+    return Stream.of(configs.initialValues(), configs.values())
         .distinct()
-        .flatMap(values -> connection.keys().stream().map(values::propertiesOf))
+        .flatMap(values -> configs.keys().stream().map(values::propertiesOf))
         .flatMap(properties -> properties.entrySet().stream());
   }
 }

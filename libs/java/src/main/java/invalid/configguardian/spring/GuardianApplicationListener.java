@@ -16,7 +16,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class GuardianApplicationListener
     implements ApplicationListener<SpringApplicationEvent>, Ordered {
   private ConfigurableEnvironment environment;
-  private Optional<Connection> connection = Optional.empty();
+  private Optional<ImportedConfigs> configs = Optional.empty();
 
   /** Runs before the configs are loaded, because any later listener can fail the start. */
   @Override
@@ -32,15 +32,15 @@ final class GuardianApplicationListener
     }
     if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
       environment = prepared.getEnvironment();
-      connection = Optional.empty();
+      configs = Optional.empty();
     } else if (event instanceof ApplicationContextInitializedEvent initialized) {
       ConfigurableApplicationContext context = initialized.getApplicationContext();
-      connection = Connection.claimFrom(context.getEnvironment());
-      connection.ifPresent(claimed -> claimed.verifyImport(context.getEnvironment()));
-      connection.ifPresent(claimed -> new GuardianLifecycle(context, claimed).install());
+      configs = ImportedConfigs.claimFrom(context.getEnvironment());
+      configs.ifPresent(claimed -> claimed.verifyImport(context.getEnvironment()));
+      configs.ifPresent(claimed -> new GuardianLifecycle(context, claimed).install());
     } else if (event instanceof ApplicationFailedEvent && environment != null) {
-      connection
-          .or(() -> Connection.claimFrom(environment))
+      configs
+          .or(() -> ImportedConfigs.claimFrom(environment))
           .ifPresent(claimed -> endFailedStart(claimed.guardian(), event.getSpringApplication()));
     }
   }

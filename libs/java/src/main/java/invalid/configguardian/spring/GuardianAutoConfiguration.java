@@ -39,7 +39,7 @@ class GuardianAutoConfiguration {
 
   /** The application may have further clients as beans. */
   private static Guardian guardianOf(GuardianLifecycle lifecycle) {
-    return lifecycle.connection().guardian();
+    return lifecycle.configs().guardian();
   }
 
   private static RequestCounter requestCounter(
@@ -91,7 +91,7 @@ class GuardianAutoConfiguration {
 
     @Bean
     SanitizingFunction configGuardianSanitizingFunction(GuardianLifecycle lifecycle) {
-      return new ValueSanitizer(new ConfigValueMatcher(lifecycle.connection()));
+      return new ValueSanitizer(new ConfigValueMatcher(lifecycle.configs()));
     }
   }
 }

@@ -23,7 +23,7 @@ final class GuardianConfigDataResolver
   private final Log log;
   private boolean isDeferred;
   private ConnectionSettings settings;
-  private Connection connection;
+  private ImportedConfigs configs;
 
   GuardianConfigDataResolver(DeferredLogFactory logs) {
     log = logs.getLog(Guardian.class);
@@ -48,7 +48,7 @@ final class GuardianConfigDataResolver
         isDeferred && !(context.getParent() instanceof GuardianConfigDataResource);
     // Spring Cloud's refresh loads all imports again, and keeps the sources that it does not get.
     // The existing ones are current, so they need no second client.
-    if (connection != null || awaitsDeferredImport || Callers.isSpringCloudRefresh()) {
+    if (configs != null || awaitsDeferredImport || Callers.isSpringCloudRefresh()) {
       return List.of(GuardianConfigDataResource.empty());
     }
     // An import in a variable or an argument is resolved before application.properties is loaded.
@@ -57,7 +57,7 @@ final class GuardianConfigDataResolver
       return List.of(GuardianConfigDataResource.deferring(location));
     }
     settings = new ConnectionSettings(context.getBinder(), location);
-    connection = new Connection(settings.connect(log), Optional.of(settings));
+    configs = new ImportedConfigs(settings.connect(log), Optional.of(settings));
     List<String> requested = settings.profiles().orElse(ConfigSelection.DEFAULT_PROFILES);
     // Spring Cloud Config's client takes the whole list for one name when it ranks the sources.
     return resourcesFor(requested, List.of(String.join(",", requested)));
@@ -66,7 +66,7 @@ final class GuardianConfigDataResolver
   @Override
   public List<GuardianConfigDataResource> resolveProfileSpecific(
       ConfigDataLocationResolverContext context, ConfigDataLocation location, Profiles profiles) {
-    if (connection == null || settings.profiles().isPresent() || profiles.getAccepted().isEmpty()) {
+    if (configs == null || settings.profiles().isPresent() || profiles.getAccepted().isEmpty()) {
       return List.of();
     }
     return resourcesFor(profiles.getAccepted(), profiles.getAccepted());
@@ -75,11 +75,11 @@ final class GuardianConfigDataResolver
   private List<GuardianConfigDataResource> resourcesFor(
       List<String> requested, List<String> active) {
     try {
-      ConfigSelection selection = new ConfigSelection(settings.names(), connection.values());
-      List<GuardianPropertySource> sources = connection.addSources(selection.sourcesFor(requested));
+      ConfigSelection selection = new ConfigSelection(settings.names(), configs.values());
+      List<GuardianPropertySource> sources = configs.addSources(selection.sourcesFor(requested));
       return List.of(GuardianConfigDataResource.of(sources, active));
     } catch (RuntimeException failure) {
-      connection.guardian().abort();
+      configs.guardian().abort();
       throw failure;
     }
   }

@@ -13,7 +13,7 @@ import org.springframework.boot.actuate.info.InfoContributor;
 record GuardianInfoContributor(GuardianLifecycle lifecycle) implements InfoContributor {
   @Override
   public void contribute(Info.Builder builder) {
-    Status status = lifecycle.connection().guardian().status();
+    Status status = lifecycle.configs().guardian().status();
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("source", status.source().name().toLowerCase(Locale.ROOT));
     details.put("index", status.index());

@@ -21,7 +21,7 @@ import org.springframework.context.event.ContextClosedEvent;
 /** Ties a connection to its application context, from before the first bean until the goodbye. */
 final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, SmartLifecycle {
   private final ConfigurableApplicationContext context;
-  private final Connection connection;
+  private final ImportedConfigs configs;
   private final StartupPeriod startup = new StartupPeriod();
   private final BindingCollector collector;
   private final RefreshScopedBeans refreshScoped;
@@ -30,17 +30,17 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
   private volatile boolean isReady;
   private volatile boolean isClosing;
 
-  GuardianLifecycle(ConfigurableApplicationContext context, Connection connection) {
+  GuardianLifecycle(ConfigurableApplicationContext context, ImportedConfigs configs) {
     this.context = context;
-    this.connection = connection;
-    collector = new BindingCollector(context.getBeanFactory(), connection.reads(), startup);
-    refreshScoped = new RefreshScopedBeans(context, connection.reads());
+    this.configs = configs;
+    collector = new BindingCollector(context.getBeanFactory(), configs.reads(), startup);
+    refreshScoped = new RefreshScopedBeans(context, configs.reads());
   }
 
   /** This is no auto-configuration, so that it also works in Spring Boot's test slices. */
   void install() {
     ConfigurableListableBeanFactory beanFactory = context.getBeanFactory();
-    beanFactory.registerSingleton("configGuardian", connection.guardian());
+    beanFactory.registerSingleton("configGuardian", configs.guardian());
     beanFactory.registerSingleton("configGuardianLifecycle", this);
     boolean hasLiveBeans =
         context.getEnvironment().getProperty("cg.live-beans", Boolean.class, true);
@@ -50,10 +50,10 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     beanFactory.addBeanPostProcessor(collector);
     LiveResolver.install(beanFactory, collector);
     context.addApplicationListener(this);
-    connection.warnAboutNonObjects(connection.values());
-    connection.reads().setStartingThread(Thread.currentThread());
+    configs.warnAboutNonObjects(configs.values());
+    configs.reads().setStartingThread(Thread.currentThread());
     refreshScoped.install();
-    connection.reads().narrowLoggingReads();
+    configs.reads().narrowLoggingReads();
   }
 
   @Override
@@ -71,9 +71,9 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     } else if (event instanceof AvailabilityChangeEvent<?> change) {
       // Spring Boot sends this after the last listener of ApplicationReadyEvent has returned.
       if (isReady && change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
-        connection.reads().setStartingThread(null);
+        configs.reads().setStartingThread(null);
         RestartableContext service = new RestartableContext(context, program, () -> isClosing);
-        connection.guardian().integration().ready(service);
+        configs.guardian().integration().ready(service);
       }
     } else if (event instanceof ContextClosedEvent closed) {
       isClosing |= closed.getApplicationContext() == context;
@@ -88,7 +88,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
 
   private void followChanges() {
     startup.markStarted();
-    connection.reads().markStarted();
+    configs.reads().markStarted();
     Optional<LogLevels> logLevels = logLevels();
     // Refresh-scoped beans come last, because they may read the others as they are created.
     Supplier<List<PropertyBinding>> bindings =
@@ -98,9 +98,9 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
           all.add(refreshScoped);
           return all;
         };
-    usage = new ConfigUsage(connection, bindings);
+    usage = new ConfigUsage(configs, bindings);
     RebindExclusions.install(context, collector);
-    new ChangeApplier(context, connection, bindings, usage).attach();
+    new ChangeApplier(context, configs, bindings, usage).attach();
   }
 
   private Optional<LogLevels> logLevels() {
@@ -109,15 +109,15 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
     if (!context.containsBean(systemName) || !context.containsBean(groupsName)) {
       return Optional.empty();
     }
-    try (Sandbox initial = new Sandbox(context, connection.values())) {
+    try (Sandbox initial = new Sandbox(context, configs.values())) {
       LoggingSystem system = context.getBean(systemName, LoggingSystem.class);
       return Optional.of(
           new LogLevels(system, context.getBean(groupsName, LoggerGroups.class), initial));
     }
   }
 
-  Connection connection() {
-    return connection;
+  ImportedConfigs configs() {
+    return configs;
   }
 
   /** Is empty until the application has started. */
@@ -142,7 +142,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
   /** A context can be stopped and started again, so only closing it ends the connection. */
   @Override
   public void stop() {
-    Guardian guardian = connection.guardian();
+    Guardian guardian = configs.guardian();
     if (isClosing && isReady) {
       guardian.close();
     } else if (isClosing) {

@@ -6,7 +6,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.util.ObjectUtils;
 
 /** The properties of one config. All sources of an application read the same snapshot. */
-final class GuardianPropertySource extends EnumerablePropertySource<Connection> {
+final class GuardianPropertySource extends EnumerablePropertySource<ImportedConfigs> {
   private static final String NAME_PREFIX = "guardian:";
   private static final String CONDITION = "spring.config.activate.on-profile";
 
@@ -21,10 +21,10 @@ final class GuardianPropertySource extends EnumerablePropertySource<Connection> 
 
   GuardianPropertySource(
       ConfigSelection.Source config,
-      Connection connection,
+      ImportedConfigs configs,
       Supplier<PropertyValues> values,
       ReadListener listener) {
-    super(NAME_PREFIX + config.key(), connection);
+    super(NAME_PREFIX + config.key(), configs);
     this.config = config;
     this.values = values;
     this.listener = listener;

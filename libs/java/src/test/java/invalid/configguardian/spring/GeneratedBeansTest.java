@@ -144,7 +144,7 @@ class GeneratedBeansTest {
       steps.add("change to " + config);
       Optional<Map<GeneratedFeature, String>> fresh = startFresh(config);
       app.set(jsonOf(config));
-      String running = app.bean(GuardianLifecycle.class).connection().values().textOf("shop");
+      String running = app.bean(GuardianLifecycle.class).configs().values().textOf("shop");
       assertThat(running.equals(jsonOf(config)))
           .as(describe("The change is accepted if and only if a fresh start succeeds"))
           .isEqualTo(fresh.isPresent());

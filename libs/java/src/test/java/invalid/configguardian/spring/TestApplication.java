@@ -17,10 +17,10 @@ record TestApplication(TestGuardian guardian, ConfigurableApplicationContext con
   /** Takes the config {@code shop} as JSON with single quotes. */
   static TestApplication start(Class<?> source, String json, String... arguments) {
     TestGuardian guardian = Guardian.fromValues(Map.of("shop", json.replace('\'', '"')));
-    Connection connection = new Connection(guardian);
+    ImportedConfigs configs = new ImportedConfigs(guardian);
     StandardEnvironment environment = new StandardEnvironment();
-    ConfigSelection selection = new ConfigSelection(List.of("shop"), connection.values());
-    connection
+    ConfigSelection selection = new ConfigSelection(List.of("shop"), configs.values());
+    configs
         .addSources(selection.sourcesFor(List.of("test")))
         .forEach(environment.getPropertySources()::addLast);
     SpringApplication application = application(source);

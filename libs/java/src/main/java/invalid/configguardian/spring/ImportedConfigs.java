@@ -15,8 +15,8 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** One application's client and committed values. Its property sources carry it to the context. */
-final class Connection {
-  private static final Log log = LogFactory.getLog(Connection.class);
+final class ImportedConfigs {
+  private static final Log log = LogFactory.getLog(ImportedConfigs.class);
 
   private final Guardian guardian;
   private final Optional<ConnectionSettings> settings;
@@ -28,11 +28,11 @@ final class Connection {
   private final Set<String> warnedKeys = ConcurrentHashMap.newKeySet();
   private volatile PropertyValues values;
 
-  Connection(Guardian guardian) {
+  ImportedConfigs(Guardian guardian) {
     this(guardian, Optional.empty());
   }
 
-  Connection(Guardian guardian, Optional<ConnectionSettings> settings) {
+  ImportedConfigs(Guardian guardian, Optional<ConnectionSettings> settings) {
     this.guardian = guardian;
     this.settings = settings;
     initialSnapshot = guardian.integration().snapshot();
@@ -42,11 +42,11 @@ final class Connection {
   }
 
   /** A nested application can inherit the sources of another, whose connection it must not take. */
-  static Optional<Connection> claimFrom(ConfigurableEnvironment environment) {
+  static Optional<ImportedConfigs> claimFrom(ConfigurableEnvironment environment) {
     return environment.getPropertySources().stream()
         .filter(GuardianPropertySource.class::isInstance)
-        .map(source -> (Connection) source.getSource())
-        .filter(connection -> connection.isClaimed.compareAndSet(false, true))
+        .map(source -> (ImportedConfigs) source.getSource())
+        .filter(configs -> configs.isClaimed.compareAndSet(false, true))
         .findFirst();
   }
 
@@ -56,9 +56,9 @@ final class Connection {
   }
 
   /** Creates the sources for those of the configs that have none yet. */
-  List<GuardianPropertySource> addSources(List<ConfigSelection.Source> configs) {
+  List<GuardianPropertySource> addSources(List<ConfigSelection.Source> selected) {
     List<GuardianPropertySource> added =
-        configs.stream()
+        selected.stream()
             .filter(config -> !sources.containsKey(config.key()))
             .map(config -> new GuardianPropertySource(config, this, this::values, reads))
             .toList();
