@@ -41,6 +41,9 @@ final class GuardianConfigDataResolver
   public List<GuardianConfigDataResource> resolve(
       ConfigDataLocationResolverContext context, ConfigDataLocation location) {
     if (!location.hasPrefix(ConnectionSettings.PREFIX)) {
+      if (configs != null) {
+        configs.guardian().abort();
+      }
       throw new IllegalStateException(
           "spring.config.import has a URL without a prefix. " + ImportCheck.HOW_TO_LIST_NODES);
     }
