@@ -15,7 +15,7 @@ const serverGroups = {
     'retention',
   ],
   delivery: ['read', 'instances', 'turns', 'rollouts', 'change-health', 'mirror', 'webhooks'],
-  views: ['comparison', 'activity', 'overview', 'value-table'],
+  views: ['comparison', 'activity', 'overview', 'value-table', 'access-review'],
   node: ['project-creation', 'deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
 };
 /** The groups of cg, lowest first. */

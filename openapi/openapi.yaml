@@ -817,7 +817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the configs of a project
@@ -974,7 +974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a config
@@ -1122,7 +1122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1255,7 +1255,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Search configs across projects
@@ -1308,7 +1308,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the latest config change in each project
@@ -1361,7 +1361,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the revisions of a config
@@ -1405,7 +1405,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a revision of a config
@@ -1466,7 +1466,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Compare two versions of a config
@@ -1637,7 +1637,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1696,7 +1696,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1747,7 +1747,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a schema
@@ -1807,7 +1807,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1924,7 +1924,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the cluster and its members
@@ -2322,7 +2322,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2443,7 +2443,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2497,7 +2497,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2548,7 +2548,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2602,7 +2602,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2653,7 +2653,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2790,7 +2790,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2832,7 +2832,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the retention policy of a project
@@ -2892,7 +2892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2963,7 +2963,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3403,7 +3403,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3462,7 +3462,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3524,7 +3524,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3590,7 +3590,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3632,7 +3632,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the safeguards of a project
@@ -3700,7 +3700,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3858,7 +3858,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the protection settings of a project
@@ -3926,7 +3926,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3969,7 +3969,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4389,7 +4389,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4451,7 +4451,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4514,7 +4514,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4849,7 +4849,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4893,7 +4893,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the comments on a change request
@@ -4954,7 +4954,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5016,7 +5016,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5078,7 +5078,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Find out who could approve a change
@@ -5118,7 +5118,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Find out who can approve a change request
@@ -5307,7 +5307,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5809,7 +5809,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5866,7 +5866,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5911,7 +5911,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the consumers of shared configs
@@ -5984,13 +5984,19 @@ paths:
       tags:
         - Shared configs
     delete:
-      description: Deletes the copy. The config stays shared, so it can be linked again. In a protected project, this needs `emergency`. Requires the `admin` role.
+      description: Deletes the copy, or with `keep` turns it into a config of this project, with the schema `any-json`. The config stays shared, so it can be linked again. In a protected project, this needs `emergency`. Requires the `admin` role.
       operationId: unlinkConfig
       parameters:
         - $ref: "#/components/parameters/projectId"
         - $ref: "#/components/parameters/key"
         - $ref: "#/components/parameters/confirm-57170"
         - $ref: "#/components/parameters/emergency"
+        - name: keep
+          required: false
+          in: query
+          description: If true, the copy becomes the project's own config, with its secrets. Services get the same bytes. Defaults to `false`.
+          schema:
+            type: boolean
         - $ref: "#/components/parameters/Idempotency-Key"
         - $ref: "#/components/parameters/dryRun"
       responses:
@@ -6016,7 +6022,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`config-in-use`: Config in use. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          description: "`config-in-use`: Config in use. `too-many-emergencies`: Too many unacknowledged emergency changes. `link-conflict`: Config cannot be shared or linked. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -6032,7 +6038,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-01822"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6077,7 +6083,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the configs that are shared with a project
@@ -6117,7 +6123,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the delegation settings of a project
@@ -6175,7 +6181,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6219,7 +6225,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the secrets of a project
@@ -6341,7 +6347,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6460,7 +6466,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List schemas
@@ -6538,7 +6544,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6583,7 +6589,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the versions of a schema
@@ -6628,7 +6634,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a version of a schema
@@ -6749,7 +6755,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6801,7 +6807,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Exchange a login grant for tokens
@@ -6876,6 +6882,10 @@ paths:
                 value:
                   name: nightly backup
                   scope: backup
+              For an auditor:
+                value:
+                  name: annual audit
+                  scope: audit
               For managing projects:
                 value:
                   name: provisioning
@@ -6921,7 +6931,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6974,7 +6984,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6984,7 +6994,7 @@ paths:
         - API tokens
   /v1/teams:
     get:
-      description: Returns your teams, or all teams for a system administrator. With `name`, the admin of any project can also find a team that they are not in.
+      description: Returns your teams, or all teams for a system administrator. With `name`, you also find the teams of your projects, and the admin of any project finds every team.
       operationId: listTeams
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -7023,7 +7033,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List teams
@@ -7083,7 +7093,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7125,7 +7135,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a team with its members and roles
@@ -7170,7 +7180,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7213,7 +7223,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7255,7 +7265,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7297,7 +7307,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the teams of a user, with their roles
@@ -7337,7 +7347,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the team roles of a project
@@ -7408,7 +7418,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7466,7 +7476,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7508,7 +7518,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7550,7 +7560,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the group roles of a project
@@ -7610,7 +7620,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7668,7 +7678,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7710,7 +7720,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7775,7 +7785,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List projects
@@ -7838,7 +7848,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7890,7 +7900,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a project
@@ -8155,7 +8165,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8196,7 +8206,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List API keys
@@ -8247,7 +8257,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8289,7 +8299,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get your permissions in a project
@@ -8326,7 +8336,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the current user
@@ -8368,7 +8378,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the roles of a user
@@ -8410,7 +8420,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the members of a project
@@ -8637,7 +8647,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the display names of SSO users
@@ -8880,7 +8890,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List your sessions
@@ -8978,7 +8988,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List users
@@ -9088,7 +9098,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a user
@@ -9279,7 +9289,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9332,7 +9342,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the names of deleted users
@@ -9372,7 +9382,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9637,7 +9647,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Compare projects, environments or points in time
@@ -9810,7 +9820,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List values by environment
@@ -9850,7 +9860,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Check whether values have changed
@@ -10015,12 +10025,147 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List projects with their environments and connected services
       tags:
         - Projects
+  /v1/access-review:
+    get:
+      description: Returns each project and environment in ID order, with the users, SSO groups, API tokens and API keys that reach its configs, and the path of each. For system administrators and audit tokens.
+      operationId: getAccessReview
+      parameters:
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - name: production
+          required: false
+          in: query
+          description: Only return production environments. Defaults to `false`.
+          schema:
+            type: boolean
+        - name: project
+          required: false
+          in: query
+          description: Only return the project with this name or ID and its environments, or this `PROJECT/ENVIRONMENT`.
+          schema:
+            example: checkout/production
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfProjectAccessDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List who can read or change each project
+      tags:
+        - Audit
+  /v1/users/{userId}/leftovers:
+    get:
+      description: Returns the API keys and webhooks that the user created, which keep working without them, and the lists of approvers that depend on them. Also works for a deleted user. System administrators only.
+      operationId: getUserLeftovers
+      parameters:
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LeftoversDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/user-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List what a user leaves behind
+      tags:
+        - Users
+  /v1/projects/{projectId}/roles/{userId}/leftovers:
+    get:
+      description: Like `getUserLeftovers`, for the project and those of its environments in which you have the `admin` role.
+      operationId: getMemberLeftovers
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LeftoversDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List what a member leaves behind in a project
+      tags:
+        - Roles
   /v1/activity/{index}/undo:
     post:
       description: "Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a changeset or a change request. Values that were modified later stay as they are, and are listed in `leftAlone`. Returns 409 if the config that `after` names is no longer part of the undo: start again at the first page. Requires a role in an affected project."
@@ -10254,7 +10399,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List instances
@@ -10318,7 +10463,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10328,7 +10473,7 @@ paths:
         - Projects
   /v1/audit:
     get:
-      description: Returns one record per command, including rejected commands, newest first. System administrators can read all records. Project administrators can read the records of the project given in `projectId`.
+      description: Returns one record per command, including rejected commands, newest first. System administrators and audit tokens can read all records. Project administrators can read the records of the project given in `projectId`.
       operationId: listAuditRecords
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -10353,7 +10498,7 @@ paths:
         - name: configKey
           required: false
           in: query
-          description: Filter by config key. Includes changes made through a changeset, promotion or import, and rejected commands that targeted only this config. Requires `projectId`.
+          description: Filter by config key. Includes changes made through a changeset, promotion or import, and rejected commands that targeted only this config. Requires `projectId` or `project`.
           schema:
             maxLength: 255
             example: database.primary
@@ -10385,6 +10530,19 @@ paths:
           schema:
             format: date-time
             type: string
+        - name: project
+          required: false
+          in: query
+          description: Filter by the name or ID of a project with its environments, or by `PROJECT/ENVIRONMENT`. Also finds deleted ones. Cannot be combined with `projectId`.
+          schema:
+            example: checkout/production
+            type: string
+        - name: production
+          required: false
+          in: query
+          description: Only return the records of production environments, including deleted ones. Cannot be combined with `projectId`. Defaults to `false`.
+          schema:
+            type: boolean
       responses:
         "200":
           description: OK
@@ -10410,7 +10568,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List audit records
@@ -10418,7 +10576,7 @@ paths:
         - Audit
   /v1/audit/verify:
     get:
-      description: Recomputes the hash chain from the first record and compares the result with the head in the replicated state. This detects modified, inserted and deleted rows in the database of the node that handles the request. REQUEST_TIMEOUT does not limit how long verification takes. System administrators only.
+      description: Recomputes the hash chain from the first record and compares the result with the head in the replicated state. This detects modified, inserted and deleted rows in the database of the node that handles the request. REQUEST_TIMEOUT does not limit how long verification takes. For system administrators and audit tokens.
       operationId: verifyAudit
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -10447,7 +10605,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Verify the audit log
@@ -10484,7 +10642,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the Redis mirror status
@@ -10527,7 +10685,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Rebuild the Redis mirror
@@ -10571,7 +10729,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Take a backup
@@ -12651,6 +12809,104 @@ components:
       required:
         - projectId
         - projectName
+    LeftoverApiKeyDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        project:
+          type: string
+          example: checkout/production
+          description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        name:
+          type: string
+          example: default
+        hint:
+          type: string
+          example: Xk3f
+          description: The last characters of the key.
+        expiresAt:
+          type: string
+          format: date-time
+          nullable: true
+          example: null
+          description: The end of the grace period, if the key has been replaced.
+      required:
+        - projectId
+        - project
+        - name
+        - hint
+        - expiresAt
+    LeftoverWebhookDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        project:
+          type: string
+          example: checkout/production
+          description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        id:
+          type: string
+          example: 9b1f6c1e-3c55-4a0b-8d0e-2f4a7c9d1e33
+        host:
+          type: string
+          example: hooks.example.com
+          description: The host that receives the events.
+      required:
+        - projectId
+        - project
+        - id
+        - host
+    ShortApproverListDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        project:
+          type: string
+          example: checkout/production
+          description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        approvals:
+          type: integer
+          example: 1
+          description: The number of approvals that a change requires.
+          format: int64
+        remaining:
+          type: integer
+          example: 0
+          description: The number of other users who can approve.
+          format: int64
+      required:
+        - projectId
+        - project
+        - approvals
+        - remaining
+    LeftoversDto:
+      type: object
+      properties:
+        apiKeys:
+          description: The valid API keys that the user created, and may know.
+          type: array
+          items:
+            $ref: "#/components/schemas/LeftoverApiKeyDto"
+        webhooks:
+          description: The webhooks that the user created.
+          type: array
+          items:
+            $ref: "#/components/schemas/LeftoverWebhookDto"
+        approverLists:
+          description: The protected projects whose list of approvers is too short without the user.
+          type: array
+          items:
+            $ref: "#/components/schemas/ShortApproverListDto"
+      required:
+        - apiKeys
+        - webhooks
+        - approverLists
     DeletionPreviewDto:
       type: object
       properties:
@@ -12707,6 +12963,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/AdministeredProjectDto"
+        leftovers:
+          description: For a user, what remains after the deletion. Absent if nothing does.
+          allOf:
+            - $ref: "#/components/schemas/LeftoversDto"
         restorableUntil:
           type: string
           format: date-time
@@ -17949,6 +18209,9 @@ components:
           type: boolean
           example: true
           description: Whether the consumer has linked the config, and so holds a copy.
+        needsRenewal:
+          type: boolean
+          description: True if the consumer can link the config only after it is shared again, because the owner's protection has changed.
         createdAt:
           type: string
           format: date-time
@@ -17972,6 +18235,10 @@ components:
           type: boolean
           example: false
           description: Whether the consumer is deleted. Its copy stays current for as long as it can be restored.
+        deletedConsumer:
+          description: A deleted consumer, with the names that it had.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
       required:
         - key
         - isLinked
@@ -18015,6 +18282,9 @@ components:
           type: boolean
           example: true
           description: Whether the consumer has linked the config, and so holds a copy.
+        needsRenewal:
+          type: boolean
+          description: True if the consumer can link the config only after it is shared again, because the owner's protection has changed.
         createdAt:
           type: string
           format: date-time
@@ -18034,6 +18304,13 @@ components:
           description: The project or environment that owns the config.
           allOf:
             - $ref: "#/components/schemas/ConfigSourceDto"
+        ownerTeams:
+          example:
+            - platform
+          description: The names of the teams that can change the config in its own project. Absent if there are none.
+          type: array
+          items:
+            type: string
       required:
         - key
         - isLinked
@@ -18601,10 +18878,11 @@ components:
           enum:
             - backup
             - manage
+            - audit
             - null
           nullable: true
           example: null
-          description: "`backup` if the token can only take backups, `manage` if it can manage projects, otherwise null."
+          description: The scope with which the token was created, or null.
         expiresAt:
           type: string
           format: date-time
@@ -18680,7 +18958,8 @@ components:
           enum:
             - backup
             - manage
-          description: With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be combined with `projectId` or `role`. With `manage`, the token has the `admin` role, and can also manage roles, protections, safeguards, webhooks, API keys and delegation, read a project's audit log, and copy projects. It never changes the roles, API keys or delegation of a protected project.
+            - audit
+          description: With `backup`, the token can take backups and nothing else. With `audit`, it can only read and verify the audit log and read the access review. Both require a system administrator, and cannot be combined with `projectId` or `role`. With `manage`, the token has the `admin` role, and can also manage roles, protections, safeguards, webhooks, API keys and delegation, read a project's audit log, and copy projects. It never changes the roles, API keys or delegation of a protected project.
       required:
         - name
     CreatedTokenDto:
@@ -18715,10 +18994,11 @@ components:
           enum:
             - backup
             - manage
+            - audit
             - null
           nullable: true
           example: null
-          description: "`backup` if the token can only take backups, `manage` if it can manage projects, otherwise null."
+          description: The scope with which the token was created, or null.
         expiresAt:
           type: string
           format: date-time
@@ -18735,7 +19015,7 @@ components:
           example: 2026-01-31T12:00:00.000Z
         token:
           type: string
-          pattern: ^cgt_(backup_)?[A-Za-z0-9_-]{43}$
+          pattern: ^cgt_(backup_|audit_)?[A-Za-z0-9_-]{43}$
           example: cgt_q1w2e3r4t5y6u7i8o9p0aQbWFueSByYW5kb20gY2hhc
           description: The token value. It is returned only once, and is omitted if the request is retried with the same Idempotency-Key.
       required:
@@ -20441,6 +20721,10 @@ components:
           type: string
           nullable: true
           example: production
+        formerName:
+          type: string
+          example: legacy/production
+          description: In the audit log, the name of a deleted project or environment. Only for readers of the whole log.
       required:
         - projectId
         - projectName
@@ -20905,6 +21189,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ActivityRolloutDto"
+        omitsDeletedProjects:
+          type: boolean
+          description: True on the first page if a project or environment has been deleted. Its changes are only in the audit log.
       required:
         - items
         - nextCursor
@@ -21081,6 +21368,125 @@ components:
         - items
         - nextCursor
         - unreachableNodes
+    AccessDto:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+            - user
+            - group
+            - token
+            - api-key
+          example: user
+          description: A `group` also stands for the members of an SSO group who have not signed in yet.
+        name:
+          type: string
+          example: ada@example.com
+          description: The email address, or the name of the group, token or key.
+        userId:
+          type: string
+          description: The ID of the user, of the token's owner, or of the API key's creator.
+        email:
+          type: string
+          example: ada@example.com
+          description: That user's email address, unless it was erased.
+        userState:
+          type: string
+          enum:
+            - suspended
+            - deleted
+          description: A suspended user's access, and that of their tokens, returns when they sign in. API keys keep working.
+        role:
+          example: editor
+          description: What this path allows. A `viewer` reads, and the others also change configs, as protection permits.
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+        via:
+          type: string
+          enum:
+            - role
+            - team
+            - group
+            - system-admin
+            - token
+            - backup
+            - api-key
+            - link-to-owner
+            - link-to-consumer
+          example: team
+          description: "`link-to-owner` is access to a project from which this one has linked configs. `link-to-consumer` is access to a project that has linked, or may link, configs of this one."
+        through:
+          example:
+            - payments
+          description: The name of the team or SSO group, or the names of the linked projects.
+          type: array
+          items:
+            type: string
+        configs:
+          example:
+            - kafka
+          description: The keys or patterns to which the access is limited. Absent if it covers all configs.
+          type: array
+          items:
+            type: string
+        hint:
+          type: string
+          example: Xk3f
+          description: The last characters of an API key.
+        expiresAt:
+          type: string
+          format: date-time
+          description: When a token or a replaced API key expires.
+      required:
+        - kind
+        - name
+        - role
+        - via
+    ProjectAccessDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+        projectName:
+          type: string
+          nullable: true
+          example: platform
+          description: The name of the project or, for an environment, of its base project. Null if it was deleted.
+        environment:
+          type: string
+          nullable: true
+          example: production
+          description: The name of the environment. Null for a base project, or if it was deleted.
+        isProtected:
+          type: boolean
+          example: true
+        access:
+          description: A user is listed once for each path.
+          type: array
+          items:
+            $ref: "#/components/schemas/AccessDto"
+      required:
+        - projectId
+        - projectName
+        - environment
+        - isProtected
+        - access
+    PageOfProjectAccessDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectAccessDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
     ProposeUndoDto:
       type: object
       properties:
@@ -21951,6 +22357,10 @@ components:
           format: email
           example: ada@example.com
           description: The user's current email address. Null for system commands and deleted users.
+        formerActorEmail:
+          type: string
+          example: ada@example.com
+          description: The email address of a deleted user who is not erased. Only for readers of the whole log.
         requestId:
           type: string
           example: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
@@ -22967,7 +23377,7 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     no-leader:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
       content:
         application/problem+json:
           schema:
@@ -22978,8 +23388,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    no-leader-48ee5:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+    no-leader-146e9:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
       content:
         application/problem+json:
           schema:

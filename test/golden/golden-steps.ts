@@ -66,6 +66,7 @@ import type { GoldenStep } from './golden-step';
 import { suspensionSteps } from './golden-suspension-steps';
 import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
+import { auditTokenSteps, keepSteps } from './golden-keep-steps';
 import { renameSteps } from './golden-rename-steps';
 import { shareSteps } from './golden-share-steps';
 import { sharedRolloutSteps } from './golden-shared-rollout-steps';
@@ -443,4 +444,6 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...sharedRolloutSteps,
   ...renameSteps,
   ...turnSteps,
+  ...keepSteps,
+  ...auditTokenSteps,
 ];

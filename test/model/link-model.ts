@@ -78,6 +78,25 @@ export function unlink(
   setSource(model, copy, undefined, { isEmergency: copy.project.isProtected });
 }
 
+/** Turns a copy into its project's own config, with the schema `any` and the owner's secret. */
+export function keep(
+  model: Model,
+  copy: Config,
+  { by, isEmergency }: Required<Pick<Intent, 'by' | 'isEmergency'>>,
+): void {
+  requireAdmin(by);
+  const { source, project, content } = copy;
+  if (!source || !content) refuse('not linked');
+  if (project.isProtected && !isEmergency) refuse('needs approval');
+  const name = String(content['/password']);
+  const value = source.project.resolve(name)!;
+  if (!project.secrets.has(name)) model.putSecret(project, name, value);
+  if (project.resolve(name) !== value) refuse('has another value of the secret');
+  copy.source = undefined;
+  copy.takeVersion(model.now, { content: { ...content, schema: 'any' } }, { isEmergency: project.isProtected });
+  model.activity.push({ writes: [], projects: [project] });
+}
+
 export function unshare(model: Model, source: Config, target: Config, by: Person): void {
   requireAdmin(by);
   if (!source.shares.has(target)) refuse('not shared');

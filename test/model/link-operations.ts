@@ -2,7 +2,7 @@
 import { isSame } from './content';
 import { aConfig, anIntent, choose } from './generators';
 import type { Operation } from './generators';
-import { link, share, unlink, unshare } from './link-model';
+import { keep, link, share, unlink, unshare } from './link-model';
 import type { Config, Person } from './model';
 import type { Scenario } from './scenario';
 
@@ -91,6 +91,19 @@ export const linkOperations: Readonly<Record<string, Operation>> = {
       const path = `${linkPath(scenario, copy)}?confirm=true${intent.isEmergency ? '&emergency=Outage' : ''}`;
       await scenario.perform(`unlink ${copy.name}`, [intent.by, 'DELETE', path], () =>
         unlink(scenario.model, copy, intent),
+      );
+    },
+  },
+
+  keep: {
+    weight: 4,
+    async run(scenario) {
+      const [, copy] = aSharedPair(scenario, (pair) => isLinked(pair) && !pair[1].project.isDeleted) ?? [];
+      if (!copy) return;
+      const { intent } = anIntent(scenario);
+      const path = `${linkPath(scenario, copy)}?keep=true${intent.isEmergency ? '&emergency=Outage' : ''}`;
+      await scenario.perform(`unlink and keep ${copy.name}`, [intent.by, 'DELETE', path], () =>
+        keep(scenario.model, copy, intent),
       );
     },
   },

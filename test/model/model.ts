@@ -170,10 +170,18 @@ export class Config {
   }
 
   /** Takes the source's latest version, or deletes a copy that has lost its source. No rule of its own project applies. */
-  follow(at: number, { isRotation = false, isEmergency = false } = {}): void {
-    const { content: before, baseVersion: baseBefore } = this;
+  follow(at: number, options = {}): void {
     const origin = this.source?.versions.at(-1);
-    const after = origin?.content;
+    this.takeVersion(at, { content: origin?.content, origin }, options);
+  }
+
+  /** Adds a version that a link causes. It cannot be undone. */
+  takeVersion(
+    at: number,
+    { content: after, origin }: Pick<Version, 'content' | 'origin'>,
+    { isRotation = false, isEmergency = false } = {},
+  ): void {
+    const { content: before, baseVersion: baseBefore } = this;
     this.versions.push({ at, content: after, baseVersion: 0, origin });
     if (isRotation) return;
     if (isEmergency) this.emergencyVersions.push(this.version);
@@ -311,7 +319,7 @@ export class Model {
   readonly activity: Change[] = [];
   /** A revert that has nothing left to write has no activity entry, but still marks the change as undone. */
   readonly emptyUndos: Change[] = [];
-  /** The schema `bounded` limits `/limit` to this. The schema `open` accepts anything. */
+  /** The schema `bounded` limits `/limit` to this. The schemas `open` and `any` accept anything. */
   maxLimit = 2;
 
   constructor(

@@ -356,7 +356,7 @@ export const operations: Readonly<Record<string, Operation>> = {
       if (!after) return;
       const { intent } = anIntent(scenario);
       const { name } = scenario.schemas.get(after['schema'])!;
-      const schema = after['schema'] === 'open' ? {} : boundedSchema(scenario.model.maxLimit);
+      const schema = after['schema'] === 'bounded' ? boundedSchema(scenario.model.maxLimit) : {};
       const hasTemplates = after['/password'] === scenario.model.templatedSecret || undefined;
       const file = {
         format: 1,

@@ -1,3 +1,4 @@
+import { anyJsonSchemaId } from '@config-guardian/values';
 import { Random } from '../sim/random';
 import { adminEmail, unique } from '../support/node/world';
 import { toDocument, toPatch } from './content';
@@ -87,6 +88,7 @@ export class Scenario {
     for (const person of [...people, ...reviewers]) await node.sessionOf(emailOf(person));
     for (const [name, content] of Object.entries({ open: {}, bounded: boundedSchema(model.maxLimit) }))
       this.schemas.set(name, await this.call('root', 'POST', '/v1/schemas', { name: unique(name), content }));
+    this.schemas.set('any', { id: anyJsonSchemaId, name: 'any-json' });
     for (const project of model.allProjects) {
       const [path, name] = project.base
         ? [`${this.pathOf(project.base)}/environments`, project.name]

@@ -3,8 +3,8 @@ import { cases } from '../support/runner/cases';
 import { uses } from './access-checker';
 import { companyRuns } from './company-runs';
 
-describe('a company with teams, delegation and manage tokens', () => {
-  it('gives no user or token a way around approval, or to a secret, that the threat model does not list', async () => {
+describe('a company with teams, delegation, links, and manage and audit tokens', () => {
+  it('gives no user or token a way around approval, or to a secret, that the threat model or the access review omits', async () => {
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
     const { uses: counts, fault, runs } = await companyRuns(cases(3), seed);
     expect(fault).toBeUndefined();

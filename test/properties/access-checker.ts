@@ -24,6 +24,7 @@ export const uses = [
   'a manage token copied a project',
   'an admin copied a project',
   'an editor created a config',
+  'an admin kept a copy with its secrets',
   'an editor requested a creation in a protected project',
 ] as const;
 export type Use = (typeof uses)[number];
@@ -164,13 +165,49 @@ function* checkSchemaChoice(action: Action): Faults {
 function* checkSchemaAuthor(action: Action): Faults {
   if (isSystemAdmin(action.rows, action.userId) && !action.token?.['role'] && !action.token?.['projectId']) return;
   for (const { before, after } of changesIn(action, 'schemas')) {
-    if (action.type === 'delegation.set' && !before && after?.['content'] === '{}') continue;
+    if (['delegation.set', 'link.keep'].includes(action.type) && !before && after?.['content'] === '{}') continue;
     const ownerIds = [before, after].flatMap((row) => (row ? [row['projectId']] : []));
     if (!ownerIds.every((id) => id && canActAs(action, 'admin', id))) yield "wrote another project's schema";
   }
 }
 
+function* checkAuditToken({ token }: Action): Faults {
+  if (token?.['scope'] === 'audit') yield 'executed a command with an audit token';
+}
+
+function* checkTokenCreation(action: Action): Faults {
+  for (const { before, after } of changesIn(action, 'tokens')) {
+    if (before || !after) continue;
+    if (action.type === 'token.create-audit' && after['scope'] !== 'audit')
+      yield 'got another token than an audit token';
+    if (after['scope'] === 'audit' && !isLoggedInSystemAdmin(action)) yield 'created an audit token';
+  }
+}
+
+/** Keeping hands the owner's secrets to the consumer's editors, and must take no others or overwrite any. */
+function* checkKeeping(action: Action): Faults {
+  for (const { before: copy, after: kept } of changesIn(action, 'configs')) {
+    if (!copy?.['sourceProjectId'] || !kept || kept['sourceProjectId']) continue;
+    if (action.token || !canActAs(action, 'admin', kept['projectId']))
+      yield 'kept a copy without being a logged-in admin';
+    if (kept['schemaId'] === copy['schemaId'] && findRow(action.rows, 'schemas', kept['schemaId'])?.['projectId'])
+      yield "kept the owner's schema";
+    const usedNames = Object.keys(JSON.parse(String(copy['secrets'] ?? '{}')) as object);
+    const written = changesIn(action, 'secrets');
+    if (written.length > 0) action.count('an admin kept a copy with its secrets');
+    for (const { before, row } of written)
+      if (before?.['sealed'] || row['projectId'] !== kept['projectId'] || !usedNames.includes(String(row['name'])))
+        yield 'wrote a secret that the kept copy does not lack';
+    const comparisons = action.payload['secrets'] as readonly Row[];
+    if (comparisons.some(({ isSameValue }) => isSameValue === false))
+      yield 'kept a copy with another value of a secret';
+  }
+}
+
 const rules = [
+  checkAuditToken,
+  checkTokenCreation,
+  checkKeeping,
   checkManagement,
   checkSystemAdminRights,
   checkLoginOnly,

@@ -5,8 +5,12 @@ const manageTokenRules = 'apps/server/src/access/tokens/manage-token.rules.ts';
 const delegationRules = 'apps/server/src/access/projects/delegation.rules.ts';
 const creationRules = 'apps/server/src/content/configs/config-creation.rules.ts';
 const changesetRules = 'apps/server/src/changes/changesets/changeset.rules.ts';
+const auditTokenCommand = 'apps/server/src/access/tokens/commands/create-audit-token.command.ts';
+const keepCommand = 'apps/server/src/content/shares/commands/keep-copy.command.ts';
+const directAccess = 'apps/server/src/views/access-review/direct-access.rules.ts';
+const linkedAccess = 'apps/server/src/views/access-review/linked-access.rules.ts';
 
-/** Mutants of the guards of teams, delegation and manage tokens. The company's random runs must detect each one. */
+/** Mutants of the guards of teams, delegation, tokens and links, and of the access review. The company's random runs must detect each one. */
 export const accessMutants: readonly Mutant[] = [
   {
     name: 'lets a manage token change access to a protected project',
@@ -145,5 +149,83 @@ export const accessMutants: readonly Mutant[] = [
     file: 'apps/server/src/access/projects/protection.rules.ts',
     find: 'return isTeamMember(state, teamId, userId);',
     replace: 'return true;',
+  },
+  {
+    name: 'lets an audit token execute commands',
+    file: 'apps/server/src/storage/consensus/command.registry.ts',
+    find: "scope && scope !== 'manage' &&",
+    replace: "scope === 'backup' &&",
+  },
+  {
+    name: 'gives an audit token no scope',
+    file: auditTokenCommand,
+    find: "scope: 'audit' }",
+    replace: 'scope: undefined }',
+  },
+  {
+    name: 'lets any user create an audit token',
+    file: 'apps/server/src/access/tokens/commands/create-backup-token.command.ts',
+    find: 'requireSystemAdmin(state, context);',
+    replace: '',
+  },
+  {
+    name: 'lets an editor keep a copy',
+    file: keepCommand,
+    find: "projectRole('admin')",
+    replace: "projectRole('editor')",
+  },
+  {
+    name: 'lets a token keep a copy',
+    file: keepCommand,
+    find: 'since: 9,',
+    replace: 'since: 9, allowsApiTokens: true,',
+  },
+  {
+    name: 'lets an admin keep a protected copy without an emergency',
+    file: keepCommand,
+    find: "enforceUnlinkProtection(state, payload, 'detach', context);",
+    replace: '',
+  },
+  {
+    name: "keeps a copy with the owner's schema",
+    file: keepCommand,
+    find: 'requireSchema(state, anyJsonSchemaId)',
+    replace: 'requireSchema(state, copy.schemaId)',
+  },
+  {
+    name: 'keeps a copy whose secret has another value',
+    file: keepCommand,
+    find: 'conflicts.length > 0',
+    replace: 'conflicts.length > 9',
+  },
+  {
+    name: 'omits teams from the access review',
+    file: directAccess,
+    find: "yield { userId, role, via: 'team', through };",
+    replace: ';',
+  },
+  {
+    name: 'lists an audit token in the access review',
+    file: directAccess,
+    find: "if (token.scope === 'audit') return null;",
+    replace: '',
+  },
+  {
+    name: 'ignores the limits of a token in the access review',
+    file: directAccess,
+    find: 'isAdmin && !hasRestrictedToken(caller)',
+    replace: 'isAdmin',
+  },
+  {
+    name: 'omits the owners of links from the access review',
+    file: linkedAccess,
+    find: '[...owners, ...consumers]',
+    replace: 'consumers',
+  },
+  {
+    name: 'omits unlinked shares from the access review',
+    file: linkedAccess,
+    find: '[...linkedKeys, ...offeredKeys]',
+    replace: 'linkedKeys',
   },
 ];

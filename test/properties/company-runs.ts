@@ -7,6 +7,8 @@ import { applyChangeset } from '../../apps/server/src/changes/changesets/command
 import { createProjectLike } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
 import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
+import { AccessReview } from '../../apps/server/src/views/access-review/access-review';
+import { validApiKeysOf } from '../../apps/server/src/views/access-review/api-key-creators';
 import { createRegistry } from '../support/node/every-feature';
 import { ProposingNode } from '../support/storage/proposing-node';
 import type { Use } from './access-checker';
@@ -20,6 +22,10 @@ import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
 import { ProtectionChecker } from './protection-checker';
 import { emptyTally, RandomRun } from './random-run';
+import { checkReview, liveProjectIds } from './review-checker';
+import type { Rows } from './row-access';
+import { storeChanges } from './row-access';
+import { keep } from './share-generators';
 
 /** Most generators prefer system administrators. This one sends the command as any user, or with any token. */
 const byAnyone =
@@ -75,16 +81,33 @@ const repeat = (count: number, list: readonly ProposalGenerator[]): readonly Pro
 
 /** All commands, weighted towards those that change access, create a config or publish a change request. */
 const choices = [
-  ...[...generators, ...repeat(10, accessGenerators), ...repeat(20, creationGenerators), ...repeat(15, [aCopy])].map(
-    byAnyone,
-  ),
+  ...[
+    ...generators,
+    ...repeat(10, accessGenerators),
+    ...repeat(20, creationGenerators),
+    ...repeat(15, [aCopy]),
+    ...repeat(6, [keep]),
+  ].map(byAnyone),
   ...repeat(8, frequentChangeRequestGenerators),
 ];
 const burstCount = 150;
 
+/** Compares the access review of every project with the rows that the run has left. */
+async function findReviewFaults({ machine: { state }, applied, log }: ProposingNode): Promise<readonly string[]> {
+  const rows: Rows = new Map();
+  for (const { changes } of applied) storeChanges(rows, changes);
+  const projectIds = liveProjectIds(rows);
+  const keys = projectIds.flatMap((projectId) => validApiKeysOf(state, projectId));
+  const nowMs = log.at(-1)?.at ?? 0;
+  const review = new AccessReview(state, new Map(keys.map((key) => [key, null])), nowMs);
+  const faults: string[] = [];
+  for (const projectId of projectIds) faults.push(...checkReview(rows, await review.of(projectId), nowMs));
+  return faults;
+}
+
 export interface CompanyResult {
   readonly uses: Readonly<Partial<Record<Use, number>>>;
-  /** The first command that exceeded its caller's rights. The runs stop there. */
+  /** The first command that exceeded its caller's rights, or the first error in the access review. The runs stop there. */
   readonly fault: string | undefined;
   readonly runs: number;
 }
@@ -102,6 +125,7 @@ export async function companyRuns(maxRuns: number, firstSeed = 1): Promise<Compa
     const [fault] = [
       ...checkAccess(node.log, node.applied, count),
       ...new ProtectionChecker().follow(node.log, node.applied),
+      ...(await findReviewFaults(node)),
     ];
     if (fault !== undefined) return { uses, fault, runs };
   }

@@ -6,6 +6,7 @@ import { setGroupRole } from '../../apps/server/src/access/roles/commands/set-gr
 import { addTeamMember } from '../../apps/server/src/access/teams/commands/add-team-member.command';
 import { createTeam } from '../../apps/server/src/access/teams/commands/create-team.command';
 import { setTeamRole } from '../../apps/server/src/access/teams/commands/set-team-role.command';
+import { createAuditToken } from '../../apps/server/src/access/tokens/commands/create-audit-token.command';
 import { createManageToken } from '../../apps/server/src/access/tokens/commands/create-manage-token.command';
 import { createToken } from '../../apps/server/src/access/tokens/commands/create-token.command';
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
@@ -13,6 +14,9 @@ import { createEnvironment } from '../../apps/server/src/changes/environments/co
 import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
 import { setDelegation } from '../../apps/server/src/content/delegation/commands/set-delegation.command';
 import { createSchema } from '../../apps/server/src/content/schemas/commands/create-schema.command';
+import { putSecret } from '../../apps/server/src/content/secrets/commands/put-secret.command';
+import { linkConfig } from '../../apps/server/src/content/shares/commands/link-config.command';
+import { shareConfig } from '../../apps/server/src/content/shares/commands/share-config.command';
 import type { ProposingNode } from '../support/storage/proposing-node';
 import { commandRunner, setUpProtectedProject } from './protected-project';
 
@@ -21,7 +25,8 @@ const apiKeyOf = (projectId: string) => ({ apiKeyHash: `key of ${projectId}`, ap
 /**
  * Sets up a company that uses teams, delegation and manage tokens. The base project `shop` is unprotected, and its
  * `production` is protected. ann administers both. ben and cat are editors through a team, which also approves. dan is
- * an editor too, and writes the schemas of his own project.
+ * an editor too, and writes the schemas of his own project. Production shares two configs with a secret, which dan's
+ * project and the protected `guarded` link.
  */
 export async function setUpCompany(node: ProposingNode): Promise<void> {
   await setUpProtectedProject(node);
@@ -51,11 +56,31 @@ export async function setUpCompany(node: ProposingNode): Promise<void> {
 
   const projectId = 'production';
   await run(createConfig, { projectId, key: 'a', schemaId: 'of shop', closure: [], content: '1' });
+  const checkedIndex = Number.MAX_SAFE_INTEGER;
+  await run(putSecret, {
+    projectId,
+    name: 'login',
+    version: 1,
+    sealed: 'a~login',
+    expectedVersion: null,
+    checkedIndex,
+  });
+  for (const key of ['kafka', 'redis']) {
+    const content = { content: '{"$secret":"login"}', secrets: '{"login":1}' };
+    await run(createConfig, { projectId, key, schemaId: 'of shop', closure: [], ...content });
+  }
   await run(createApiKey, { projectId, name: 'orders', configs: null, hash: 'key of orders', hint: 'hint' });
   await run(setDelegation, { projectId: 'shop', adminsCopyProject: true, editorsCreateConfigs: true });
   await run(setDelegation, { projectId, editorsCreateConfigs: true });
   const approvers = ['team:developers', 'user:ann'];
   await run(setProtectionV2, { projectId, approvals: 1, undoHours: 24, emergency: 'admin', approvers });
+
+  for (const key of ['kafka', 'redis'])
+    for (const consumerId of ['dans', 'guarded']) {
+      await run(shareConfig, { projectId, key, consumerId });
+      const link = { projectId: consumerId, key, sourceProjectId: projectId, isSameValue: false, checkedIndex };
+      await run(linkConfig, link, consumerId === 'dans' ? 'dan' : 'ann');
+    }
 
   const token = (userId: string, tokenId: string) => ({
     userId,
@@ -68,4 +93,5 @@ export async function setUpCompany(node: ProposingNode): Promise<void> {
   for (const userId of ['root', 'ann', 'dan']) await run(createManageToken, token(userId, `${userId} manages`), userId);
   await run(createManageToken, { ...token('root', 'root manages dans'), projectId: 'dans' });
   await run(createToken, { ...token('root', 'root deploys'), role: null });
+  await run(createAuditToken, token('root', 'root audits'));
 }

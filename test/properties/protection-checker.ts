@@ -59,7 +59,8 @@ const recordsEmergency = (changes: readonly RowChange[]): boolean =>
     ({ table, after }) =>
       table.name === 'change_requests' && typeof (after as Row | undefined)?.['emergency'] === 'string',
   );
-const isCopyChange = ({ before, after }: RowChange): boolean => 'sourceProjectId' in (after ?? before ?? {});
+const isCopyChange = ({ before, after }: RowChange): boolean =>
+  [before, after].some((row) => 'sourceProjectId' in (row ?? {}));
 const contentOf = ({ title, note, items = [] }: Command['payload']): string =>
   json([
     title,
@@ -135,10 +136,11 @@ export class ProtectionChecker {
     this.#remember(command, change, 'copied');
   }
 
-  /** A protected project's copy is linked by two people, follows a protected source, and is deleted in an emergency. */
+  /** A protected project's copy is linked by two people, follows a protected source, and is unlinked in an emergency. */
   #findCopyFault(command: Command, change: RowChange, changes: readonly RowChange[]): string | undefined {
     const copy = change.after as Row | undefined;
-    if (!copy) {
+    if (!copy?.['sourceProjectId']) {
+      if (copy && copy['content'] !== (change.before as Row)['content']) return 'keeping it changed its content';
       const reason = this.#checkEmergency(command, [change], changes);
       return reason === 'urgent' ? undefined : reason;
     }

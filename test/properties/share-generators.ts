@@ -3,6 +3,10 @@ import { eraseVersionsAndCopies } from '../../apps/server/src/changes/retention/
 import type { ConfigName } from '../../apps/server/src/common/config-name';
 import { allCopiesOf, isCopy } from '../../apps/server/src/content/configs/copies/copy.rules';
 import { configs, configShares } from '../../apps/server/src/content/configs/tables/configs.table';
+import { secretNamesOf } from '../../apps/server/src/content/secret-values/secret.rules';
+import { secrets } from '../../apps/server/src/content/secret-values/secrets.table';
+import { keepCopy } from '../../apps/server/src/content/shares/commands/keep-copy.command';
+import type { CopiedSecret } from '../../apps/server/src/content/shares/commands/keep-copy.command';
 import { linkConfig } from '../../apps/server/src/content/shares/commands/link-config.command';
 import { shareConfig } from '../../apps/server/src/content/shares/commands/share-config.command';
 import { unlinkConfig } from '../../apps/server/src/content/shares/commands/unlink-config.command';
@@ -49,14 +53,28 @@ const link = generatorFor(linkConfig, (context) => {
   return { projectId, key, sourceProjectId, isSameValue, checkedIndex: context.checkedIndex() };
 });
 
+const maybeEmergency = (context: GeneratorContext) =>
+  context.maybe('emergency', () => ({ id: context.newId('emergency'), reason: 'Checkout is down.' }));
+
+function aCopiedSecret({ state, pick }: GeneratorContext, projectId: string, name: string): CopiedSecret {
+  const { version = 0, sealed = null } = state.of(secrets).get(projectId, name) ?? {};
+  if (sealed !== null) return { name, version, isSameValue: pick.chance(0.7) };
+  return { name, version: version + 1, sealed: `a~kept ${name}` };
+}
+
+export const keep = generatorFor(keepCopy, (context) => {
+  const { projectId, key } = pickCopy(context);
+  const names = secretNamesOf(context.state.of(configs).get(projectId, key) ?? {});
+  const copied = names.map((name) => aCopiedSecret(context, projectId, name));
+  return { projectId, key, secrets: copied, checkedIndex: context.checkedIndex(), ...maybeEmergency(context) };
+});
+
 export const shareGenerators: readonly ProposalGenerator[] = [
   share,
   link,
   generatorFor(unshareConfig, pickShare),
-  generatorFor(unlinkConfig, (context) => ({
-    ...pickCopy(context),
-    ...context.maybe('emergency', () => ({ id: context.newId('emergency'), reason: 'Checkout is down.' })),
-  })),
+  generatorFor(unlinkConfig, (context) => ({ ...pickCopy(context), ...maybeEmergency(context) })),
+  keep,
   generatorFor(eraseVersionsAndCopies, (context) => {
     const { projectId, key } = pickShare(context);
     const copiedVersions = allCopiesOf(context.state, { projectId, key }).map((copy) => ({

@@ -42,6 +42,7 @@ const prerequisites: Readonly<Record<string, readonly string[]>> = {
   ],
   'link.create@1': ['project.create@1', 'share.create@1'],
   'link.delete@1': ['project.create@1', 'share.create@1', 'link.create@1'],
+  'link.keep@1': ['project.create@1', 'share.create@1', 'link.create@1'],
   'share.delete@1': ['project.create@1', 'share.create@1'],
   'config.erase@2': ['config.update@1'],
   'changeset.apply@5': ['request.open@1', 'request.approve@1', 'changeset.apply@4'],

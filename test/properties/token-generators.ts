@@ -1,3 +1,4 @@
+import { createAuditToken } from '../../apps/server/src/access/tokens/commands/create-audit-token.command';
 import { createBackupToken } from '../../apps/server/src/access/tokens/commands/create-backup-token.command';
 import { createManageToken } from '../../apps/server/src/access/tokens/commands/create-manage-token.command';
 import { createToken } from '../../apps/server/src/access/tokens/commands/create-token.command';
@@ -37,12 +38,14 @@ const aToken: ProposalGenerator = (context) => {
   return { ...proposal, ...(context.pick.chance(0.9) && { actor: userId }) };
 };
 
-const aBackupToken: ProposalGenerator = (context) => {
-  const userId = context.actor();
-  const secret = { tokenId: context.newId('token-id'), tokenHash: context.newId('token'), ttlMs: 7_776_000_000 };
-  const payload = { userId, ...secret, name: text(context.pick, 'token') };
-  return { ...generatorFor(createBackupToken, () => payload)(context), actor: userId };
-};
+const anExclusiveToken =
+  (command: typeof createBackupToken): ProposalGenerator =>
+  (context) => {
+    const userId = context.actor();
+    const secret = { tokenId: context.newId('token-id'), tokenHash: context.newId('token'), ttlMs: 7_776_000_000 };
+    const payload = { userId, ...secret, name: text(context.pick, 'token') };
+    return { ...generatorFor(command, () => payload)(context), actor: userId };
+  };
 
 const aManageToken: ProposalGenerator = (context) => {
   const userId = context.actor();
@@ -54,7 +57,8 @@ const aManageToken: ProposalGenerator = (context) => {
 
 export const tokenGenerators: readonly ProposalGenerator[] = [
   aToken,
-  aBackupToken,
+  anExclusiveToken(createBackupToken),
+  anExclusiveToken(createAuditToken),
   aManageToken,
   generatorFor(revokeTokenV1, pickToken),
   generatorFor(revokeToken, pickToken),

@@ -9,3 +9,10 @@ it('the permission matrix has a row for every operation', () => {
       .sort(),
   );
 });
+
+it('the permission matrix lets an audit token use only the audit log, the access review and public routes', () => {
+  const restricted = Object.entries(rows).filter(([, { rule }]) => rule.nobody !== 'allowed');
+  const notForbidden = restricted.filter(([, { rule }]) => rule['audit token'] !== 'forbidden');
+  const operationIds = new Set(notForbidden.map(([name]) => name.split(' ')[0]));
+  expect(operationIds).toEqual(new Set(['listAuditRecords', 'verifyAudit', 'getAccessReview']));
+});

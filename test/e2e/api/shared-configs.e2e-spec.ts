@@ -1,3 +1,4 @@
+import { anyJsonSchemaId } from '@config-guardian/values';
 import type { Test } from 'supertest';
 import { eventually } from '../../support/common/eventually';
 import { EventStream } from '../../support/delivery/event-stream';
@@ -197,4 +198,44 @@ it('deletes a copy that is in use only after a confirmation', async () => {
     await rollouts.close();
   }
   expect(await itemsOf(inShop('get', 'links?key=limits'))).toMatchObject([{ isLinked: false }]);
+});
+
+it("unlinks a config and keeps its bytes, secrets and history, unless the consumer's secret has another value", async () => {
+  const setSecret = (send: typeof inShop, name: string, value: string) =>
+    send('put', `secrets/${name}`).send({ value }).expect(200);
+  await setSecret(inPlatform, 'db-user', 'reader');
+  await setSecret(inPlatform, 'db-password', 'hunter2');
+  await setSecret(inShop, 'db-user', 'another');
+  const database = { user: { $secret: 'db-user' }, url: { $template: 'pg://{{secret db-password}}@db' } };
+  await world.aConfig(platform, schema, 'database', { ...database, pool: 10 });
+  await share('database').expect(200);
+  await link('database').expect(200);
+  await inPlatform('put', 'configs/database')
+    .send({ content: { ...database, pool: 0 }, expectedVersion: 1 })
+    .expect(200);
+  const served = async () => (await read('/v1/read/database').expect(200)).body.content;
+  const before = await served();
+
+  for (const query of ['', '&dryRun=true'])
+    expect((await inShop('delete', `links/database?keep=true${query}`)).body).toMatchObject({
+      code: 'link-conflict',
+      detail: expect.stringContaining('other values: db-user.'),
+    });
+  await setSecret(inShop, 'db-user', 'reader');
+  await inShop('delete', 'links/database?keep=true&dryRun=true').expect(200);
+  const keep = () => inShop('delete', 'links/database?keep=true').set('Idempotency-Key', 'keep-database');
+  await keep().expect(204);
+  await keep().expect(204);
+  await setSecret(inPlatform, 'db-password', 'rotated');
+  expect(await served()).toEqual(before);
+  const { body: kept } = await inShop('get', 'configs/database').expect(200);
+  expect([kept.version, kept.schemaId, kept.source]).toEqual([3, anyJsonSchemaId, undefined]);
+
+  const [change] = await itemsOf(world.as(shopAdmin, 'get', `/v1/activity?projectId=${shop.id}&key=database`));
+  expect(change).toMatchObject({ note: `Unlinked from ${platform.name}, and kept.`, undo: null });
+  expectProblem(await world.as(shopAdmin, 'post', `/v1/activity/${change.index}/undo`).send({}), 409, 'config-linked');
+  const ownersLog = world.as(platformAdmin, 'get', `/v1/audit?projectId=${platform.id}&command=link.keep`);
+  expect(await itemsOf(ownersLog)).toMatchObject([{ summary: expect.stringMatching(/keep it with the secrets db-/) }]);
+  await inShop('post', 'configs/database/rollback').send({ targetVersion: 1, expectedVersion: 3 }).expect(200);
+  expect(await served()).toEqual({ user: 'reader', url: 'pg://hunter2@db', pool: 10 });
 });

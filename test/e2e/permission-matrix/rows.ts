@@ -289,9 +289,17 @@ async function aWrittenChangeset(
 }
 
 const others: Readonly<Record<string, Row>> = {
-  listAuditRecords: row(may.systemAdmin),
-  'listAuditRecords of a project': row(may.projectManagers, ({ project }) => ({ query: `?projectId=${project.id}` })),
-  verifyAudit: row(may.systemAdmin),
+  listAuditRecords: row(may.allowAuditTokens(may.systemAdmin)),
+  'listAuditRecords by name': row(may.allowAuditTokens(may.systemAdmin), ({ project }) => ({
+    query: `?project=${project.name}`,
+  })),
+  'listAuditRecords of a project': row(may.allowAuditTokens(may.projectManagers), ({ project }) => ({
+    query: `?projectId=${project.id}`,
+  })),
+  verifyAudit: row(may.allowAuditTokens(may.systemAdmin)),
+  getAccessReview: row(may.allowAuditTokens(may.systemAdmin)),
+  getUserLeftovers: row(may.systemAdmin),
+  getMemberLeftovers: row(may.projectManagers),
   readSnapshot: row(may.anybody, undefined, 401),
   readConfigOrSnapshot: row(may.anybody),
   readConfig: row(may.anybody),

@@ -31,6 +31,7 @@ const verdicts = (
   'system admin': admin,
   'system admin API token': 'forbidden',
   'backup token': 'forbidden',
+  'audit token': 'forbidden',
   'project admin': projectAdmin,
   'manage token': 'forbidden',
   editor,
@@ -47,6 +48,8 @@ export const allowApiTokens = (rule: Rule): Rule => ({
   ...allowManageTokens(rule),
   'system admin API token': rule['system admin'],
 });
+
+export const allowAuditTokens = (rule: Rule): Rule => ({ ...rule, 'audit token': 'allowed' });
 
 export const anybody = Object.fromEntries(actorNames.map((actor) => [actor, 'allowed'])) as Rule;
 export const anyUser = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'allowed');

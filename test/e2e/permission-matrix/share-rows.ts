@@ -41,4 +41,9 @@ export const shareRows: Readonly<Record<string, Row>> = {
     return { parameters: { key }, body: { sourceProjectId: other.id } };
   }),
   unlinkConfig: row(may.projectAdmins, aLink, 204),
+  'unlinkConfig and keep': row(
+    may.projectAdmins,
+    async (fixture) => ({ ...(await aLink(fixture)), query: '?keep=true' }),
+    204,
+  ),
 };

@@ -209,6 +209,19 @@ it('withdraws the candidates from a consumer that is unshared, and does not coun
   expect(resumed.events[0]?.data).toMatchObject({ key: 'kafka', deleted: true });
 });
 
+it('returns the instances of a consumer to the published value if it keeps its copy during a rollout', async () => {
+  const shop = await aConsumer(world, owner, 'region');
+  const service = await connect<{ region: string }>({ urls: world.url, apiKey: shop.apiKey, app: 'web' });
+  try {
+    await roll(owner, ['region']);
+    await eventually('the service has the candidate', () => service.get('region') === 'new');
+    await world.asAdmin('delete', `/v1/projects/${shop.id}/links/region?keep=true`).expect(204);
+    await eventually('the service has the kept value', () => service.get('region') === 'eu');
+  } finally {
+    await service.close();
+  }
+});
+
 it("withholds a consumer's errors if it may have received the shared secret, even after unlinking", async () => {
   const shop = await aConsumer(world, owner, 'kafka');
   await world.aConfig(shop, schema, 'menu', 1);

@@ -173,6 +173,7 @@ export const contentFreeOperations: readonly string[] = `
   listTeams createTeam getTeam deleteTeam addTeamMember removeTeamMember listTeamsOfUser
   listTeamRoles grantTeamRole changeTeamRole revokeTeamRole getDelegation setDelegation
   login refreshTokens logout registerUser listSessions endSessions grantLogin takeLogin getMe getPeople
+  getAccessReview getUserLeftovers getMemberLeftovers
   getDeletedUsers eraseUser listApiKeys createApiKey revokeApiKey
   listTokens createToken revokeToken listUsers createUser getUser updateUser deleteUser restoreUser regenerateApiKey
 `

@@ -64,6 +64,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'token.create',
   'token.create-backup',
   'token.create-manage',
+  'token.create-audit',
   'token.revoke',
   'api-key.create',
   'token.note-use',
@@ -167,6 +168,12 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'share.delete': (_result, applied) => copyEvents(applied),
   'link.create': (_result, applied) => copyEvents(applied),
   'link.delete': ['config.deleted'],
+  'link.keep': (_result, { changes }) => [
+    ...changes.flatMap(({ table }) => (table.name === 'secrets' ? 'secret.put' : [])),
+    ...changes.flatMap(({ table }) => (table.name === 'schemas' ? 'schema.created' : [])),
+    'config.updated',
+    'copy.detached',
+  ],
   // These emit only `rollout.changed`.
   'rollout.start': [],
   'rollout.control': [],

@@ -1,8 +1,14 @@
 import { reject } from './problems/rejected';
 
-/** A backup token can only take backups. A manage token can also manage projects, which other tokens cannot. */
-export const tokenScopes = ['backup', 'manage'] as const;
+/**
+ * A backup token can only take backups. An audit token can only read the audit log and the access review. A manage
+ * token can also manage projects, which other tokens cannot.
+ */
+export const tokenScopes = ['backup', 'manage', 'audit'] as const;
 export type TokenScope = (typeof tokenScopes)[number];
+
+/** The scopes whose tokens are rejected by every permission rule that does not name them. */
+export type ExclusiveScope = Exclude<TokenScope, 'manage'>;
 
 /** The API tokens that a route or command accepts: all of them, or only manage tokens. */
 export type AllowedTokens = true | 'manage';

@@ -51,18 +51,8 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
                       message={
                         <>
                           <p>
-                            This token can{' '}
-                            {scope === 'backup'
-                              ? 'back up'
-                              : `${scope === 'manage' ? 'manage roles and settings' : describeRole(role)} in`}{' '}
-                            {projectId ? (
-                              <ProjectName id={projectId} />
-                            ) : scope === 'backup' ? (
-                              'the cluster'
-                            ) : (
-                              'all your projects'
-                            )}
-                            . {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
+                            This token can <TokenAbilities role={role} scope={scope} projectId={projectId} />.{' '}
+                            {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
                           </p>
                           <p>
                             Anything that uses it will lose access immediately. Its unpublished change requests are
@@ -94,7 +84,18 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
 const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
 const formatDay = (date: string): string => dayFormat.format(new Date(date));
 
-const scopeLabels = { backup: 'backups only', manage: 'admin, with settings' };
+const scopeLabels = { backup: 'backups only', manage: 'admin, with settings', audit: 'audits only' };
+
+function TokenAbilities({ role, scope, projectId }: Pick<ApiSchemas['TokenDto'], 'role' | 'scope' | 'projectId'>) {
+  if (scope === 'backup') return 'back up the cluster';
+  if (scope === 'audit') return 'read the audit log and the access review';
+  return (
+    <>
+      {scope === 'manage' ? 'manage roles and settings' : describeRole(role)} in{' '}
+      {projectId ? <ProjectName id={projectId} /> : 'all your projects'}
+    </>
+  );
+}
 
 const describeRole = (role: string | null): string =>
   ({ viewer: 'read configs', editor: 'change configs', admin: 'create, change and delete configs' })[role ?? ''] ??
@@ -115,13 +116,17 @@ const manageOption = { value: 'manage', label: 'Also manage roles and settings (
 const manageDescription =
   'It also manages roles, protection, safeguards, webhooks and API keys where you can. In a protected project it ' +
   'cannot change roles, API keys or delegation. It never approves or weakens protection.';
-const backupOption = { value: 'backup', label: 'Take backups only' };
+/** These tokens do one thing for the whole cluster, and belong to a system administrator. */
+const exclusiveOptions = [
+  { value: 'backup', label: 'Take backups only' },
+  { value: 'audit', label: 'Read the audit log and access review only' },
+] as const;
 const lifetimeOptions = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
 
 function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: boolean; onClose: () => void }) {
   const [name, setName] = useInputState('');
   const [access, setAccess] = useState('viewer');
-  const isBackup = access === backupOption.value;
+  const exclusiveScope = exclusiveOptions.find(({ value }) => value === access)?.value;
   const isManage = access === manageOption.value;
   const [days, setDays] = useState('90');
   const [projectId, setProjectId] = useState('');
@@ -131,7 +136,7 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
       const level = isManage
         ? { scope: 'manage' as const }
         : { ...(access && { role: access as ApiSchemas['RoleName'] }) };
-      const limits = isBackup ? { scope: 'backup' as const } : { ...level, ...(projectId && { projectId }) };
+      const limits = exclusiveScope ? { scope: exclusiveScope } : { ...level, ...(projectId && { projectId }) };
       const body = { name, expiresInDays: Number(days), ...limits };
       return dataOf(api.POST('/v1/users/{userId}/tokens', { params: { path: { userId }, header }, body }));
     },
@@ -174,12 +179,12 @@ function CreateToken({ userId, isAdmin, onClose }: { userId: string; isAdmin: bo
         label="Access"
         description={isManage && manageDescription}
         inputWrapperOrder={['label', 'input', 'description']}
-        data={[...roleOptions, manageOption, ...(isAdmin ? [backupOption] : [])]}
+        data={[...roleOptions, manageOption, ...(isAdmin ? exclusiveOptions : [])]}
         value={access}
         allowDeselect={false}
         onChange={(next) => setAccess(next ?? '')}
       />
-      {!isBackup && (
+      {!exclusiveScope && (
         <Select
           label="Project"
           data={[

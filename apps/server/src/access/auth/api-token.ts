@@ -1,15 +1,16 @@
 import { hash, randomBytes } from 'node:crypto';
+import type { ExclusiveScope } from '../../common/caller';
 
-const pattern = /^cgt_(?:backup_)?[A-Za-z0-9_-]{43}$/;
+const pattern = /^cgt_(?:backup_|audit_)?[A-Za-z0-9_-]{43}$/;
 
 /** Creates an API token, which is shown once and never stored. Secret scanners recognize it by its prefix. */
 export const mintApiToken = (): string => `cgt_${randomBytes(32).toString('base64url')}`;
 
 /**
- * Releases before 0.4.0 do not know token scopes. They do not recognize this longer format either, so they can never
- * mistake a backup token for an unrestricted one, even if they read its row.
+ * A release that does not know the scope does not recognize this longer format either, so it can never mistake the
+ * token for an unrestricted one, even if it reads its row.
  */
-export const mintBackupToken = (): string => mintApiToken().replace('cgt_', 'cgt_backup_');
+export const mintScopedToken = (scope: ExclusiveScope): string => mintApiToken().replace('cgt_', `cgt_${scope}_`);
 
 export const isApiToken = (text: string): boolean => pattern.test(text);
 

@@ -1,3 +1,4 @@
+import type { KnownProject } from '../../storage/consensus/command.registry';
 import type { DeletionEntity } from '../../storage/consensus/deletions/deletion.entity';
 import type { Deleted } from '../../storage/consensus/deletions/deletion.rules';
 import { deletedRows, findDeleted } from '../../storage/consensus/deletions/deletion.rules';
@@ -39,3 +40,11 @@ export function* environmentsDeletedWith(state: StateView, projectId: string): G
   for (const environment of state.withDeleted(environments).list('byParent', [projectId]))
     if (state.of(deletions).get(environment.projectId)?.withId === projectId) yield environment;
 }
+
+/** Lists all projects and environments, including the deleted ones that are not purged yet. */
+export const listKnownProjects = (state: StateView): readonly KnownProject[] =>
+  Array.from(state.withDeleted(projects).all(), (project) => {
+    const deleted = findDeletedProject(state, project.id);
+    const { name, parentId } = deleted ?? parseProjectName(project);
+    return { id: project.id, parentId, name, isDeleted: deleted !== undefined };
+  });

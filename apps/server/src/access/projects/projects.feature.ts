@@ -12,6 +12,7 @@ import { revokeApiKey } from './commands/revoke-api-key.command';
 import { revokeGroupRole } from './commands/revoke-group-role.command';
 import { revokeRoleEverywhere } from './commands/revoke-role-everywhere.command';
 import { updateProject, updateProjectV2 } from './commands/update-project.command';
+import { listKnownProjects } from './deleted-project.rules';
 import { environmentsOf } from './environment.rules';
 import { findProjectLabel } from './project.rules';
 import { projectPermissions } from './projects.permissions';
@@ -70,6 +71,7 @@ export const projectsFeature: Feature = {
       return label && (label.environment ?? label.projectName);
     },
   },
+  listProjects: listKnownProjects,
   scopeOfProject: findProjectLabel,
   environmentIdsOf: (state, projectId) =>
     Array.from(environmentsOf(state, projectId), (environment) => environment.projectId),

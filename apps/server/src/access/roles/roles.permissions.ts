@@ -1,4 +1,4 @@
-import { auditReader } from '../../storage/audit/audit.permissions';
+import { auditor, auditReader } from '../../storage/audit/audit.permissions';
 import type { Caller } from '../../common/caller';
 import { hasRestrictedToken } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
@@ -6,7 +6,7 @@ import type { Permission, PermissionRule } from '../../storage/consensus/command
 import type { StateView } from '../../storage/consensus/state/state';
 import { encodeKey } from '../../storage/consensus/state/table-definition';
 import type { UserEntity } from '../users/user.entity';
-import { requireActor } from '../users/users.permissions';
+import { requireActor, requireSystemAdmin } from '../users/users.permissions';
 import { isAdministratorId } from '../users/administrator.rules';
 import { userGroups } from '../users/user-groups.table';
 import type { RoleName } from './role.entity';
@@ -89,11 +89,20 @@ export function requireProjectRole(state: StateView, caller: Caller, projectId: 
     reject('forbidden', `This needs the role ${required} in the project.`);
 }
 
+function requireAuditor(state: StateView, caller: Caller): void {
+  if (caller.token?.scope === 'audit' && !requireActor(state, caller).isAdmin)
+    reject('forbidden', 'The owner of this audit token is no longer a system administrator. Ask one for a new token.');
+  requireSystemAdmin(state, caller);
+}
+
 export const rolePermissions: readonly PermissionRule[] = [
+  { rule: auditor.rule, allowsScope: 'audit', check: requireAuditor },
   {
     rule: auditReader.rule,
+    allowsScope: 'audit',
     // The project may have been deleted. System administrators can still read its audit records.
     check: (state, caller, { projectId }) => {
+      if (caller.token?.scope === 'audit') return requireAuditor(state, caller);
       if (typeof projectId === 'string') return requireProjectRole(state, caller, projectId, 'admin');
       if (!requireActor(state, caller).isAdmin)
         reject('forbidden', 'This needs a system administrator, or projectId and the role admin in that project.');

@@ -15,22 +15,24 @@ export function listedTeams(state: StateView, caller: Caller): readonly TeamEnti
   return teamIdsOf(state, actor.id).map((teamId) => requireTeam(state, teamId));
 }
 
-/** The admin of any project can find every team by its exact name, in order to give it a role. */
+/** Finds a visible team by its exact name. The admin of any project finds every team, in order to give it a role. */
 export function findTeamByName(state: StateView, caller: Caller, name: string): TeamEntity | undefined {
   const { id: actorId } = requireActor(state, caller);
   const team = state.of(teams).find('name', name);
-  if (!team || isTeamMember(state, team.id, actorId) || isAdministratorId(state, actorId)) return team;
+  if (!team || isVisibleTeam(state, caller, team.id) || isAdministratorId(state, actorId)) return team;
   for (const projectId of visibleProjectIds(state, caller) ?? [])
     if (roleOf(state, caller, projectId) === 'admin') return team;
   return undefined;
 }
 
 /** A team's members are visible to each other, and to the members of the projects in which the team has a role. */
-export function requireVisibleTeam(state: StateView, caller: Caller, teamId: string): TeamEntity {
+function isVisibleTeam(state: StateView, caller: Caller, teamId: string): boolean {
   const actor = requireActor(state, caller);
-  const team = requireTeam(state, teamId);
-  if (actor.isAdmin || isTeamMember(state, teamId, actor.id)) return team;
+  if (actor.isAdmin || isTeamMember(state, teamId, actor.id)) return true;
   for (const { projectId } of state.of(teamRoles).list('byTeam', [teamId]))
-    if (roleOf(state, caller, projectId) !== null) return team;
-  return reject('team-not-found');
+    if (roleOf(state, caller, projectId) !== null) return true;
+  return false;
 }
+
+export const requireVisibleTeam = (state: StateView, caller: Caller, teamId: string): TeamEntity =>
+  isVisibleTeam(state, caller, teamId) ? requireTeam(state, teamId) : reject('team-not-found');

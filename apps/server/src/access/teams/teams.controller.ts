@@ -32,8 +32,8 @@ export class TeamsController {
     operationId: 'listTeams',
     summary: 'List teams',
     description:
-      'Returns your teams, or all teams for a system administrator. With `name`, the admin of any project can ' +
-      'also find a team that they are not in.',
+      'Returns your teams, or all teams for a system administrator. With `name`, you also find the teams of ' +
+      'your projects, and the admin of any project finds every team.',
   })
   @Reads(PageOf(TeamDto), { list: true })
   list(@Query() query: ListTeamsQuery, @Ctx() context: RequestContext) {

@@ -1,3 +1,4 @@
+import type { TokenLimits } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { TokenDirectory } from '../../storage/consensus/command.registry';
 import type { StateView } from '../../storage/consensus/state/state';
@@ -43,6 +44,15 @@ export const tokenSubject = ({ tokenId }: { readonly tokenId: string }) => ({ ty
 const withEnvironments = (state: StateView, projectId: string): ReadonlySet<string> =>
   new Set([projectId, ...Array.from(environmentsOf(state, projectId), (environment) => environment.projectId)]);
 
+export const limitsOf = (state: StateView, { id: tokenId, projectId, role, scope }: TokenEntity): TokenLimits => ({
+  tokenId,
+  role,
+  scope,
+  get projectIds() {
+    return projectId === null ? null : withEnvironments(state, projectId);
+  },
+});
+
 /** Lets the consensus layer look up API tokens and their users without importing this feature. */
 export const tokenDirectory: TokenDirectory = {
   idOf(state, hash) {
@@ -53,21 +63,13 @@ export const tokenDirectory: TokenDirectory = {
   checkManagedChanges,
   callerOf(state, tokenId, atMs) {
     const token = state.of(tokens).get(tokenId) ?? reject('unauthenticated', 'This token was revoked.');
-    const { name, userId, projectId, role, scope, expiresAt } = token;
+    const { name, userId, expiresAt } = token;
     if (Date.parse(expiresAt) <= atMs)
       reject(
         'token-expired',
         `The token ${JSON.stringify(name)} expired at ${expiresAt}: its user can make another one.`,
       );
     requireNotSuspended(state, userId);
-    const limits = {
-      tokenId,
-      role,
-      scope,
-      get projectIds() {
-        return projectId === null ? null : withEnvironments(state, projectId);
-      },
-    };
-    return { actorId: userId, token: limits };
+    return { actorId: userId, token: limitsOf(state, token) };
   },
 };

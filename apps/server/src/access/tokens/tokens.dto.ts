@@ -50,13 +50,14 @@ export class CreateTokenDto {
   @ApiPropertyOptional({
     enum: tokenScopes,
     description:
-      'With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be ' +
+      'With `backup`, the token can take backups and nothing else. With `audit`, it can only read and verify the ' +
+      'audit log and read the access review. Both require a system administrator, and cannot be ' +
       'combined with `projectId` or `role`. With `manage`, the token has the `admin` role, and can also manage ' +
       "roles, protections, safeguards, webhooks, API keys and delegation, read a project's audit log, and copy " +
       'projects. It never changes the roles, API keys or delegation of a protected project.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
-  @IsIn(tokenScopes, { message: 'scope must be backup or manage' })
+  @IsIn(tokenScopes, { message: 'scope must be backup, manage or audit' })
   readonly scope?: TokenScope;
 }
 
@@ -92,7 +93,7 @@ export class TokenDto {
     enum: [...tokenScopes, null],
     nullable: true,
     example: null,
-    description: '`backup` if the token can only take backups, `manage` if it can manage projects, otherwise null.',
+    description: 'The scope with which the token was created, or null.',
   })
   readonly scope: TokenScope | null;
 
@@ -114,7 +115,7 @@ export class TokenDto {
 
 export class CreatedTokenDto extends TokenDto {
   @ApiPropertyOptional({
-    pattern: '^cgt_(backup_)?[A-Za-z0-9_-]{43}$',
+    pattern: '^cgt_(backup_|audit_)?[A-Za-z0-9_-]{43}$',
     example: 'cgt_q1w2e3r4t5y6u7i8o9p0aQbWFueSByYW5kb20gY2hhc',
     description:
       'The token value. It is returned only once, and is omitted if the request is retried with the same Idempotency-Key.',

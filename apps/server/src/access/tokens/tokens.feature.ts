@@ -1,4 +1,5 @@
 import type { Feature } from '../../storage/consensus/command.registry';
+import { createAuditToken } from './commands/create-audit-token.command';
 import { createBackupToken } from './commands/create-backup-token.command';
 import { createManageToken } from './commands/create-manage-token.command';
 import { createToken } from './commands/create-token.command';
@@ -10,7 +11,15 @@ import { tokenOfProject, tokenOfUser, tokens } from './tokens.table';
 
 export const tokensFeature: Feature = {
   tables: [tokens],
-  commands: [createToken, createBackupToken, createManageToken, revokeTokenV1, revokeToken, recordTokenUse],
+  commands: [
+    createToken,
+    createBackupToken,
+    createManageToken,
+    createAuditToken,
+    revokeTokenV1,
+    revokeToken,
+    recordTokenUse,
+  ],
   permissions: tokenPermissions,
   references: [tokenOfUser, tokenOfProject],
   tokens: tokenDirectory,

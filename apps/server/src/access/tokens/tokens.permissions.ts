@@ -8,7 +8,7 @@ export const mayTakeBackups: Permission = { rule: 'take-backups' };
 export const tokenPermissions: readonly PermissionRule[] = [
   {
     rule: mayTakeBackups.rule,
-    allowsBackupTokens: true,
+    allowsScope: 'backup',
     check(state, caller) {
       if (!caller.token) return requireSystemAdmin(state, caller);
       // A backup contains password hashes, which no other API token can read.

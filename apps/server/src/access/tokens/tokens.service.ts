@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { hashApiToken, mintApiToken, mintBackupToken } from '../auth/api-token';
+import { hashApiToken, mintApiToken, mintScopedToken } from '../auth/api-token';
 import type { Page, PageQuery } from '../../common/http/pagination/page';
 import { decodeCursor, toPage } from '../../common/http/pagination/page';
 import type { RequestContext } from '../../common/http/request-context';
@@ -10,6 +10,7 @@ import type { Settings } from '../../common/settings/settings';
 import type { Executed } from '../../storage/consensus/consensus.service';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { requireUser } from '../users/user.rules';
+import { createAuditToken } from './commands/create-audit-token.command';
 import { createBackupToken } from './commands/create-backup-token.command';
 import { createManageToken } from './commands/create-manage-token.command';
 import { createToken } from './commands/create-token.command';
@@ -46,7 +47,8 @@ export class TokensService {
 
   async create(userId: string, dto: CreateTokenDto, context: RequestContext): Promise<CreatedTokenDto> {
     const { name, expiresInDays = defaultExpiryDays, projectId = null, role = null, scope } = dto;
-    if (scope === 'backup' && (projectId !== null || role !== null))
+    const isExclusive = scope !== undefined && scope !== 'manage';
+    if (isExclusive && (projectId !== null || role !== null))
       reject('validation-failed', {
         errors: [{ pointer: '/scope', message: 'cannot be combined with projectId or role' }],
       });
@@ -54,11 +56,12 @@ export class TokensService {
       reject('validation-failed', {
         errors: [{ pointer: '/role', message: 'must be admin, or be omitted, for a manage token' }],
       });
-    const token = scope === 'backup' ? mintBackupToken() : mintApiToken();
+    const token = isExclusive ? mintScopedToken(scope) : mintApiToken();
     const secret = { tokenId: randomUUID(), tokenHash: hashApiToken(token) };
     const payload = { userId, ...secret, name: name.trim(), ttlMs: expiresInDays * dayMs };
     const execute = (): Promise<Executed<TokenView>> => {
       if (scope === 'backup') return this.consensus.execute(createBackupToken, payload, context);
+      if (scope === 'audit') return this.consensus.execute(createAuditToken, payload, context);
       if (scope === 'manage') return this.consensus.execute(createManageToken, { ...payload, projectId }, context);
       return this.consensus.execute(createToken, { ...payload, projectId, role }, context);
     };

@@ -5,11 +5,15 @@ import { localPartOf } from './user.rules';
 import { requireActor } from './users.permissions';
 import { formerUsers, users } from './users.table';
 
+/** Returns undefined unless the user is deleted and not erased. */
+export const formerEmailOf = (state: StateView, userId: string): string | undefined =>
+  findDeleted(state, users, userId)?.deletion.name ?? state.of(formerUsers).get(userId)?.email;
+
 /** A deleted user is in no member list, so only system administrators see the whole email address. */
 export function nameDeletedUsers(state: StateView, reader: Caller, userIds: readonly string[]) {
   const showsEmail = !reader.token && requireActor(state, reader).isAdmin;
   return userIds.flatMap((id) => {
-    const email = findDeleted(state, users, id)?.deletion.name ?? state.of(formerUsers).get(id)?.email;
+    const email = formerEmailOf(state, id);
     return email === undefined ? [] : { id, name: showsEmail ? email : localPartOf(email) };
   });
 }

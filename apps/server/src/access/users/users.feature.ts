@@ -9,7 +9,7 @@ import { resetPassword } from './commands/reset-password.command';
 import { restoreUser } from './commands/restore-user.command';
 import { unlinkUser } from './commands/unlink-user.command';
 import { updateUser } from './commands/update-user.command';
-import { deletedUserIdsOf } from './deleted-users.rules';
+import { deletedUserIdsOf, formerEmailOf } from './deleted-users.rules';
 import { refreshFamilies, refreshFamilyOfUser } from './refresh-families.table';
 import { userPermissions } from './users.permissions';
 import { normalizeEmail } from './user.rules';
@@ -38,6 +38,7 @@ export const usersFeature: Feature = {
   permissions: userPermissions,
   actors: {
     emailOf: (state, actorId) => state.of(users).get(actorId)?.email,
+    formerEmailOf,
     idsOf: (state, input) => {
       const email = normalizeEmail(input);
       const user = state.of(users).find('email', email);

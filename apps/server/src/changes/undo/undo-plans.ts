@@ -66,9 +66,12 @@ const changeByIndexSql = `SELECT changesets.id AS "changesetId", records.project
     records.version_after AS version
   FROM audit_records AS records LEFT JOIN changesets USING (index)
   WHERE index = $1 AND outcome = 'applied' AND (changesets.id IS NOT NULL OR subject_type = 'config')`;
-/** Selects a copy that the log entry $1 changed in one of the projects $2, or in any project if $2 is null. */
+/** Selects a copy that the log entry $1 changed or kept in one of the projects $2, or in any project if $2 is null. */
 const changedCopySql = `SELECT key, source_project_id AS "ownerId" FROM config_revisions
-  WHERE source_project_id IS NOT NULL AND mod_index = $1 AND ($2::text[] IS NULL OR project_id = ANY ($2)) LIMIT 1`;
+  WHERE source_project_id IS NOT NULL AND mod_index = $1 AND ($2::text[] IS NULL OR project_id = ANY ($2))
+  UNION ALL SELECT records.subject_id, owners.project_id
+  FROM audit_records AS records JOIN share_records AS owners USING (index)
+  WHERE index = $1 AND command = 'link.keep@1' AND ($2::text[] IS NULL OR records.project_id = ANY ($2)) LIMIT 1`;
 const changeNotFoundMessage =
   'No config change has this index, or you do not have access to its projects. To undo a secret rotation, run: cg secret undo NAME';
 

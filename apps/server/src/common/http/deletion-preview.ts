@@ -1,5 +1,6 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional, ApiQuery, ApiResponse } from '@nestjs/swagger';
+import { LeftoversDto } from './leftovers.dto';
 import { IsFlag } from './validation/is-flag';
 
 export class AffectedEnvironmentDto {
@@ -108,6 +109,12 @@ export class DeletionPreviewDto {
       'through a team or an SSO group. Absent if there are none.',
   })
   readonly soleAdminOf?: readonly AdministeredProjectDto[];
+
+  @ApiPropertyOptional({
+    type: LeftoversDto,
+    description: 'For a user, what remains after the deletion. Absent if nothing does.',
+  })
+  readonly leftovers?: LeftoversDto;
 
   @ApiProperty({
     type: String,

@@ -262,3 +262,7 @@ export const summaryInCurrentWording = (summary: string): string =>
       gracePeriodSummary,
       (_all, before: string, seconds: string, after: string) => before + formatDuration(Number(seconds)) + after,
     );
+
+/** Reads the name from the audit summary of `project.remove@1`, which is in the hash chain and so never changes. */
+export const purgedProjectNameIn = (summary: string): string | undefined =>
+  /^remove deleted (?:project|environment) (.*) for good$/s.exec(summary)?.[1];

@@ -74,3 +74,6 @@ function toConfigChange({ payload }: Pick<ConfigEvent, 'payload'>): ConfigChange
   if ('version' in payload) return { key, version: payload.version, content: null };
   return config.secrets ? { key, version, content, referring: config } : { key, version, content };
 }
+
+/** Follows `configUpdated` if a copy has become the project's own config. */
+export const copyDetached = defineEvent('copy.detached')<{ readonly projectId: string }>();

@@ -58,6 +58,10 @@ export function requireProtectedLinks(state: StateView, projectId: string): void
   }
 }
 
+/** Without a renewal, one person could change the value after another has shared it, and protect the source only then. */
+export const needsRenewal = (state: StateView, { projectId, consumerId, modIndex }: ConfigShareEntity): boolean =>
+  protectionOf(state, consumerId) !== undefined && (protectionOf(state, projectId)?.modIndex ?? 0) > modIndex;
+
 /**
  * A link adds a config to a protected project, or hands one over to the owner's reviewers, so it takes two people: one
  * shares, and another links.
@@ -71,8 +75,7 @@ export function requireSecondPerson(state: StateView, share: ConfigShareEntity, 
       'approval-required',
       `${consumer} is protected, so the user who shared ${key} cannot also link it. Ask another admin of ${consumer} to link it.`,
     );
-  // Otherwise one person could change the value after another has shared it, and protect the source only then.
-  if ((protectionOf(state, ownerId)?.modIndex ?? 0) > share.modIndex)
+  if (needsRenewal(state, share))
     reject(
       'approval-required',
       `The protection of ${owner} has changed since ${key} was shared. Ask an admin of ${owner} to share it again.`,

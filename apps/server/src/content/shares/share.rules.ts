@@ -1,8 +1,13 @@
+import { findDeletedProject } from '../../access/projects/deleted-project.rules';
+import { includesRole } from '../../access/roles/role.rules';
+import { nameTeams } from '../../access/roles/team.rules';
+import { teamRoles } from '../../access/roles/teams.table';
 import type { ConfigName } from '../../common/config-name';
 import { reject } from '../../common/problems/rejected';
 import type { ApplyContext } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
+import type { ProjectLabelDto } from '../configs/copies/config-source.dto';
 import { describeProject } from '../configs/copies/copy.rules';
 import type { ConfigShareEntity } from '../configs/tables/config-share.entity';
 import { configShares, shareRecords } from '../configs/tables/configs.table';
@@ -27,4 +32,21 @@ export const requireShare = (state: StateView, { projectId, key, consumerId }: S
 export function recordInOtherProject(state: WritableState, projectId: string, { index }: ApplyContext): ShareResult {
   state.append(shareRecords, { projectId, index });
   return { otherProject: describeProject(state, projectId) };
+}
+
+/** Returns the names of the teams that can change the project's configs. A consumer asks them about a shared change. */
+export function nameEditingTeams(state: StateView, projectId: string): readonly string[] {
+  const granted = [...state.of(teamRoles).list('byProject', [projectId])];
+  const teamIds = granted.filter(({ role }) => includesRole(role, 'editor')).map(({ teamId }) => teamId);
+  return nameTeams(state, teamIds).map(({ name }) => name);
+}
+
+/** Returns undefined unless the project is deleted and not purged yet. */
+export function labelDeletedProject(state: StateView, projectId: string): ProjectLabelDto | undefined {
+  const deleted = findDeletedProject(state, projectId);
+  if (!deleted) return undefined;
+  const { name, parentId } = deleted;
+  if (parentId === null) return { projectId, projectName: name, environment: null };
+  const projectName = findDeletedProject(state, parentId)?.name ?? describeProject(state, parentId);
+  return { projectId, projectName, environment: name };
 }

@@ -31,7 +31,15 @@ export class UnshareQuery extends DryRunQuery {
   readonly confirm?: boolean;
 }
 
-export class UnlinkQuery extends IntersectionType(UnshareQuery, PickType(ChangeIntentDto, ['emergency'])) {}
+export class UnlinkQuery extends IntersectionType(UnshareQuery, PickType(ChangeIntentDto, ['emergency'])) {
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description: "If true, the copy becomes the project's own config, with its secrets. Services get the same bytes.",
+  })
+  @IsFlag()
+  readonly keep?: boolean;
+}
 
 export class ShareMetadataDto {
   @ApiProperty(keyProperty)
@@ -39,6 +47,12 @@ export class ShareMetadataDto {
 
   @ApiProperty({ example: true, description: 'Whether the consumer has linked the config, and so holds a copy.' })
   readonly isLinked: boolean;
+
+  @ApiPropertyOptional({
+    description:
+      "True if the consumer can link the config only after it is shared again, because the owner's protection has changed.",
+  })
+  readonly needsRenewal?: boolean;
 
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z', description: 'When it was last shared.' })
   readonly createdAt: string;
@@ -65,10 +79,20 @@ export class ShareDto extends ShareMetadataDto {
     description: 'Whether the consumer is deleted. Its copy stays current for as long as it can be restored.',
   })
   readonly isConsumerDeleted: boolean;
+
+  @ApiPropertyOptional({ type: ProjectLabelDto, description: 'A deleted consumer, with the names that it had.' })
+  readonly deletedConsumer?: ProjectLabelDto;
 }
 
 /** A share as its consumer sees it. */
 export class LinkDto extends ShareMetadataDto {
   @ApiProperty({ type: ConfigSourceDto, description: 'The project or environment that owns the config.' })
   readonly source: ConfigSourceDto;
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['platform'],
+    description: 'The names of the teams that can change the config in its own project. Absent if there are none.',
+  })
+  readonly ownerTeams?: readonly string[];
 }

@@ -23,7 +23,8 @@ import { rolloutOfConfig } from '../write-gate/rollout.rules';
 import { linkConfig } from './commands/link-config.command';
 import type { LinkConfig } from './commands/link-config.command';
 import { shareConfig } from './commands/share-config.command';
-import { requireShare } from './share.rules';
+import { needsRenewal } from './link-protection.rules';
+import { labelDeletedProject, nameEditingTeams, requireShare } from './share.rules';
 import type { ShareName } from './share.rules';
 import type { LinkDto, ShareDto, ShareMetadataDto, SharesQuery } from './shares.dto';
 
@@ -111,20 +112,28 @@ export class SharesService {
   #toShareDto(share: ConfigShareEntity, context: RequestContext): ShareDto {
     const consumer = labelProject(this.consensus.state, share.consumerId);
     const isConsumerDeleted = consumer.projectName === null;
-    return { ...this.#toMetadata(share, share.projectId, context), consumer, isConsumerDeleted };
+    const deletedConsumer = labelDeletedProject(this.consensus.state, share.consumerId);
+    return { ...this.#toMetadata(share, share.projectId, context), consumer, isConsumerDeleted, deletedConsumer };
   }
 
   #toLinkDto(share: ConfigShareEntity, context: RequestContext): LinkDto {
     const { state } = this.consensus;
     const { version } = requireConfig(state, share.projectId, share.key);
     const source = { ...labelProject(state, share.projectId), version };
-    return { ...this.#toMetadata(share, share.consumerId, context), source };
+    const ownerTeams = nameEditingTeams(state, share.projectId);
+    return {
+      ...this.#toMetadata(share, share.consumerId, context),
+      source,
+      ...(ownerTeams.length > 0 && { ownerTeams }),
+    };
   }
 
   #toMetadata(share: ConfigShareEntity, viewedProjectId: string, context: RequestContext): ShareMetadataDto {
     const { state } = this.consensus;
     const { key, createdAt, createdBy } = share;
     const createdByName = actorName(state, context, createdBy, [viewedProjectId]);
-    return { key, isLinked: copyOfShare(state, share) !== undefined, createdAt, createdBy, createdByName };
+    const isLinked = copyOfShare(state, share) !== undefined;
+    const renewal = !isLinked && needsRenewal(state, share) && { needsRenewal: true };
+    return { key, isLinked, ...renewal, createdAt, createdBy, createdByName };
   }
 }

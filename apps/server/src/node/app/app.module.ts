@@ -33,6 +33,7 @@ import { DeletionsModule } from '../deletions/deletions.module';
 import { InstancesModule } from '../../delivery/instances/instances.module';
 import { LimitsModule } from '../../access/limits/limits.module';
 import { MirrorModule } from '../../delivery/mirror/mirror.module';
+import { AccessReviewModule } from '../../views/access-review/access-review.module';
 import { OverviewModule } from '../../views/overview/overview.module';
 import { ProjectCreationModule } from '../project-creation/project-creation.module';
 import { ReadModule } from '../../delivery/read/read.module';
@@ -60,6 +61,7 @@ const remainingModules = [
   ValueTableModule,
   ActivityModule,
   OverviewModule,
+  AccessReviewModule,
   UndoModule,
   InstancesModule,
   ProjectCreationModule,

@@ -81,6 +81,7 @@ const access: ExampleBodies = {
     Minimal: { name: 'my scripts' },
     'Restricted to a project and role': { name: 'deploy from CI', projectId, role: 'editor', expiresInDays: 30 },
     'For backups only': { name: 'nightly backup', scope: 'backup' },
+    'For an auditor': { name: 'annual audit', scope: 'audit' },
     'For managing projects': { name: 'provisioning', scope: 'manage' },
   },
   grantRole: {

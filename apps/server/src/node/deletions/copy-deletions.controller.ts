@@ -52,11 +52,14 @@ export class CopyDeletionsController {
     operationId: 'unlinkConfig',
     summary: 'Unlink a shared config',
     description:
-      'Deletes the copy. The config stays shared, so it can be linked again. In a protected project, this needs ' +
-      '`emergency`. Requires the `admin` role.',
+      'Deletes the copy, or with `keep` turns it into a config of this project, with the schema `any-json`. The ' +
+      'config stays shared, so it can be linked again. In a protected project, this needs `emergency`. Requires the `admin` role.',
   })
   @ApiDeletionPreview()
-  @Writes(null, { status: 204, problems: [...problems, 'too-many-emergencies'] })
+  @Writes(null, {
+    status: 204,
+    problems: [...problems, 'too-many-emergencies', 'link-conflict', 'too-many-secrets', 'secrets-key-missing'],
+  })
   unlink(
     @Param('projectId') projectId: string,
     @Param('key') key: string,

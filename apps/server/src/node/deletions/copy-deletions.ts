@@ -7,7 +7,9 @@ import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { describeProject, findCopy } from '../../content/configs/copies/copy.rules';
 import { unlinkConfig } from '../../content/shares/commands/unlink-config.command';
+import type { UnlinkConfig } from '../../content/shares/commands/unlink-config.command';
 import { unshareConfig } from '../../content/shares/commands/unshare-config.command';
+import { CopyKeeper } from '../../content/shares/copy-keeper';
 import type { ShareName, ShareResult } from '../../content/shares/share.rules';
 import type { UnlinkQuery, UnshareQuery } from '../../content/shares/shares.dto';
 import { enforceIntentLimits, toCommandFields } from '../../content/write-gate/change-intent';
@@ -28,6 +30,7 @@ export class CopyDeletions {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly previews: DeletionPreviews,
+    private readonly keeper: CopyKeeper,
   ) {}
 
   unshare(share: ShareName, query: UnshareQuery, context: RequestContext): Promise<DeletionPreviewDto | undefined> {
@@ -40,7 +43,18 @@ export class CopyDeletions {
     const { state } = this.consensus;
     enforceIntentLimits(this.consensus, query, [link.projectId], context);
     const payload = { ...link, emergency: toCommandFields(state, query, link).emergency };
+    if (query.keep) return this.#keep(payload, query, context);
     return this.#delete({ command: unlinkConfig, payload, copy: findCopy(state, link) }, query, context);
+  }
+
+  /** Nothing is deleted, so no confirmation is needed. */
+  async #keep(
+    link: UnlinkConfig,
+    { dryRun }: UnlinkQuery,
+    context: RequestContext,
+  ): Promise<DeletionPreviewDto | undefined> {
+    await (dryRun ? this.keeper.check(link, context) : this.keeper.keep(link, context));
+    return dryRun ? unusedPreview(link.key) : undefined;
   }
 
   async #delete<Payload extends ConfigName>(

@@ -19,6 +19,8 @@ import { tokens } from '../../access/tokens/tokens.table';
 import { deleteUser } from '../../access/users/commands/delete-user.command';
 import { requireAnotherAdmin, requireUser } from '../../access/users/user.rules';
 import type { ConfigName } from '../../common/config-name';
+import type { RequestContext } from '../../common/http/request-context';
+import { Leftovers } from '../../views/access-review/leftovers';
 
 interface InstanceUsage {
   readonly instances: number;
@@ -31,6 +33,7 @@ export class DeletionPreviews {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly instances: InstancesService,
+    private readonly leftovers: Leftovers,
   ) {}
 
   async previewProject(projectId: string): Promise<DeletionPreviewDto> {
@@ -95,7 +98,7 @@ export class DeletionPreviews {
   }
 
   /** Rejects in the same cases as the deletion itself. */
-  previewUser(userId: string): DeletionPreviewDto {
+  async previewUser(userId: string, context: RequestContext): Promise<DeletionPreviewDto> {
     const { state, now } = this.consensus;
     const user = requireUser(state, userId);
     if (user.isAdmin) requireAnotherAdmin(state, user);
@@ -107,10 +110,13 @@ export class DeletionPreviews {
       .filter((projectId) => isOnlyAdmin(state, projectId, userId))
       .sort((a, b) => (qualifiedNameOf(state, a) < qualifiedNameOf(state, b) ? -1 : 1))
       .map((projectId) => projectNamesOf(state, projectId));
+    const leftovers = await this.leftovers.ofUser(userId, context);
+    const hasLeftovers = leftovers.apiKeys.length + leftovers.webhooks.length + leftovers.approverLists.length > 0;
     return {
       ...unusedPreview(user.email, projectedRestoreDeadline(state, deleteUser, now)),
       ...(validTokens.length > 0 && { tokens: validTokens }),
       ...(soleAdminOf.length > 0 && { soleAdminOf }),
+      ...(hasLeftovers && { leftovers }),
     };
   }
 

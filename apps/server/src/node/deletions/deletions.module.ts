@@ -3,6 +3,8 @@ import { ConfigsModule } from '../../content/configs/configs.module';
 import { InstancesModule } from '../../delivery/instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { UsersModule } from '../../access/users/users.module';
+import { SharesModule } from '../../content/shares/shares.module';
+import { AccessReviewModule } from '../../views/access-review/access-review.module';
 import { ConfigDeletionsController } from './config-deletions.controller';
 import { CopyDeletions } from './copy-deletions';
 import { CopyDeletionsController } from './copy-deletions.controller';
@@ -13,7 +15,7 @@ import { UserDeletionsController } from './user-deletions.controller';
 
 /** Previews deletions and purges expired ones. This is a separate module because it depends on most other features. */
 @Module({
-  imports: [ConfigsModule, InstancesModule, ProjectsModule, UsersModule],
+  imports: [AccessReviewModule, ConfigsModule, InstancesModule, ProjectsModule, SharesModule, UsersModule],
   controllers: [
     ConfigDeletionsController,
     CopyDeletionsController,

@@ -30,6 +30,6 @@ export class UserDeletionsController {
   @ApiDeletionPreview()
   @Writes(null, { status: 204, problems: ['user-not-found', 'last-admin', 'version-conflict'] })
   delete(@Param('userId') userId: string, @Query() { dryRun }: DryRunQuery, @Ctx() context: RequestContext) {
-    return dryRun ? this.previews.previewUser(userId) : this.users.delete(userId, context);
+    return dryRun ? this.previews.previewUser(userId, context) : this.users.delete(userId, context);
   }
 }

@@ -2,7 +2,6 @@ import { reject } from '../../common/problems/rejected';
 import type { CommandDefinition } from '../consensus/command';
 import { commandName } from '../consensus/command';
 import type { AuditQuery } from './audit.dto';
-import type { NamedConfig } from './config-audit-source';
 import type { Instant } from './rfc3339';
 
 /**
@@ -37,10 +36,10 @@ export function requireKnownCommand(
 
 /** Rejects an unknown config key, because a typo would otherwise look like an empty audit log. */
 export function requireKnownConfig(
-  { projectId, configKey: key }: Pick<AuditQuery, 'projectId' | 'configKey'>,
-  mayHaveRecords: (config: NamedConfig) => boolean,
+  { project, projectId = project, configKey: key }: Pick<AuditQuery, 'project' | 'projectId' | 'configKey'>,
+  mayHaveRecords: (key: string) => boolean,
 ): void {
-  if (key === undefined || (projectId !== undefined && mayHaveRecords({ projectId, key }))) return;
+  if (key === undefined || (projectId !== undefined && mayHaveRecords(key))) return;
   const message =
     projectId === undefined
       ? 'requires projectId, because keys are per project'

@@ -9,7 +9,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { AllowManageTokens, Requires } from '../consensus/access.decorators';
 import { AuditVerification } from './audit-verification';
 import { AuditDto, AuditQuery, AuditVerificationDto } from './audit.dto';
-import { auditReader, auditVerifier } from './audit.permissions';
+import { auditor, auditReader } from './audit.permissions';
 import { AuditService } from './audit.service';
 
 @ApiTags('Audit')
@@ -28,8 +28,8 @@ export class AuditController {
     operationId: 'listAuditRecords',
     summary: 'List audit records',
     description:
-      'Returns one record per command, including rejected commands, newest first. System administrators can read ' +
-      'all records. Project administrators can read the records of the project given in `projectId`.',
+      'Returns one record per command, including rejected commands, newest first. System administrators and ' +
+      'audit tokens can read all records. Project administrators can read the records of the project given in `projectId`.',
   })
   @Reads(PageOf(AuditDto), { list: true, problems: ['forbidden', 'project-not-found'] })
   list(@Query() query: AuditQuery, @Ctx() context: RequestContext) {
@@ -38,14 +38,14 @@ export class AuditController {
 
   @Get('verify')
   @LongRunning()
-  @Requires(auditVerifier)
+  @Requires(auditor)
   @ApiOperation({
     operationId: 'verifyAudit',
     summary: 'Verify the audit log',
     description:
       'Recomputes the hash chain from the first record and compares the result with the head in the replicated ' +
       'state. This detects modified, inserted and deleted rows in the database of the node that handles the ' +
-      'request. REQUEST_TIMEOUT does not limit how long verification takes. System administrators only.',
+      'request. REQUEST_TIMEOUT does not limit how long verification takes. For system administrators and audit tokens.',
   })
   @Reads(AuditVerificationDto, { list: true, problems: ['forbidden'] })
   verify(

@@ -2,6 +2,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional } from 'class-validator';
 import { PageQuery } from '../../common/http/pagination/page';
 import { IsStringUpTo } from '../../common/http/validation/bounds';
+import { IsFlag } from '../../common/http/validation/is-flag';
 import { IsTimestamp } from './is-timestamp';
 
 export class AuditQuery extends PageQuery {
@@ -23,7 +24,7 @@ export class AuditQuery extends PageQuery {
     example: 'database.primary',
     description:
       'Filter by config key. Includes changes made through a changeset, promotion or import, and rejected ' +
-      'commands that targeted only this config. Requires `projectId`.',
+      'commands that targeted only this config. Requires `projectId` or `project`.',
   })
   @IsOptional()
   @IsStringUpTo(255)
@@ -55,6 +56,25 @@ export class AuditQuery extends PageQuery {
   @IsOptional()
   @IsTimestamp()
   readonly until?: string;
+
+  @ApiPropertyOptional({
+    example: 'checkout/production',
+    description:
+      'Filter by the name or ID of a project with its environments, or by `PROJECT/ENVIRONMENT`. Also finds deleted ' +
+      'ones. Cannot be combined with `projectId`.',
+  })
+  @IsOptional()
+  @IsStringUpTo(500)
+  readonly project?: string;
+
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description:
+      'Only return the records of production environments, including deleted ones. Cannot be combined with `projectId`.',
+  })
+  @IsFlag()
+  readonly production?: boolean;
 }
 
 /** A project or environment that a command affected. The API lists these under `places`. */
@@ -72,6 +92,12 @@ export class AuditPlaceDto {
 
   @ApiProperty({ type: String, nullable: true, example: 'production' })
   readonly environment: string | null;
+
+  @ApiPropertyOptional({
+    example: 'legacy/production',
+    description: 'In the audit log, the name of a deleted project or environment. Only for readers of the whole log.',
+  })
+  readonly formerName?: string;
 }
 
 export class AuditSubjectDto {
@@ -154,6 +180,12 @@ export class AuditDto {
     description: "The user's current email address. Null for system commands and deleted users.",
   })
   readonly actorEmail: string | null;
+
+  @ApiPropertyOptional({
+    example: 'ada@example.com',
+    description: 'The email address of a deleted user who is not erased. Only for readers of the whole log.',
+  })
+  readonly formerActorEmail?: string;
 
   @ApiProperty({ example: '5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11' })
   readonly requestId: string;

@@ -57,12 +57,14 @@ describe('AuditService.list', () => {
     auditLog = await aStoredAuditLog();
     const commands = [1, 2].map((version) => ({ type: 'config.update', version }));
     const actors: ActorDirectory = {
+      formerEmailOf: () => undefined,
       emailOf: (_state, actorId) => (actorId === 'user-1' ? 'ada@example.com' : undefined),
       idsOf: (_state, email) =>
         ({ 'ada@example.com': ['user-1'], 'reused@example.com': ['user-1', 'user-2'] })[email] ?? [],
     };
     const names = {
       nameOfSubject: () => 'the app',
+      listProjects: () => [],
       scopeOfProject: () => ({ projectName: 'shop', environment: null }),
     };
     // The caller is a system administrator.

@@ -25,6 +25,7 @@ import { auditReader } from './audit.permissions';
 import type { ConfigAuditSource } from './config-audit-source';
 import { CONFIG_AUDIT_SOURCE } from './config-audit-source';
 import { toConsumerRecord } from './consumer-record';
+import { loadPurgedProjects, ProjectDirectory } from './project-directory';
 import { RecordSearch, changesetListsOf } from './record-search';
 import { formatSentence } from './record-sentence';
 import { parseRfc3339 } from './rfc3339';
@@ -67,6 +68,15 @@ function toAuditDto(
   };
 }
 
+/** Adds the names of a record's deleted user and projects. */
+function withFormerNames(record: AuditDto, formerActorEmail: string | undefined, projects: ProjectDirectory): AuditDto {
+  const places = record.subject.places.map((place) => ({
+    ...place,
+    formerName: projects.formerNameOf(place.projectId),
+  }));
+  return { ...record, formerActorEmail, subject: { ...record.subject, places } };
+}
+
 interface SearchScope {
   /** `[undefined]` for all actors. */
   readonly actorIds: readonly (string | undefined)[];
@@ -87,9 +97,10 @@ export class AuditService {
   /** Lists records newest first. Records written after the first page was read do not appear on later pages. */
   async list(query: AuditQuery, context: RequestContext): Promise<Page<AuditDto>> {
     const filter = { ...query, actorIds: this.#actorIdsOf(query.actorId, context) };
-    const projectIds = this.#projectsOf(query, context);
+    const directory = this.#canRead(undefined, context) ? await this.#loadProjects(context) : undefined;
+    const projectIds = this.#projectsOf(query, directory, context);
     requireKnownCommand(query.command, this.registry.commands);
-    requireKnownConfig(query, ({ key }) =>
+    requireKnownConfig(query, (key) =>
       projectIds.some((projectId = '') => this.configs.mayHaveRecords(this.consensus.state, { projectId, key })),
     );
     const newestIndex = Math.min(maxIndexForCursor(query.cursor), this.consensus.appliedIndex);
@@ -109,16 +120,35 @@ export class AuditService {
     });
     const limits = { limit: query.limit, maxBytes: this.settings.maxResponseBytes };
     const { state } = this.consensus;
-    const toDto = (record: AuditRecordEntity): AuditDto =>
-      toAuditDto(state, this.registry, record, changedProjects?.get(record.index));
+    const toDto = (record: AuditRecordEntity): AuditDto => {
+      const dto = toAuditDto(state, this.registry, record, changedProjects?.get(record.index));
+      if (!directory) return dto;
+      return withFormerNames(dto, this.registry.actors.formerEmailOf(state, record.actorId ?? ''), directory);
+    };
     return toPage(records, limits, toDto, ({ index }) => [index]);
+  }
+
+  async #loadProjects({ deadline }: RequestContext): Promise<ProjectDirectory> {
+    const { state, appliedIndex } = this.consensus;
+    const stored = this.registry.listProjects(state);
+    return new ProjectDirectory([...(await this.history.at(appliedIndex, deadline, loadPurgedProjects)), ...stored]);
   }
 
   /**
    * Returns the filter's project, plus its environments if requested. Returns `[undefined]` if there is no project
    * filter.
    */
-  #projectsOf({ projectId, include }: AuditQuery, context: RequestContext): readonly (string | undefined)[] {
+  #projectsOf(
+    query: AuditQuery,
+    directory: ProjectDirectory | undefined,
+    context: RequestContext,
+  ): SearchScope['projectIds'] {
+    const { projectId, include, project, production } = query;
+    if (project !== undefined || production) {
+      if (directory && projectId === undefined) return directory.select(query);
+      const message = 'cannot be combined with project or production';
+      reject('validation-failed', { errors: [{ parameter: 'projectId', message }] });
+    }
     if (projectId === undefined || include === undefined) return [projectId];
     const { state } = this.consensus;
     return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#canRead(id, context))];

@@ -1,5 +1,5 @@
 import type { Type } from '@nestjs/common';
-import type { Caller } from '../../common/caller';
+import type { Caller, ExclusiveScope } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { CommandDefinition, Permission, PermissionRule, PermissionSubject } from './command';
 import { commandName } from './command';
@@ -14,6 +14,8 @@ import type { RowChange } from './state/transaction';
 export interface ActorDirectory {
   /** Returns undefined if the actor was deleted. */
   emailOf(state: StateView, actorId: string): string | undefined;
+  /** Returns undefined unless the actor was deleted and is not erased. */
+  formerEmailOf(state: StateView, actorId: string): string | undefined;
   /** Includes deleted users who had the address, unless it was erased. */
   idsOf(state: StateView, email: string): readonly string[];
 }
@@ -37,6 +39,15 @@ export interface ProjectScope {
   readonly environment: string | null;
 }
 
+/** A project or environment, under the name that it has, or had when it was deleted. */
+export interface KnownProject {
+  readonly id: string;
+  /** Set for an environment. */
+  readonly parentId: string | null;
+  readonly name: string;
+  readonly isDeleted: boolean;
+}
+
 /** A lookup by ID that returns undefined for a deleted item. */
 type LookupById<Result> = (state: StateView, id: string) => Result | undefined;
 
@@ -55,11 +66,18 @@ export interface Feature {
   readonly subjects?: Readonly<Record<string, LookupById<string>>>;
   readonly scopeOfProject?: LookupById<ProjectScope>;
   readonly environmentIdsOf?: (state: StateView, projectId: string) => readonly string[];
+  /** Lists all projects and environments, including the deleted ones that are not purged yet. */
+  readonly listProjects?: (state: StateView) => readonly KnownProject[];
   /** The feature's OpenAPI tags, each with a description. */
   readonly tags?: Readonly<Record<string, string>>;
   /** The feature's routes and services. Only a full node loads them. */
   readonly module?: () => Promise<Type>;
 }
+
+const scopeRejections: Readonly<Record<ExclusiveScope, string>> = {
+  backup: 'This API token can only take backups.',
+  audit: 'This API token can only read the audit log and the access review.',
+};
 
 const builtInRules: readonly PermissionRule[] = [
   { rule: 'anyone', check: () => undefined },
@@ -78,7 +96,7 @@ export class CommandRegistry {
   readonly #references: ReferenceDefinition[] = [];
   readonly encryptedColumns: EncryptedColumn[] = [];
   /** Finds no actors until a feature provides users. */
-  actors: ActorDirectory = { emailOf: () => undefined, idsOf: () => [] };
+  actors: ActorDirectory = { emailOf: () => undefined, formerEmailOf: () => undefined, idsOf: () => [] };
   /** Finds no tokens until a feature provides them. */
   tokens: TokenDirectory = {
     idOf: () => undefined,
@@ -91,6 +109,7 @@ export class CommandRegistry {
   /** Finds no projects until a feature provides them. */
   scopeOfProject: LookupById<ProjectScope> = () => undefined;
   environmentIdsOf: (state: StateView, projectId: string) => readonly string[] = () => [];
+  listProjects: (state: StateView) => readonly KnownProject[] = () => [];
   readonly #subjects = new Map<string, LookupById<string>>();
   readonly #rules = new Map<string, PermissionRule>(builtInRules.map((rule) => [rule.rule, rule]));
 
@@ -129,6 +148,7 @@ export class CommandRegistry {
     if (feature.hashedHistory) this.hashedHistory = feature.hashedHistory;
     if (feature.scopeOfProject) this.scopeOfProject = feature.scopeOfProject;
     if (feature.environmentIdsOf) this.environmentIdsOf = feature.environmentIdsOf;
+    if (feature.listProjects) this.listProjects = feature.listProjects;
     for (const [type, nameOf] of Object.entries(feature.subjects ?? {})) this.#subjects.set(type, nameOf);
     for (const rule of feature.permissions ?? []) {
       if (this.#rules.has(rule.rule)) throw new Error(`permission rule ${rule.rule} is registered twice`);
@@ -148,8 +168,8 @@ export class CommandRegistry {
   checkPermission(state: StateView, permission: Permission, caller: Caller, subject: PermissionSubject): void {
     const rule = this.#rules.get(permission.rule);
     if (!rule) throw new Error(`permission rule ${permission.rule} is not registered`);
-    if (caller.token?.scope === 'backup' && !rule.allowsBackupTokens)
-      reject('forbidden', 'This API token can only take backups.');
+    const scope = caller.token?.scope;
+    if (scope && scope !== 'manage' && scope !== rule.allowsScope) reject('forbidden', scopeRejections[scope]);
     rule.check(state, caller, subject, permission.argument);
   }
 }

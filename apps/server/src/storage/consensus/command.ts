@@ -1,4 +1,4 @@
-import type { AllowedTokens, Caller } from '../../common/caller';
+import type { AllowedTokens, Caller, ExclusiveScope } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from './state/state';
 import type { WritableState } from './state/transaction';
@@ -17,8 +17,8 @@ export type PermissionSubject = Readonly<Record<string, unknown>>;
 
 export interface PermissionRule {
   readonly rule: string;
-  /** Lets backup tokens reach `check`. Every other rule rejects them. */
-  readonly allowsBackupTokens?: true;
+  /** Lets the tokens of this scope reach `check`. Every other rule rejects them. */
+  readonly allowsScope?: ExclusiveScope;
   /** Rejects (`unauthenticated`, `forbidden`, `project-not-found`, ...) if the caller lacks the permission. */
   check(state: StateView, caller: Caller, subject: PermissionSubject, argument: string | undefined): void;
 }

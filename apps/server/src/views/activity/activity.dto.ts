@@ -291,4 +291,10 @@ export class PageOfActivityDto extends PageOf(ActivityDto) {
     description: 'The starts, halts and finishes of rollouts, newest first. Merge them with `items` by `index`.',
   })
   readonly rolloutEvents?: readonly ActivityRolloutDto[];
+
+  @ApiPropertyOptional({
+    description:
+      'True on the first page if a project or environment has been deleted. Its changes are only in the audit log.',
+  })
+  readonly omitsDeletedProjects?: boolean;
 }

@@ -29,11 +29,12 @@ import { requireMember } from '../../access/roles/roles.permissions';
 import { describeUndo } from '../../changes/undo/undo.rules';
 import { isCopy, sourceFieldOf } from '../../content/configs/copies/copy.rules';
 import { ChangeHealthReader } from '../../delivery/change-health/api/change-health-reader';
-import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
+import type { ActivityDto, ActivityItemDto, ActivityQuery, PageOfActivityDto } from './activity.dto';
 import { loadAppliedChanges } from './applied-changes';
 import type { AppliedChange, ChangedConfig } from './applied-changes';
 import { loadChangeOrigins } from './change-origins';
 import type { ChangeOrigin } from './change-origins';
+import { findDeletedProjectIds } from './deleted-projects';
 import { findChangesAt, findNewestChanges } from './newest-changes';
 import { RolloutActivity } from './rollout-activity';
 import { includesVersion, removalMarkOf, removedRangesOf } from '../../content/configs/removed-versions.rules';
@@ -109,9 +110,29 @@ export class ActivityService {
       deadline: context.deadline,
     };
     const healthKey = query.index === undefined ? undefined : key;
-    const page = await toTimedPage(this.#toDtos(changes, healthKey, context), limits, ({ index }) => [index]);
+    const page = {
+      ...(await toTimedPage(this.#toDtos(changes, healthKey, context), limits, ({ index }) => [index])),
+      ...(await this.#describeOmissions(query, after, context)),
+    };
     if (!query.rollouts) return page;
     return this.rollouts.addTo(page, { projectIds, range, limit, cursor, actorId, key }, context);
+  }
+
+  /** A project that was deleted before the start of the range has no changes in it. */
+  async #describeOmissions(
+    query: ActivityQuery,
+    afterIndex: number,
+    context: RequestContext,
+  ): Promise<Pick<PageOfActivityDto, 'omitsDeletedProjects'>> {
+    if (query.cursor !== undefined || query.index !== undefined || query.worse) return {};
+    const { state, appliedIndex } = this.consensus;
+    const visibleProjects = projectsVisibleTo(state, context);
+    const searchesAll = visibleProjects === null && query.projectId === undefined;
+    const baseIds = searchesAll ? null : this.#resolveProjectIds(query, visibleProjects, context);
+    const deletedIds = await this.history.at(appliedIndex, context.deadline, (transaction) =>
+      findDeletedProjectIds(transaction, afterIndex, baseIds),
+    );
+    return deletedIds.some((id) => !state.of(projects).get(id)) ? { omitsDeletedProjects: true } : {};
   }
 
   /** Returns the IDs of the projects to search. Deleted projects are excluded. */
@@ -166,6 +187,7 @@ export class ActivityService {
     const { id: changesetId = null, revertedBy = null } = ownChangeset ?? {};
     const canUndo =
       !hasCopies &&
+      !change.isKeptCopy &&
       visibleItems.length === items.length &&
       !isUndone &&
       !change.rotatedSecret &&

@@ -22,6 +22,8 @@ export interface AppliedChange {
   readonly rotatedSecret: { readonly projectId: string; readonly name: string; readonly version: number } | null;
   /** True if the rotation restored the value that the previous one kept. */
   readonly isSecretUndo?: boolean;
+  /** True if the change unlinked a copy and kept it. Only a new link reverses that. */
+  readonly isKeptCopy?: boolean;
   /** True if the change was reverted, or the next version of each config restored the previous content. */
   readonly isUndone: boolean;
   /** True if only some of its values or configs were undone. */
@@ -41,6 +43,7 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
       'projectId', records.project_id, 'name', records.subject_id, 'version', records.version_after
     ) END AS "rotatedSecret",
     records.command LIKE 'secret.undo@%' AS "isSecretUndo",
+    records.command LIKE 'link.keep@%' AS "isKeptCopy",
     ${restoredBySql} AS "restoredBy"
   FROM unnest($1::text[], $2::bigint[]) AS requested(project_id, mod_index)
   JOIN config_revisions AS revision USING (project_id, mod_index) JOIN audit_records AS records ON records.index = revision.mod_index
@@ -49,7 +52,7 @@ const revisionsSql = `SELECT revision.project_id AS "projectId", revision.key, r
 type SingleChange = Omit<AppliedChange, 'isUndone' | 'isPartlyUndone'> & { readonly restoredBy: number | null };
 
 type Revision = Omit<ChangedConfig, 'previousVersion'> &
-  Pick<SingleChange, 'createdBy' | 'note' | 'rotatedSecret' | 'isSecretUndo' | 'restoredBy'> & {
+  Pick<SingleChange, 'createdBy' | 'note' | 'rotatedSecret' | 'isSecretUndo' | 'isKeptCopy' | 'restoredBy'> & {
     readonly index: string;
     readonly createdAt: Date | string;
   };
@@ -68,6 +71,7 @@ async function loadSingleChanges(
     note,
     rotatedSecret,
     isSecretUndo,
+    isKeptCopy,
     restoredBy,
     ...item
   } of rows) {
@@ -79,6 +83,7 @@ async function loadSingleChanges(
       note,
       rotatedSecret,
       isSecretUndo,
+      isKeptCopy,
       restoredBy,
     };
     const change = byIndex.get(index) ?? { ...metadata, changeset: null, items: [] };

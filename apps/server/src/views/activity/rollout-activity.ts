@@ -73,7 +73,8 @@ export class RolloutActivity {
     const rolloutEvents = rows.map((row) => this.#toDto(row, requestedIds, context));
     const endIndex = rolloutEvents[limit - 1]?.index;
     const items = page.items.filter(({ index }) => index >= (endIndex ?? 0));
-    return { items, nextCursor: endIndex ? encodeCursor([endIndex]) : page.nextCursor, activeRollouts, rolloutEvents };
+    const nextCursor = endIndex ? encodeCursor([endIndex]) : page.nextCursor;
+    return { ...page, items, nextCursor, activeRollouts, rolloutEvents };
   }
 
   #toDto(row: Row, requestedIds: ReadonlySet<string>, context: RequestContext): ActivityRolloutDto {

@@ -6,7 +6,7 @@ import type { OptionalNote } from '../../../storage/consensus/command-note';
 import { stampChange, stampCreation } from '../../../storage/consensus/stamp';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
 import { templatesField } from '../../secret-values/secret.rules';
-import { configCreated, configDeleted, configUpdated } from '../config.events';
+import { configCreated, configDeleted, configUpdated, copyDetached } from '../config.events';
 import type { ConfigRevisionEntity } from '../tables/config-revision.entity';
 import type { ConfigEntity } from '../tables/config.entity';
 import { configRevisions, configs, configShares, configTombstones } from '../tables/configs.table';
@@ -59,6 +59,29 @@ export function deleteCopy(state: WritableState, copy: ConfigEntity, change: Cop
   state.of(configTombstones).put({ projectId, key, lastVersion: version, modIndex: context.index });
   state.append(configRevisions, { ...toRevision(copy, 'delete', change, context), version, content: null });
   state.emit(configDeleted({ config: copy, version }));
+}
+
+/** Writes a copy's content as the next version of the consumer's own config, with the consumer's schema and secrets. */
+export function detachCopy(
+  state: WritableState,
+  copy: ConfigEntity,
+  own: Pick<ConfigEntity, 'schemaId' | 'schemaVersion' | 'secrets'>,
+  change: CopyChange,
+  context: ApplyContext,
+): void {
+  const config = state.of(configs).put({
+    ...copy,
+    ...own,
+    ...stampChange(context),
+    version: copy.version + 1,
+    sameSince: null,
+    sourceProjectId: null,
+    sourceVersion: null,
+  });
+  const revision = toRevision(config, 'update', change, context);
+  state.append(configRevisions, { ...revision, content: config.content, ...templatesField(config) });
+  state.emit(configUpdated({ config }));
+  state.emit(copyDetached({ projectId: config.projectId }));
 }
 
 /** A config that is created under the same key later must not inherit the shares. */

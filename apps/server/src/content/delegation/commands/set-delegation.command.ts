@@ -1,15 +1,11 @@
-import { anyJsonSchemaId, chooseSchemaName } from '@config-guardian/values';
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext } from '../../../storage/consensus/command';
 import { defineCommand } from '../../../storage/consensus/command';
-import type { WritableState } from '../../../storage/consensus/state/transaction';
 import type { Delegation } from '../../../access/projects/delegation.rules';
 import { delegationOf, delegationSupport, saveDelegation } from '../../../access/projects/delegation.rules';
 import { environmentOf } from '../../../access/projects/environment.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { requireActor } from '../../../access/users/users.permissions';
-import { createSchema } from '../../schemas/commands/create-schema.command';
-import { schemas } from '../../schemas/schemas.table';
+import { ensureAnyJsonSchema } from '../../schemas/any-json-schema.rules';
 
 /** An omitted setting keeps its value. */
 export interface SetDelegation extends Partial<Delegation> {
@@ -35,7 +31,8 @@ export const setDelegation = defineCommand<SetDelegation, Delegation>({
     }
     const delegation = { adminsCopyProject, editorsCreateConfigs };
     saveDelegation(state, projectId, delegation, context);
-    if (editorsCreateConfigs && !state.of(schemas).get(anyJsonSchemaId)) createAnyJsonSchema(state, context);
+    // Editors cannot write schemas, so they need one that fits any config.
+    if (editorsCreateConfigs) ensureAnyJsonSchema(state, context);
     return delegation;
   },
   audit: (payload, result) => {
@@ -49,11 +46,3 @@ export const setDelegation = defineCommand<SetDelegation, Delegation>({
     };
   },
 });
-
-/** Editors cannot write schemas, so they need one that fits any config. */
-function createAnyJsonSchema(state: WritableState, context: ApplyContext): void {
-  const { name } = chooseSchemaName('any-json', [...state.of(schemas).all()], () => false);
-  const description = 'Built in. Allows any JSON value.';
-  const content = { content: '{}', draft: '2020-12', schemaUri: null, references: [], closure: [] };
-  createSchema.apply(state, { schemaId: anyJsonSchemaId, name, description, ...content }, context);
-}

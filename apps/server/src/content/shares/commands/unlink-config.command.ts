@@ -28,7 +28,7 @@ export const unlinkConfig = defineCommand<UnlinkConfig, ShareResult>({
   apply(state, payload, context) {
     const copy = findCopy(state, payload);
     if (!copy?.sourceProjectId) return reject('share-not-found', `${payload.key} is not linked in this project.`);
-    enforceUnlinkProtection(state, payload, context);
+    enforceUnlinkProtection(state, payload, 'delete', context);
     deleteCopy(state, copy, { note: `Unlinked from ${describeProject(state, copy.sourceProjectId)}.` }, context);
     return recordInOtherProject(state, copy.sourceProjectId, context);
   },
@@ -39,9 +39,10 @@ export const unlinkConfig = defineCommand<UnlinkConfig, ShareResult>({
 });
 
 /** Unlinking opens no undo window, because that undo would recreate the config without the owner's secrets. */
-function enforceUnlinkProtection(
+export function enforceUnlinkProtection(
   state: WritableState,
   { projectId, key, emergency }: UnlinkConfig,
+  effect: 'delete' | 'detach',
   context: ApplyContext,
 ): void {
   const protection = protectionOf(state, projectId);
@@ -50,7 +51,7 @@ function enforceUnlinkProtection(
     const emergencyHint = protection.emergency === 'nobody' ? '' : ' In an emergency, give the reason in "emergency".';
     reject(
       'approval-required',
-      `Unlinking would delete ${key} in a protected project. A system administrator has to lift the protection first.${emergencyHint}`,
+      `Unlinking would ${effect} ${key} in a protected project. A system administrator has to lift the protection first.${emergencyHint}`,
     );
   }
   const rejection = findEmergencyRejection(state, protection, context);

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
-import { configDeleted } from '../../../content/configs/config.events';
+import { configDeleted, copyDetached } from '../../../content/configs/config.events';
 import { isCopy } from '../../../content/configs/copies/copy.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
@@ -82,6 +82,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     this.events.on(configDeleted, ({ payload: { config } }) => {
       if (isCopy(config)) this.#refresh(config.projectId);
     });
+    this.events.on(copyDetached, ({ payload }) => this.#refresh(payload.projectId));
     this.events.onReplaced(() => {
       for (const projectId of new Set([...this.registry.projectIds, ...this.#rollouts.keys()]))
         this.#refresh(projectId);

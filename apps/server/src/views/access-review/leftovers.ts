@@ -1,0 +1,91 @@
+import { Injectable } from '@nestjs/common';
+import { environmentsOf } from '../../access/projects/environment.rules';
+import { projects } from '../../access/projects/projects.table';
+import { listedApproversOf, passesApproverList, protectionOf } from '../../access/projects/protection.rules';
+import { memberIdsOf } from '../../access/roles/members.rules';
+import { includesRole, roleIn } from '../../access/roles/role.rules';
+import { isProjectAdmin } from '../../access/roles/roles.permissions';
+import { formerEmailOf } from '../../access/users/deleted-users.rules';
+import { isSuspended } from '../../access/users/suspension.rules';
+import { requireUser } from '../../access/users/user.rules';
+import { users } from '../../access/users/users.table';
+import type { LeftoverLocationDto, LeftoversDto, ShortApproverListDto } from '../../common/http/leftovers.dto';
+import type { RequestContext } from '../../common/http/request-context';
+import { mapInSlices } from '../../common/time-slicer';
+import { describeProject } from '../../content/configs/copies/copy.rules';
+import { webhooks } from '../../delivery/webhooks/webhooks.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { History } from '../../storage/consensus/history';
+import type { StateView } from '../../storage/consensus/state/state';
+import { findKeyCreators, validApiKeysOf } from './api-key-creators';
+import { listAdministratorIds } from './direct-access.rules';
+
+/** Finds what outlives a user's access: the API keys and webhooks that they created, and gaps among the approvers. */
+@Injectable()
+export class Leftovers {
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly history: History,
+  ) {}
+
+  ofUser(userId: string, context: RequestContext): Promise<LeftoversDto> {
+    const { state } = this.consensus;
+    if (formerEmailOf(state, userId) === undefined) requireUser(state, userId);
+    const projectIds = Array.from(state.of(projects).all(), ({ id }) => id);
+    return this.#find(userId, projectIds, context);
+  }
+
+  ofMember(userId: string, projectId: string, context: RequestContext): Promise<LeftoversDto> {
+    const { state } = this.consensus;
+    const environmentIds = Array.from(environmentsOf(state, projectId), (environment) => environment.projectId);
+    const projectIds = [projectId, ...environmentIds].filter((id) => isProjectAdmin(state, context, id));
+    return this.#find(userId, projectIds, context);
+  }
+
+  async #find(userId: string, projectIds: readonly string[], { deadline }: RequestContext): Promise<LeftoversDto> {
+    const { state, appliedIndex } = this.consensus;
+    const keys = projectIds.flatMap((projectId) => validApiKeysOf(state, projectId));
+    const creators = await this.history.at(appliedIndex, deadline, (transaction) => findKeyCreators(transaction, keys));
+    const apiKeys = keys
+      .filter((key) => creators.get(key) === userId)
+      .map(({ projectId, name, hint, expiresAt }) => ({ ...locate(state, projectId), name, hint, expiresAt }));
+    const ownWebhooks = projectIds
+      .flatMap((projectId) => [...state.of(webhooks).list('byProject', [projectId])])
+      .filter(({ createdBy }) => createdBy === userId)
+      .map(({ projectId, id, url }) => ({ ...locate(state, projectId), id, host: new URL(url).host }));
+    const administratorIds = listAdministratorIds(state);
+    const lists = await mapInSlices(projectIds, (id) => findShortApproverList(state, id, userId, administratorIds));
+    return {
+      apiKeys: apiKeys.sort(byProject),
+      webhooks: ownWebhooks.sort(byProject),
+      approverLists: lists.filter((list) => list !== undefined).sort(byProject),
+    };
+  }
+}
+
+const locate = (state: StateView, projectId: string): LeftoverLocationDto => ({
+  projectId,
+  project: describeProject(state, projectId),
+});
+
+const byProject = (a: LeftoverLocationDto, b: LeftoverLocationDto): number => a.project.localeCompare(b.project);
+
+function findShortApproverList(
+  state: StateView,
+  projectId: string,
+  leaverId: string,
+  administratorIds: readonly string[],
+): ShortApproverListDto | undefined {
+  const protection = protectionOf(state, projectId);
+  if (!protection || listedApproversOf(protection).length === 0) return undefined;
+  // A deleted user's teams and groups are gone, so any short list may be due to them.
+  if (state.of(users).get(leaverId) && !passesApproverList(state, projectId, leaverId)) return undefined;
+  const editorIds = [...memberIdsOf(state, projectId)].filter((id) =>
+    includesRole(roleIn(state, projectId, id) ?? 'viewer', 'editor'),
+  );
+  const { length: remaining } = [...new Set([...editorIds, ...administratorIds])].filter(
+    (id) => id !== leaverId && !isSuspended(state, id) && passesApproverList(state, projectId, id),
+  );
+  const { approvals } = protection;
+  return remaining < approvals ? { ...locate(state, projectId), approvals, remaining } : undefined;
+}
