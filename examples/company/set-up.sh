@@ -30,9 +30,22 @@ create_user() {
   cg user create "$1" --password-stdin --if-missing < "$password_file"
 }
 
+# A leaver who is still listed would otherwise get a new account, with the roles of their team.
+refuse_deleted_users() {
+  local team email query deleted
+  while read -r team email; do
+    if [ -z "$team" ] || grep -qiF "\"$email\"" <<< "$users"; then continue; fi
+    query=$(node -p 'encodeURIComponent(process.argv[1])' -- "$email")
+    deleted=$(cg api "/v1/deleted-users?email=$query" < /dev/null)
+    if grep -q '"id"' <<< "$deleted"; then
+      echo "Nothing was changed: the user $email was deleted. Remove them from people.txt, or run: cg user create $email" >&2
+      exit 2
+    fi
+  done <<< "$people"
+}
+
 create_teams() {
-  local team email users
-  users=$(cg user list -o json)
+  local team email
   for team in $teams; do cg team create "$team" --if-missing; done
   while read -r team email; do
     [ -n "$team" ] || continue
@@ -81,6 +94,8 @@ warn_of_empty_teams() {
   done
 }
 
+users=$(cg user list -o json)
+refuse_deleted_users
 create_teams > /dev/null
 create_template > /dev/null
 create_team_templates > /dev/null

@@ -23,6 +23,7 @@ import { applyCommand } from './commands/gitops/apply-directory.command';
 import { diffCommand } from './commands/gitops/diff-directory.command';
 import { pullCommand } from './commands/gitops/pull-directory.command';
 import { importCommand } from './commands/import/import.command';
+import { accessCommand } from './commands/operations/access.command';
 import { auditCommand } from './commands/operations/audit.command';
 import { apiCommand } from './commands/operations/call-api.command';
 import { clusterCommand } from './commands/operations/cluster.command';
@@ -101,7 +102,12 @@ const commandsByHeading: Readonly<Record<string, Readonly<Record<string, () => C
     token: () => tokenCommand(),
     webhook: () => webhookCommand(),
   },
-  'Operations:': { cluster: () => clusterCommand(), audit: () => auditCommand(), api: () => apiCommand() },
+  'Operations:': {
+    cluster: () => clusterCommand(),
+    audit: () => auditCommand(),
+    access: () => accessCommand(),
+    api: () => apiCommand(),
+  },
   'Development:': { run: () => runCommand(), types: () => typesCommand(), wait: () => waitCommand() },
   'Sidecar:': { agent: () => agentCommand() },
 };

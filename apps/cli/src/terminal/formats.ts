@@ -1,2 +1,2 @@
 /** The values of `--output`. */
-export const outputFormatNames = ['table', 'json', 'yaml', 'env'] as const;
+export const outputFormatNames = ['table', 'json', 'yaml', 'env', 'csv'] as const;

@@ -111,6 +111,8 @@ export async function applyProposal(
       ];
       if (!isConfirmed) {
         out.message([...risks, ...warnings.filter(isAboutRepeat).map(formatWarning)]);
+        // A confirmation would change nothing.
+        if (validCount === 0 && !proposal.hasMore) requireAllValid(proposal.preview);
         const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
         const nextStep = stagesHint ?? `Add --yes to change ${count}.${approvalHint(proposal.preview, options)}`;
         const hint = `Nothing was changed. ${nextStep}`;

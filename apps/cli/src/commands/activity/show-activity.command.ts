@@ -65,7 +65,7 @@ export const activityCommand = (): Command =>
           key,
           actorId: mine && (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).id,
         };
-        const { changes, active, events, hasMore } = await fetchLatest(api, query, limit);
+        const { changes, active, events, hasMore, omitsDeletedProjects } = await fetchLatest(api, query, limit);
         if (changes.length === 0) out.message('No changes found.');
         const people = [...changes.flatMap(peopleOf), ...[...active, ...events].map(actorOf)];
         const nameOf = await loadUserNames(api, people, ({ id, name }) => [id, name]);
@@ -76,6 +76,10 @@ export const activityCommand = (): Command =>
         );
         if (hasMore && (options.since ?? options.around))
           out.message('This time range has earlier changes. To list them, raise --limit.');
+        if (omitsDeletedProjects)
+          out.message(
+            'Deleted projects and environments are not listed. For their records, run: cg audit list -p NAME',
+          );
         if (changes.length > 0) out.message('To undo a change, run: cg undo NUMBER');
       }),
     );
@@ -96,6 +100,7 @@ async function fetchLatest(api: Api, query: Query, maxItems: number) {
   const changes: Activity[] = [];
   const active: RolloutEntry[] = [];
   const events: RolloutEntry[] = [];
+  let omitsDeletedProjects = false;
   for (let cursor: string | undefined; ;) {
     const limit = Math.min(200, maxItems - changes.length);
     const pageQuery: Query = { ...query, limit, cursor };
@@ -105,8 +110,9 @@ async function fetchLatest(api: Api, query: Query, maxItems: number) {
     changes.push(...page.items);
     active.push(...(page.activeRollouts ?? []));
     events.push(...(page.rolloutEvents ?? []));
+    omitsDeletedProjects ||= page.omitsDeletedProjects === true;
     if (page.nextCursor === null || changes.length >= maxItems)
-      return { changes, active, events, hasMore: page.nextCursor !== null };
+      return { changes, active, events, hasMore: page.nextCursor !== null, omitsDeletedProjects };
     cursor = page.nextCursor;
   }
 }

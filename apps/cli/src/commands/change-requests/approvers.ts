@@ -43,7 +43,7 @@ function describeShortfalls(subject: string, approvers: Approvers | undefined): 
   });
 }
 
-/** Replaces `team:ID` with `team:NAME`, and `user:ID` with the email address if the user has a role of their own. */
+/** Replaces `team:ID` with `team:NAME`, and `user:ID` with the email address if the caller can look it up. */
 export async function nameApprovers(
   api: Api,
   { id }: Project,
@@ -55,5 +55,10 @@ export async function nameApprovers(
     ...members.map(({ userId, email }) => [`user:${userId}`, email] as const),
     ...teams.map((team) => [`team:${team.id}`, `team:${team.name}`] as const),
   ]);
-  return approvers.map((approver) => names.get(approver) ?? approver);
+  const lookUp = async (approver: string): Promise<string> => {
+    const [, userId] = /^user:([\w-]+)$/.exec(approver) ?? [];
+    const user = userId && (await api.get<ApiSchemas['UserDto']>(`/v1/users/${userId}`).catch(() => undefined));
+    return user ? user.email : approver;
+  };
+  return Promise.all(approvers.map(async (approver) => names.get(approver) ?? lookUp(approver)));
 }

@@ -9,6 +9,17 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
+import { findByPattern } from '../../api/project-pattern';
+import { abortCommand } from '../../terminal/command-error';
+import type { SettingsKind } from '../shared/many-projects';
+import {
+  changeSettings,
+  confirmPatternOption,
+  listOption,
+  listSettings,
+  projectOrPatternHelp,
+  requireProjectName,
+} from '../shared/many-projects';
 import { warnIfProjectLacksApprovers, nameApprovers } from './approvers';
 import { warnAboutBlockedRequests } from './remaining-requests';
 
@@ -17,12 +28,14 @@ type Protection = ApiSchemas['ProtectionDto'];
 interface Options {
   readonly approvals?: number;
   readonly undoHours?: number;
-  readonly emergency?: string;
+  readonly emergency?: Protection['emergency'];
   readonly secrets?: boolean;
   /** False for --no-approvers. */
   readonly approvers?: readonly string[] | false;
   readonly lift?: true;
   readonly allEnvironments?: true;
+  readonly list?: true;
+  readonly yes?: true;
 }
 
 const parseHours = (text: string): number => (text === '0' ? 0 : parsePositiveInteger(text));
@@ -41,8 +54,10 @@ export const protectCommand = (): Command =>
     'cg protect shop/production --secrets --approvers ada@example.com,team:sre',
     'cg protect shop --all-environments',
     'cg protect shop/production --lift',
+    "cg protect '*/production' --approvals 2 --yes",
+    "cg protect '*/production' --list",
   ])
-    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .argument('[project]', projectOrPatternHelp)
     .option('--approvals <n>', 'Number of approvals required, from 1 to 5. Authors do not count', parsePositiveInteger)
     .option('--undo-hours <hours>', 'Hours during which the latest change can be undone without approval', parseHours)
     .addOption(
@@ -70,16 +85,25 @@ export const protectCommand = (): Command =>
       ]),
     )
     .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
+    .addOption(listOption().conflicts(['approvals', 'undoHours', 'emergency', 'secrets', 'approvers', 'lift']))
+    .addOption(confirmPatternOption())
     .addHelpText(
       'after',
       '\nOmitted settings keep their values. Only system administrators can remove or weaken protection.',
     )
     .action(
-      withContext(async (context, projectName: string, { lift, allEnvironments, ...requested }: Options) => {
+      withContext(async (context, name: string | undefined, options: Options) => {
         const { api, out } = context;
+        const { lift, allEnvironments, list, yes, ...requested } = options;
+        if (list) return listSettings(context, name, protectionKind(api));
+        const projectName = requireProjectName(name);
+        const matches = await findByPattern(api, projectName);
+        if (matches && allEnvironments)
+          abortCommand('failed', "A pattern cannot be combined with --all-environments. Use one such as 'shop*/*'.");
+        if (matches) return protectMany(context, matches, requested, { lift, yes });
         const project = await findProject(api, projectName);
         const environments = await environmentsBelow(context, project, { allEnvironments });
-        const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+        const labelOf = (environment: Project): string => `${project.name}/${environment.name}`;
         if (lift) out.message(await removeProtection(api, project, projectName));
         else {
           const updated = await setProtection(context, project, requested);
@@ -111,6 +135,38 @@ export const protectCommand = (): Command =>
     );
 
 const protectionPath = ({ id }: Project): string => `/v1/projects/${id}/protection`;
+
+const protectionKind = (api: Api): SettingsKind<Protection> => ({
+  read: (project) => api.get<Protection>(protectionPath(project)),
+  async toCells({ approvals, undoHours, emergency, secrets, approvers = [], approverTeams }, project) {
+    if (approvals === 0) return { APPROVALS: '0', 'UNDO HOURS': '-', EMERGENCY: '-', SECRETS: '-', APPROVERS: '-' };
+    const names = approvers.length === 0 ? ['any editor'] : await nameApprovers(api, project, approvers, approverTeams);
+    return {
+      APPROVALS: String(approvals),
+      'UNDO HOURS': String(undoHours),
+      EMERGENCY: emergency,
+      SECRETS: secrets ? 'yes' : 'no',
+      APPROVERS: names.toSorted().join(', '),
+    };
+  },
+});
+
+function protectMany(
+  context: Context,
+  projects: readonly Project[],
+  requested: Options,
+  { lift, yes }: Pick<Options, 'lift' | 'yes'>,
+): Promise<void> {
+  const { api } = context;
+  const plan = (current: Protection): Protection => {
+    if (lift) return { ...current, approvals: 0 };
+    const { approvers = current.approvers, ...settings } = requested;
+    return { ...current, approvals: current.approvals || 1, ...settings, approvers: approvers ? [...approvers] : [] };
+  };
+  const write = (project: Project): Promise<unknown> =>
+    lift ? api.change('DELETE', protectionPath(project)) : setProtection(context, project, requested);
+  return changeSettings(context, projects, { ...protectionKind(api), plan, write }, { yes });
+}
 
 async function setProtection(context: Context, project: Project, requested: Options): Promise<Protection> {
   const { api } = context;

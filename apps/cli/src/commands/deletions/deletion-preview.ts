@@ -4,6 +4,7 @@ import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
+import { describeLeftovers } from './leftovers';
 
 /** The server's preview of what a deletion would remove. `instances` counts processes. */
 export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];
@@ -29,7 +30,7 @@ export type ResourceKind = 'project' | 'config' | 'other';
 export function describeUsage(preview: DeletionPreview | undefined, kind: ResourceKind): readonly string[] {
   if (preview?.changeRequests)
     return [`${formatCount(preview.changeRequests, 'open change request')} cannot be published without it.`];
-  if (kind === 'other') return describeSoleAdmin(preview);
+  if (kind === 'other') return describeUserImpact(preview);
   if (!preview) return ['This server cannot report usage.'];
   const { configs, environments, unreachableNodes = [] } = preview;
   const warnings = unreachableNodes.map(describeUnreachableNode);
@@ -53,9 +54,12 @@ export function describeUsage(preview: DeletionPreview | undefined, kind: Resour
   ];
 }
 
-/** Names the projects that a deleted user leaves without an admin. */
-export function describeSoleAdmin(preview: DeletionPreview | undefined): readonly string[] {
-  if (!preview?.soleAdminOf) return [];
+/** Lists what a deleted user leaves behind. */
+export const describeUserImpact = (preview: DeletionPreview | undefined): readonly string[] =>
+  preview ? [...describeSoleAdmin(preview), ...describeLeftovers(preview.name, preview.leftovers)] : [];
+
+function describeSoleAdmin(preview: DeletionPreview): readonly string[] {
+  if (!preview.soleAdminOf) return [];
   const names = preview.soleAdminOf.map(({ projectName, parentName }) =>
     [parentName, projectName].filter(Boolean).join('/'),
   );

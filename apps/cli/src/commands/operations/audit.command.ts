@@ -1,51 +1,97 @@
 import { json } from 'node:stream/consumers';
 import type { Command } from 'commander';
 import { formatCount } from '@config-guardian/values';
+import type { Query } from '../../api/api';
+import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { exitCodes } from '../../terminal/command-error';
+import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { formatProject, parseTimeRange } from '../activity/show-activity.command';
+import { ignoreUnsupported } from '../change-requests/failed-checks';
 import type { Context } from '../shared/command';
-import { defineCommand, defineGroup, parsePositiveInteger, withContext } from '../shared/command';
+import { defineCommand, defineGroup, parsePositiveInteger, withContext, withCsvOutput } from '../shared/command';
 import { loadUserNames } from '../shared/user-names';
 
-type Options = Readonly<{ limit: number } & Partial<Record<'since' | 'until' | 'user' | 'command' | 'key', string>>>;
+type AuditRecord = ApiSchemas['AuditDto'];
+
+type Options = Readonly<
+  { limit: number; production?: true } & Partial<Record<'since' | 'until' | 'user' | 'command' | 'key', string>>
+>;
 
 export const auditCommand = (): Command =>
   defineGroup('audit', 'Read and verify the audit log', [
-    defineCommand('list', 'List audit records, newest first. Without -p, system administrators see the whole log', [
-      'cg audit list --since 2h',
-      'cg audit list -p shop --key checkout --user ada@example.com',
-    ])
+    withCsvOutput(
+      defineCommand('list', 'List audit records, newest first. Without -p, system administrators see the whole log', [
+        'cg audit list --since 2h',
+        'cg audit list -p shop --key checkout --user ada@example.com',
+        'cg audit list --production --since 90d --limit 100000 -o csv > changes.csv',
+      ]),
+    )
       .option('-n, --limit <n>', 'Maximum number of records to list', parsePositiveInteger, 50)
       .option('--since <time>', 'Only records since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
       .option('--until <time>', 'Only records up to this time')
       .option('--user <email>', 'Only actions of this user, by email address or ID')
       .option('--command <type>', 'Only a command such as config.update, or a group such as config')
       .option('--key <key>', 'Only records of this config')
+      .option('--production', 'Only records of production environments, including deleted ones')
       .action(withContext(listRecords)),
     defineCommand('verify', "Check the hash chain in one node's database. Exits with 1 if it is broken", [
       'cg audit verify',
     ]).action(withContext(verifyChain)),
   ]);
 
-async function listRecords({ api, out, projectFlag, currentProject }: Context, options: Options): Promise<void> {
-  const { limit, user, command, key } = options;
-  const isWholeLog = (projectFlag ?? key) === undefined && (await api.get<ApiSchemas['MeDto']>('/v1/auth/me')).isAdmin;
-  const scope = isWholeLog ? {} : { projectId: (await currentProject()).id, include: 'environments' };
-  const query = { ...scope, ...parseTimeRange(options), actorId: user, command, configKey: key };
-  const records = await api.list<ApiSchemas['AuditDto']>('/v1/audit', query, limit + 1);
+async function listRecords(context: Context, options: Options): Promise<void> {
+  const { api, out } = context;
+  const { limit } = options;
+  const { records, isAuditToken } = await fetchRecords(context, options);
+  const userOf = ({ actorId, actorEmail, formerActorEmail }: AuditRecord) => {
+    // An audit token cannot look up deleted users, so the records name them.
+    const formerName = formerActorEmail ? `${formerActorEmail} (deleted)` : isAuditToken ? actorId : null;
+    return [actorId, actorEmail ?? formerName] as const;
+  };
   out.list(records.slice(0, limit), {
     INDEX: ({ index }) => index,
     TIME: ({ at }) => at,
-    USER: await loadUserNames(api, records, ({ actorId, actorEmail }) => [actorId, actorEmail]),
+    USER: await loadUserNames(api, records, userOf),
     // Older servers send neither `places` nor `sentence`.
-    PROJECT: ({ subject }) => subject.places?.map(formatProject).join() ?? subject.projectId,
+    PROJECT: ({ subject }) => subject.places?.map(formatPlace).join() ?? subject.projectId,
     OUTCOME: ({ outcome, code }) => code ?? outcome,
     ACTION: ({ sentence, subject, summary }) =>
       sentence ? `${sentence.beforeName}${subject.name ?? ''}${sentence.afterName}` : summary,
   });
   if (records.length === 0) out.message('No audit records found.');
   if (records.length > limit) out.message('There are earlier records. To list them, raise --limit.');
+}
+
+const formatPlace = (place: ApiSchemas['AuditPlaceDto']): string =>
+  place.formerName === undefined ? formatProject(place) : `${place.formerName} (deleted)`;
+
+/** Returns one record more than the limit, if there is one. */
+async function fetchRecords(
+  { api, env, projectFlag, currentProject }: Context,
+  options: Options,
+): Promise<{ readonly records: readonly AuditRecord[]; readonly isAuditToken: boolean }> {
+  const { limit, user, command, key, production } = options;
+  const filters = { ...parseTimeRange(options), actorId: user, command, configKey: key };
+  const list = (scope: Query) => api.list<AuditRecord>('/v1/audit', { ...filters, ...scope }, limit + 1);
+  const me = await api.get<ApiSchemas['MeDto']>('/v1/auth/me').catch((error: unknown) => {
+    if (error instanceof ApiError && error.code === 'forbidden') return undefined;
+    throw error;
+  });
+  if (!me) {
+    const project = projectFlag ?? (key && env['CG_PROJECT']);
+    return { records: await list({ project, production }), isAuditToken: true };
+  }
+  const listInCurrentProject = async () => list({ projectId: (await currentProject()).id, include: 'environments' });
+  const listAsUser = async (): Promise<readonly AuditRecord[]> => {
+    if (production) return list({ project: projectFlag, production });
+    if (!me.isAdmin || (projectFlag === undefined && key !== undefined)) return listInCurrentProject();
+    if (projectFlag === undefined) return list({});
+    // Only the server knows the names of deleted projects, and older servers do not take a name.
+    return (await list({ project: projectFlag }).catch(ignoreUnsupported)) ?? listInCurrentProject();
+  };
+  if (production && !me.isAdmin)
+    abortCommand('failed', '--production needs a system administrator or an audit token. Use -p PROJECT/ENVIRONMENT.');
+  return { records: await listAsUser(), isAuditToken: false };
 }
 
 async function verifyChain({ api, out, progress }: Context): Promise<void> {

@@ -6,10 +6,21 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { shortId } from '../change-requests/change-request';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
+import type { Context } from '../shared/command';
+import type { SettingsKind } from '../shared/many-projects';
+import {
+  changeSettings,
+  confirmPatternOption,
+  listOption,
+  listSettings,
+  projectOrPatternHelp,
+  requireProjectName,
+} from '../shared/many-projects';
 import type { Output } from '../shared/output';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import { findProject } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
+import { findByPattern } from '../../api/project-pattern';
 import { addStagesOption, checkOption } from '../change-requests/stages/rollout-options';
 import { formatCheck, formatStages } from '../change-requests/stages/stages';
 import type { Check, Stage } from '../change-requests/stages/stages';
@@ -27,6 +38,8 @@ interface Changes {
 
 interface Options extends Changes {
   readonly allEnvironments?: true;
+  readonly list?: true;
+  readonly yes?: true;
 }
 
 type Result = Safeguards & Partial<ApiSchemas['UpdatedSafeguardsDto']>;
@@ -42,8 +55,10 @@ export function safeguardsCommand(): Command {
       'cg safeguards shop/production --require-work',
       'cg safeguards shop --size-guard --all-environments',
       'cg safeguards shop/production --no-stages --remove-check errors',
+      "cg safeguards '*/production' --require-work --yes",
+      "cg safeguards '*/production' --list",
     ],
-  ).argument('<project>', 'Project name, or PROJECT/ENVIRONMENT');
+  ).argument('[project]', projectOrPatternHelp);
   addStagesOption(command, 'Require a rollout for updates, at least as cautious as these stages or the default ones');
   return command
     .option('--no-stages', 'Do not require a rollout')
@@ -63,10 +78,19 @@ export function safeguardsCommand(): Command {
     )
     .option('--no-size-guard', 'Turn off the size guard')
     .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
+    .addOption(listOption().conflicts(['stages', 'check', 'removeCheck', 'requireWork', 'sizeGuard']))
+    .addOption(confirmPatternOption())
     .addHelpText('after', '\nOmitted settings keep their values. Only system administrators can weaken safeguards.')
     .action(
-      withContext(async (context, projectName: string, { allEnvironments, ...changes }: Options) => {
+      withContext(async (context, target: string | undefined, { allEnvironments, list, yes, ...changes }: Options) => {
         const { api, out } = context;
+        if (list) return listSettings(context, target, safeguardsKind(api));
+        const projectName = requireProjectName(target);
+        const matches = await findByPattern(api, projectName);
+        if (matches && allEnvironments)
+          abortCommand('failed', "A pattern cannot be combined with --all-environments. Use one such as 'shop*/*'.");
+        if (matches && !hasChanges(changes)) return listSettings(context, projectName, safeguardsKind(api));
+        if (matches) return changeMany(context, matches, changes, { yes });
         const project = await findProject(api, projectName);
         const environments = await environmentsBelow(context, project, { allEnvironments });
         const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
@@ -93,14 +117,55 @@ export function safeguardsCommand(): Command {
 
 const hasChanges = (changes: Changes): boolean => Object.keys(changes).length > 0;
 
+const safeguardsKind = (api: Api): SettingsKind<Safeguards> => ({
+  read: ({ id }) => fetchSafeguards(api, id),
+  toCells: ({ stages, checks, requireWork, sizeGuard }) => ({
+    STAGES: stages ? formatStages(stages) : 'none',
+    WORK: requireWork ? 'required' : 'optional',
+    'SIZE GUARD': sizeGuard ? 'on' : 'off',
+    CHECKS: checks.map(formatCheck).toSorted().join(' | ') || 'none',
+  }),
+});
+
+async function changeMany(
+  context: Context,
+  projects: readonly Project[],
+  changes: Changes,
+  options: Pick<Options, 'yes'>,
+): Promise<void> {
+  const { api, out } = context;
+  const unknownChecks = new Set(changes.removeCheck);
+  for (const { id } of projects)
+    if (unknownChecks.size > 0)
+      for (const { name } of (await fetchSafeguards(api, id)).checks) unknownChecks.delete(name);
+  const [unknown] = unknownChecks;
+  if (unknown !== undefined)
+    abortCommand('failed', `Nothing was changed: no matching project has a check "${unknown}".`);
+  const plan = (current: Safeguards): Safeguards => withChanges(current, changes);
+  const write = async (project: Project): Promise<void> =>
+    warnAboutSchedules(out, await applyChanges(api, project, await fetchSafeguards(api, project.id), changes));
+  await changeSettings(context, projects, { ...safeguardsKind(api), plan, write }, options);
+}
+
+function withChanges(current: Safeguards, changes: Changes): Safeguards {
+  const { stages = current.stages, check: added = [], removeCheck = [] } = changes;
+  const dropped = new Set([...removeCheck, ...added.map(({ name }) => name)]);
+  return {
+    ...current,
+    stages: stages === true ? current.defaultStages : stages || null,
+    checks: [...current.checks.filter(({ name }) => !dropped.has(name)), ...added],
+    sizeGuard: changes.sizeGuard ?? current.sizeGuard,
+    requireWork: changes.requireWork ?? current.requireWork,
+  };
+}
+
 /** The API replaces all safeguards at once, so the unchanged ones are sent back. */
 async function applyChanges(api: Api, { id }: Project, current: Safeguards, changes: Changes): Promise<Result> {
   if (!hasChanges(changes)) return current;
-  const { stages = current.stages, check: added = [], removeCheck = [], sizeGuard = current.sizeGuard } = changes;
-  const dropped = new Set([...removeCheck, ...added.map(({ name }) => name)]);
+  const { stages, checks, sizeGuard } = withChanges(current, changes);
   return api.change('PUT', `/v1/projects/${id}/safeguards`, {
-    stages: stages === true ? current.defaultStages : stages || null,
-    checks: [...current.checks.filter(({ name }) => !dropped.has(name)), ...added],
+    stages,
+    checks,
     sizeGuard,
     // The server keeps this one if it is omitted, and older servers reject it.
     requireWork: changes.requireWork === Boolean(current.requireWork) ? undefined : changes.requireWork,

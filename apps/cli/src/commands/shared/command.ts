@@ -6,6 +6,7 @@ import { Api } from '../../api/api';
 import type { LookupOptions, Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
 import { parsePastTime } from '../../terminal/time-arguments';
+import { abortCommand } from '../../terminal/command-error';
 import { defineCommand } from '../../terminal/define-command';
 import { getExamples, isComment } from '../../terminal/examples';
 import type { Format } from './output';
@@ -55,12 +56,23 @@ export function defineGroup(name: string, summary: string, commands: readonly Co
 export const asSubcommand = (groupName: string, command: Command): Command =>
   command.showHelpAfterError(`Run \`cg ${groupName} ${command.name()} --help\` for usage.`);
 
+const csvCommands = new WeakSet<Command>();
+
+/** Marks a command whose whole output is one list, and so can be CSV. */
+export function withCsvOutput(command: Command): Command {
+  csvCommands.add(command);
+  return command;
+}
+
 /** Wraps a command's action to pass it a `Context`, followed by commander's arguments and options. */
 export const withContext =
   <Args extends unknown[]>(action: (context: Context, ...args: Args) => Promise<void>) =>
   async (...args: [...Args, Command]): Promise<void> => {
     const command = args.at(-1) as Command;
-    await action(createContext(command.optsWithGlobals()), ...(args.slice(0, -1) as Args));
+    const options = command.optsWithGlobals<GlobalOptions>();
+    if (options.output === 'csv' && !csvCommands.has(command))
+      abortCommand('failed', '-o csv only works for cg access and cg audit list. Use -o json instead.');
+    await action(createContext(options), ...(args.slice(0, -1) as Args));
   };
 
 export function createContext({ output, profile: profileFlag, project }: GlobalOptions): Context {

@@ -12,6 +12,7 @@ import { yamlText } from '@config-guardian/values/yaml';
 import { toEnvVariables, writeEnv } from '../../files/env-variables';
 import type { outputFormatNames } from '../../terminal/formats';
 import { abortCommand } from '../../terminal/command-error';
+import { formatCsv } from '../../terminal/csv';
 import { formatTable } from '../../terminal/table';
 import type { Lines } from '../../terminal/terminal-text';
 import { printMessage, terminalText } from '../../terminal/terminal-text';
@@ -98,7 +99,9 @@ export class Output {
   list<Item extends object>(items: readonly Item[], columns: Columns<Item>): void {
     if (this.format === 'env') abortCommand('failed', '-o env only works for a single config: cg get KEY -o env');
     if (this.format === 'json' || this.format === 'yaml') return this.value(items as unknown as readonly JsonValue[]);
-    const rows = items.map((item) => Object.values(columns).map((cell) => String(cell(item) ?? '')));
+    const cells = items.map((item) => Object.values(columns).map((cell) => cell(item)));
+    if (this.format === 'csv') return this.exact(formatCsv([Object.keys(columns), ...cells]));
+    const rows = cells.map((row) => row.map((cell) => String(cell ?? '')));
     if (rows.length > 0) this.print(formatTable([Object.keys(columns), ...rows]));
   }
 }

@@ -4,12 +4,20 @@ import { formatCount } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { requireConfirmation } from '../../terminal/prompt';
-import { quoteForShell } from '../../terminal/shell-quoting';
-import { hangingIndent, printMessage } from '../../terminal/terminal-text';
+import { printMessage } from '../../terminal/terminal-text';
 import type { Context } from '../shared/command';
 import { confirmRisk } from '../shared/risky-changes';
+import {
+  type Outcome,
+  describeProposal,
+  describeUnfinished,
+  describeUnpaired,
+  linkStep,
+  printOutcomes,
+  shareStep,
+} from './pair-report';
 import type { Pair, Pairing, Party } from './pairs';
-import { type PairState, fetchState, lacksRole, linkPath, sharePath } from './shares';
+import { fetchStatus, lacksConfig, lacksRole, linkPath, sharePath } from './shares';
 
 export interface Connection {
   readonly key: string;
@@ -17,42 +25,21 @@ export interface Connection {
   /** The name of an owner in which the user has no role. Its environments that have not shared the config are unknown. */
   readonly hiddenOwner?: string;
   readonly goal: 'shared' | 'linked';
-  /** Sharing again renews a share, which a protected consumer needs after the owner's protection has changed. */
-  readonly renewsShares: boolean;
+  /** Renewing makes the user the one who shared the config, so that they can no longer link it in a protected project. */
+  readonly renewsShares: 'always' | 'if-needed' | 'never';
   readonly yes: true | undefined;
 }
 
-interface Outcome extends Pair {
-  readonly key: string;
-  readonly state: PairState;
-  /** Why the pair has not reached the goal. */
-  readonly problem?: string;
-  /** The steps that are left, in order. */
-  readonly steps?: readonly Step[];
-}
-
-interface Step {
-  /** The project whose admin must run the command. */
-  readonly project: string;
-  readonly command: string;
-}
-
-/** Both commands name the other end by its ID, because their user may have no role there. */
-const shareStep = (key: string, ownerLabel: string, consumer: Party): Step => ({
-  project: ownerLabel,
-  command: `cg share add ${key} ${consumer.id} -p ${quoteForShell(ownerLabel)} --no-link`,
-});
-
-const linkStep = (key: string, { owner, consumer }: Pair): Step => ({
-  project: consumer.label,
-  command: `cg link add ${key} ${owner.id} -p ${quoteForShell(consumer.label)}`,
-});
-
 export async function connectPairs(context: Context, connection: Connection): Promise<void> {
   const { api, out } = context;
-  const { key, pairing, goal } = connection;
+  const { key, pairing, goal, renewsShares, hiddenOwner } = connection;
   const initial: Outcome[] = [];
-  for (const pair of pairing.pairs) initial.push({ key, ...pair, state: await fetchState(api, key, pair) });
+  const renewedIds = new Set<string>();
+  for (const pair of await withoutMissingSources(context, connection)) {
+    const { state, needsRenewal } = await fetchStatus(api, key, pair);
+    initial.push({ key, ...pair, state });
+    if (renewsShares === 'always' || (renewsShares === 'if-needed' && needsRenewal)) renewedIds.add(pair.consumer.id);
+  }
   const pending = initial.filter(({ state }) => state !== 'linked' && state !== goal);
   const warnings = pending.flatMap((pair) => warnOfUnprotectedConsumer(key, pair));
   printMessage(warnings);
@@ -61,19 +48,15 @@ export async function connectPairs(context: Context, connection: Connection): Pr
   else if (warnings.length > 0) await confirmRisk('Continue?', connection.yes ? { yes: true } : {});
 
   const outcomes: Outcome[] = [];
-  for (const outcome of initial) outcomes.push(await advance(context, connection, outcome));
-  out.list(outcomes, {
-    KEY: () => key,
-    OWNER: ({ owner }) => owner.label,
-    CONSUMER: ({ consumer }) => consumer.label,
-    STATE: ({ state }) => state,
-  });
+  for (const outcome of initial)
+    outcomes.push(await advance(context, outcome, { goal, renews: renewedIds.has(outcome.consumer.id) }));
+  printOutcomes(out, outcomes);
   const unfinished = outcomes.filter(({ problem }) => problem !== undefined);
   const remainingCount = unfinished.length + pairing.unpaired.length;
   if (remainingCount === 0) return;
   abortCommand('differs', [
-    ...unfinished.flatMap(describeUnfinished),
-    ...pairing.unpaired.flatMap((consumer) => describeUnpaired(connection, consumer)),
+    ...describeUnfinished(unfinished),
+    ...describeUnpaired(key, hiddenOwner, pairing.unpaired),
     `Incomplete: ${key} is not ${goal === 'linked' ? 'linked in' : 'shared with'} ${formatCount(remainingCount, 'consumer')}.`,
   ]);
 }
@@ -86,18 +69,28 @@ const warnOfUnprotectedConsumer = (key: string, { owner, consumer }: Pair): read
       ]
     : [];
 
-const describeProposal = (key: string, pairs: readonly Pair[]): readonly string[] =>
-  hangingIndent([
-    `These environments have equal names. Each consumer's services would get ${key}, with its secrets:`,
-    ...pairs.map(({ owner, consumer }) => `${owner.label} → ${consumer.label}`),
-  ]);
+/** Skips the owner's environments that lack the config, unless all do. The server then reports it. */
+async function withoutMissingSources({ api, out }: Context, { key, pairing }: Connection): Promise<readonly Pair[]> {
+  const { pairs, isProposed } = pairing;
+  if (!isProposed) return pairs;
+  const owners = new Map(pairs.map(({ owner }) => [owner.id, owner]));
+  const skipped: Party[] = [];
+  for (const owner of owners.values()) if (await lacksConfig(api, key, owner)) skipped.push(owner);
+  if (skipped.length === owners.size) return pairs;
+  for (const { label } of skipped) out.message(`Skipped ${label}, which has no config ${key}.`);
+  return pairs.filter(({ owner }) => !skipped.some(({ id }) => id === owner.id));
+}
 
 /** Takes the steps that are left, up to the first one that the server refuses. */
-async function advance({ api }: Context, { goal, renewsShares }: Connection, initial: Outcome): Promise<Outcome> {
+async function advance(
+  { api }: Context,
+  initial: Outcome,
+  { goal, renews }: Pick<Connection, 'goal'> & { readonly renews: boolean },
+): Promise<Outcome> {
   if (initial.state === 'linked') return initial;
   const { key, owner, consumer } = initial;
   const linkSteps = goal === 'linked' ? [linkStep(key, initial)] : [];
-  if (initial.state === 'not-shared' || renewsShares) {
+  if (initial.state === 'not-shared' || renews) {
     const problem = await attempt(owner, () => api.change('PUT', sharePath(key, initial)));
     if (problem !== undefined)
       return { ...initial, problem, steps: [shareStep(key, owner.label, consumer), ...linkSteps] };
@@ -119,26 +112,4 @@ async function attempt(project: Party, step: () => Promise<unknown>): Promise<st
     if (!(error instanceof ApiError) || error.status === 401) throw error;
     return lacksRole(error) ? `${error.message} You need the admin role in ${project.label}.` : error.message;
   }
-}
-
-/** The problem comes from the project of the first step that is left. */
-const describeUnfinished = ({ consumer, problem, steps = [] }: Outcome): readonly string[] =>
-  hangingIndent([
-    `${steps[0]?.project ?? consumer.label}: ${problem}`,
-    ...steps.map(({ project, command }) => `To continue, an admin of ${project} runs: ${command}`),
-  ]);
-
-function describeUnpaired({ key, hiddenOwner }: Connection, consumer: Party): readonly string[] {
-  if (hiddenOwner === undefined)
-    return hangingIndent([
-      `${consumer.label}: You can see no source in an environment of the same name.`,
-      `To choose one, run: cg link add ${key} OWNER/ENVIRONMENT -p ${quoteForShell(consumer.label)}`,
-    ]);
-  const isExact = hiddenOwner.includes('/') || consumer.environment === null;
-  const owner = isExact ? hiddenOwner : `${hiddenOwner}/${consumer.environment}`;
-  return hangingIndent([
-    `${consumer.label}: ${owner} has not shared ${key} with it.`,
-    `To continue, an admin of ${owner} runs: ${shareStep(key, owner, consumer).command}`,
-    'Then repeat this command.',
-  ]);
 }

@@ -1,10 +1,11 @@
 import type { Command } from 'commander';
 import { isId } from '../../api/api';
 import { requireKey } from '../../api/config-path';
+import { findByPattern } from '../../api/project-pattern';
 import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { ownerOf } from '../shared/linked-configs';
 import { type Connection, connectPairs } from './connect-pairs';
-import { type Side, pairUp, sideOf } from './pairs';
+import { type Side, mergePairings, pairUp, sideOf } from './pairs';
 import { type Family, findPartyById, findVisibleProject, isNamedBy, loadFamily, toParty, toSide } from './parties';
 import { finishRemoval, removeCopies } from './remove-copies';
 import { describeHidden, linkPath, listLinks } from './shares';
@@ -29,6 +30,7 @@ const listCommand = (): Command =>
           OWNER: ({ source }) => ownerOf(source),
           CONSUMER: (link) => link.consumer.label,
           STATE: ({ isLinked }) => (isLinked ? 'linked' : 'shared'),
+          'OWNER TEAMS': ({ ownerTeams }) => ownerTeams?.join(', ') ?? null,
         });
       }),
     );
@@ -38,25 +40,35 @@ const addCommand = (): Command =>
     '# Pair the environments that have equal names',
     'cg link add kafka platform -p checkout',
     'cg link add kafka platform/production -p checkout/live',
+    "cg link add kafka platform -p '*/production'",
   ])
     .argument('<key>', 'Config key. A config with this key must have the same value as the source, or not exist')
     .argument('<owner>', 'Project, PROJECT/ENVIRONMENT, or ID. An ID is paired with exactly the current project')
     .option('--yes', 'Confirm the proposed pairs of environments')
     .action(
       withContext(async (context, key: string, name: string, { yes }: { readonly yes?: true }) => {
-        const consumer = await loadFamily(context, await context.currentProject());
-        const pairs = await pairWithOwner(context, requireKey(key), consumer, name);
-        await connectPairs(context, { key, ...pairs, goal: 'linked', renewsShares: false, yes });
+        const pairs = await pairConsumers(context, requireKey(key), name);
+        await connectPairs(context, { key, ...pairs, goal: 'linked', renewsShares: 'never', yes });
       }),
     );
 
+type OwnerPairing = Pick<Connection, 'pairing' | 'hiddenOwner'>;
+
+/** `--project` may be a pattern, which can also match the owner. */
+async function pairConsumers(context: Context, key: string, ownerName: string): Promise<OwnerPairing> {
+  const matches = await findByPattern(context.api, context.projectFlag);
+  if (!matches)
+    return pairWithOwner(context, key, await loadFamily(context, await context.currentProject()), ownerName);
+  const results: OwnerPairing[] = [];
+  for (const match of matches)
+    results.push(await pairWithOwner(context, key, await loadFamily(context, match), ownerName));
+  const merged = mergePairings(results.map(({ pairing }) => pairing));
+  const pairs = merged.pairs.filter(({ owner, consumer }) => owner.id !== consumer.id);
+  return { ...results[0], pairing: { ...merged, pairs, isProposed: true } };
+}
+
 /** Without a role in the owner, the user knows its environments only from the shares that they have made. */
-async function pairWithOwner(
-  context: Context,
-  key: string,
-  consumer: Family,
-  name: string,
-): Promise<Pick<Connection, 'pairing' | 'hiddenOwner'>> {
+async function pairWithOwner(context: Context, key: string, consumer: Family, name: string): Promise<OwnerPairing> {
   const links = await listLinks(context, consumer, key);
   const offers = links.items.filter(({ source }) => isNamedBy(name, source)).map(({ source }) => toParty(source));
   if (isId(name)) {
@@ -73,16 +85,20 @@ async function pairWithOwner(
 interface RemoveOptions {
   readonly yes?: true;
   readonly emergency?: string;
+  readonly keep?: true;
 }
 
 const removeCommand = (): Command =>
-  defineCommand('remove', 'Delete the copy of a linked config. It stays shared, so you can link it again', [
+  defineCommand('remove', 'Unlink a config, and keep or delete its copy. It stays shared, so you can link it again', [
+    'cg link remove kafka --keep -p checkout/staging',
+    '# Delete the copy',
     'cg link remove kafka -p checkout/staging',
     '# In a protected environment',
     'cg link remove kafka -p checkout/production --yes --emergency "Checkout no longer uses Kafka"',
   ])
     .argument('<key>', 'Config key')
-    .option('--yes', 'Confirm the deletion of a copy that is in use, or of the copies in all environments')
+    .option('--keep', "Make the copy this project's own config, with its secrets. Services get the same value")
+    .option('--yes', 'Confirm the deletion of a copy that is in use, or unlinking in all environments')
     .option('--emergency <reason>', 'Unlink in a protected project. The change is flagged for review')
     .action(
       withContext(async (context, key: string, options: RemoveOptions) => {
@@ -96,7 +112,11 @@ const removeCommand = (): Command =>
         const isExpanded = removals.some(({ consumer }) => consumer.id !== family.project.id);
         const { removed, failures } = await removeCopies(context, removals, { ...options, isExpanded });
         for (const { owner, consumer } of removed)
-          out.message(`Deleted ${key} from ${consumer.label}. ${owner.label} still shares it.`);
+          out.message(
+            options.keep
+              ? `${consumer.label} now has its own ${key}, with the same value. Changes and rotations in ${owner.label} no longer reach it.`
+              : `Deleted ${key} from ${consumer.label}. ${owner.label} still shares it.`,
+          );
         finishRemoval(context, removed, [...failures, ...describeHidden(listing)]);
       }),
     );

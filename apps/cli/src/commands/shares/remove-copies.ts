@@ -17,6 +17,8 @@ export interface Removal extends Pair {
 interface RemovalOptions {
   readonly yes?: true | undefined;
   readonly emergency?: string | undefined;
+  /** Turns each copy into its consumer's own config instead of deleting it. */
+  readonly keep?: true | undefined;
   /** Set if the removals include environments that the user has not named. */
   readonly isExpanded: boolean;
 }
@@ -31,12 +33,14 @@ export interface RemovalResult {
 export async function removeCopies(
   { api }: Context,
   removals: readonly Removal[],
-  { yes, emergency, isExpanded }: RemovalOptions,
+  { yes, emergency, keep, isExpanded }: RemovalOptions,
 ): Promise<RemovalResult> {
   const failures: string[] = [];
   const send = async (removal: Removal, query: Query): Promise<{ readonly body: DeletionPreview } | undefined> => {
     try {
-      return { body: await api.change<DeletionPreview>('DELETE', removal.path, undefined, { emergency, ...query }) };
+      return {
+        body: await api.change<DeletionPreview>('DELETE', removal.path, undefined, { emergency, keep, ...query }),
+      };
     } catch (error) {
       if (!(error instanceof ApiError) || error.status === 401) throw error;
       failures.push(`${removal.consumer.label}: ${error.message}`);
@@ -48,12 +52,17 @@ export async function removeCopies(
     const response = await send(removal, { dryRun: true });
     if (response) previews.set(removal, response.body);
   }
+  if (keep && isExpanded && !yes && previews.size > 0) {
+    const labels = Array.from(previews.keys(), ({ consumer }) => consumer.label).join(', ');
+    await requireConfirmation('Continue?', [...failures, `This would unlink and keep the config in ${labels}.`]);
+  }
   const copies = [...previews].filter(([, { configs }]) => configs > 0);
   const needsConfirmation = copies.some(([, preview]) => isExpanded || mayBeInUse(preview));
   if (needsConfirmation && !yes)
     await requireConfirmation('Delete them?', [
       ...failures,
       ...hangingIndent(['This would delete these copies:', ...copies.flatMap(describeCopy)]),
+      "To keep a copy as its project's own config, run: cg link remove KEY --keep",
     ]);
   const removed: Removal[] = [];
   // Without `confirm`, the server refuses a copy that an instance has started to use since the preview.

@@ -1,15 +1,25 @@
 import type { Command } from 'commander';
 import { isId } from '../../api/api';
 import { requireKey } from '../../api/config-path';
+import { findByPattern } from '../../api/project-pattern';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { listSecrets } from '../shared/secrets';
 import { connectPairs } from './connect-pairs';
 import { type Pairing, mergePairings, pairUp, sideOf } from './pairs';
-import { type Family, findPartyById, findVisibleProject, isNamedBy, loadFamily, toParty, toSide } from './parties';
+import {
+  type Family,
+  findPartyById,
+  findVisibleProject,
+  isNamedBy,
+  loadFamily,
+  membersOf,
+  toParty,
+  toSide,
+} from './parties';
 import { type Removal, finishRemoval, removeCopies } from './remove-copies';
-import { describeHidden, listShares, sharePath } from './shares';
+import { consumerOf, describeHidden, listShares, sharePath } from './shares';
 
 export const shareCommand = (): Command =>
   defineGroup('share', "Let other projects link this project's configs", [
@@ -34,7 +44,7 @@ const listCommand = (): Command =>
         context.out.list(listing.items, {
           KEY: (share) => share.key,
           OWNER: (share) => share.owner.label,
-          CONSUMER: (share) => `${toParty(share.consumer).label}${share.isConsumerDeleted ? ' (deleted)' : ''}`,
+          CONSUMER: (share) => `${toParty(consumerOf(share)).label}${share.isConsumerDeleted ? ' (deleted)' : ''}`,
           STATE: ({ isLinked }) => (isLinked ? 'linked' : 'shared'),
         });
       }),
@@ -49,6 +59,7 @@ const addCommand = (): Command =>
   defineCommand('add', 'Share a config, and link it where you may. Exits with 1 if a step is left', [
     '# Pair the environments that have equal names',
     'cg share add kafka checkout search -p platform',
+    "cg share add kafka '*/production' -p platform/production",
     '# Pair two environments with different names',
     'cg share add kafka checkout/live -p platform/production',
     '# Without a role in the consumer, use its ID, and let its admin link',
@@ -57,9 +68,9 @@ const addCommand = (): Command =>
     .argument('<key>', 'Config key')
     .argument(
       '<consumers...>',
-      'Projects, PROJECT/ENVIRONMENT, or IDs. An ID is paired with exactly the current project',
+      'Projects, PROJECT/ENVIRONMENT, patterns, or IDs. An ID is paired with exactly the current project',
     )
-    .option('--no-link', 'Only share the config')
+    .option('--no-link', 'Only share the config, or renew its shares')
     .option('--yes', 'Confirm the proposed pairs of environments')
     .action(
       withContext(async (context, key: string, names: readonly string[], { link, yes }: AddOptions) => {
@@ -68,12 +79,27 @@ const addCommand = (): Command =>
         const pairings: Pairing[] = [];
         for (const name of names) pairings.push(await pairWithConsumer(context, owner, name));
         const goal = link ? 'linked' : 'shared';
-        await connectPairs(context, { key, pairing: mergePairings(pairings), goal, renewsShares: true, yes });
+        await connectPairs(context, {
+          key,
+          pairing: mergePairings(pairings),
+          goal,
+          renewsShares: link ? 'if-needed' : 'always',
+          yes,
+        });
       }),
     );
 
 async function pairWithConsumer(context: Context, owner: Family, name: string): Promise<Pairing> {
   if (isId(name)) return pairUp(sideOf(owner.project), sideOf(await findPartyById(context, name)));
+  const matches = await findByPattern(context.api, name);
+  if (matches) {
+    const ownIds = membersOf(owner).map(({ id }) => id);
+    const pairings: Pairing[] = [];
+    for (const match of matches.filter(({ id }) => !ownIds.includes(id)))
+      pairings.push(pairUp(toSide(owner), toSide(await loadFamily(context, match))));
+    if (pairings.length === 0) abortCommand('failed', `Nothing was changed: only the owner matches "${name}".`);
+    return { ...mergePairings(pairings), isProposed: true };
+  }
   const project = await findVisibleProject(context, name);
   if (project) return pairUp(toSide(owner), toSide(await loadFamily(context, project)));
   return abortCommand('failed', [
@@ -103,7 +129,7 @@ async function removeShares(
   const family = await loadFamily(context, await context.currentProject());
   const listing = await listShares(context, family, requireKey(key));
   for (const name of names) {
-    if (listing.items.some(({ consumer }) => isNamedBy(name, consumer))) continue;
+    if (listing.items.some((share) => isNamedBy(name, consumerOf(share)))) continue;
     const description = `${family.project.label} does not share ${key} with ${name}`;
     // A misspelled name must not look like access that was revoked.
     if (!isId(name) && !(await findVisibleProject(context, name)))
@@ -114,9 +140,9 @@ async function removeShares(
     out.message(`${description}.`);
   }
   const removals = listing.items
-    .filter(({ consumer }) => names.some((name) => isNamedBy(name, consumer)))
-    .map(({ owner, consumer }): Removal => {
-      const pair = { owner, consumer: toParty(consumer) };
+    .filter((share) => names.some((name) => isNamedBy(name, consumerOf(share))))
+    .map((share): Removal => {
+      const pair = { owner: share.owner, consumer: toParty(consumerOf(share)) };
       return { key, ...pair, path: sharePath(key, pair) };
     });
   const isExpanded = removals.some(({ consumer }) => !names.includes(consumer.label) && !names.includes(consumer.id));

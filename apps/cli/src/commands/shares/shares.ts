@@ -9,6 +9,9 @@ import { type Family, membersOf } from './parties';
 export type Share = ApiSchemas['ShareDto'] & { readonly owner: Party };
 export type Link = ApiSchemas['LinkDto'] & { readonly consumer: Party };
 
+/** A deleted consumer keeps its copy, and so must be found under the name that it had. */
+export const consumerOf = ({ consumer, deletedConsumer }: Share): Share['consumer'] => deletedConsumer ?? consumer;
+
 export const sharePath = (key: string, { owner, consumer }: Pair): string =>
   `/v1/projects/${owner.id}/shares/${encodeURIComponent(key)}/${consumer.id}`;
 
@@ -65,13 +68,29 @@ export const describeHidden = ({ hidden }: Listing<unknown>): readonly string[] 
 
 export type PairState = 'not-shared' | 'shared' | 'linked';
 
-export async function fetchState(api: Api, key: string, { owner, consumer }: Pair): Promise<PairState> {
+export interface PairStatus {
+  readonly state: PairState;
+  /** Whether the config must be shared again before the consumer can link it. */
+  readonly needsRenewal: boolean;
+}
+
+export async function fetchStatus(api: Api, key: string, { owner, consumer }: Pair): Promise<PairStatus> {
   const links = await listIn<ApiSchemas['LinkDto']>(api, consumer, 'links', key);
   const share = links
     ? links.find(({ source }) => source.projectId === owner.id)
     : (await listIn<ApiSchemas['ShareDto']>(api, owner, 'shares', key))?.find(
         (listed) => listed.consumer.projectId === consumer.id,
       );
-  if (!share) return 'not-shared';
-  return share.isLinked ? 'linked' : 'shared';
+  if (!share) return { state: 'not-shared', needsRenewal: false };
+  return { state: share.isLinked ? 'linked' : 'shared', needsRenewal: share.needsRenewal === true };
 }
+
+/** Returns false if the user cannot tell, because they have no role in the project. */
+export const lacksConfig = (api: Api, key: string, { id }: Party): Promise<boolean> =>
+  api.get(`/v1/projects/${id}/configs/${encodeURIComponent(key)}`).then(
+    () => false,
+    (error: unknown) => {
+      if (!(error instanceof ApiError) || error.status === 401) throw error;
+      return error.code === 'config-not-found';
+    },
+  );

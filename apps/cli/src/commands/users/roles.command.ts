@@ -9,6 +9,8 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
+import { ignoreUnsupported } from '../change-requests/failed-checks';
+import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
 import { teamNameOf } from './find-team';
 import { giveTeamRole, giveTeamRoleEverywhere, listTeamRoles, takeTeamRole } from './team-roles';
 
@@ -140,7 +142,10 @@ const takeCommand = (): Command =>
           return abortCommand('failed', `${email} has no direct role in ${project.name}. ${advice}`);
         }
         const environmentRoles = await listEnvironmentRoles(api, project, email);
-        await api.change('DELETE', `${rolesPath(project)}/${current.userId}`);
+        const rolePath = `${rolesPath(project)}/${current.userId}`;
+        // Admins who remove themselves can no longer ask afterwards.
+        const leftovers = await api.get<Leftovers>(`${rolePath}/leftovers`).catch(ignoreUnsupported);
+        await api.change('DELETE', rolePath);
         const roles = environmentRoles.flatMap(({ name, role }) =>
           role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },
         );
@@ -160,6 +165,7 @@ const takeCommand = (): Command =>
             ` To undo this, run: ${undoCommands}`,
         );
         if (teamNotice) out.message(teamNotice);
+        out.message(describeLeftovers(email, leftovers));
       }),
     );
 

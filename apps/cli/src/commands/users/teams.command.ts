@@ -4,6 +4,8 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
+import { ignoreUnsupported } from '../change-requests/failed-checks';
+import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import type { Context } from '../shared/command';
 import type { IfMissingOptions } from '../shared/if-missing';
@@ -101,16 +103,32 @@ const removeCommand = (): Command =>
       withContext(async ({ api, out }, name: string, emails: readonly string[]) => {
         const team = await findTeam(api, name);
         const users = await findUsers(api, emails);
-        const { members } = await api.get<TeamDetail>(teamPath(team));
+        const { members, roles } = await api.get<TeamDetail>(teamPath(team));
         await warnAboutBlockedRequests({ api, out }, undefined, async () => {
           for (const { id, email } of users) {
-            await api.change('DELETE', `${teamPath(team)}/members/${id}`);
             const wasMember = members.some(({ userId }) => userId === id);
+            const leftovers = wasMember ? await fetchLeftovers(api, id, roles) : undefined;
+            await api.change('DELETE', `${teamPath(team)}/members/${id}`);
             out.message(`${email} ${wasMember ? 'is no longer' : 'was not'} in team ${team.name}.`);
+            out.message(describeLeftovers(email, leftovers));
           }
         });
       }),
     );
+
+/** Returns what the user leaves behind in the team's projects. */
+async function fetchLeftovers(api: Api, userId: string, roles: TeamDetail['roles']): Promise<Leftovers | undefined> {
+  const all = await api.get<Leftovers>(`/v1/users/${userId}/leftovers`).catch(ignoreUnsupported);
+  const isOfTeam = (item: { readonly projectId: string }): boolean =>
+    roles.some(({ projectId }) => projectId === item.projectId);
+  return (
+    all && {
+      apiKeys: all.apiKeys.filter(isOfTeam),
+      webhooks: all.webhooks.filter(isOfTeam),
+      approverLists: all.approverLists.filter(isOfTeam),
+    }
+  );
+}
 
 const deleteCommand = (): Command =>
   defineCommand('delete', 'Delete a team that has no role and is no approver', ['cg team delete payments --yes'])

@@ -17,6 +17,7 @@ interface Options {
   readonly everywhere?: true;
   readonly backup?: true;
   readonly manage?: true;
+  readonly audit?: true;
   readonly yes?: true;
 }
 
@@ -58,6 +59,7 @@ const createCommand = (): Command =>
     'cg token create ci -p shop --role editor --days 30',
     'cg token create provisioning --manage --everywhere',
     'cg token create nightly-backup --backup --days 365',
+    'cg token create annual-audit --audit --days 30',
   ])
     .argument('<name>', 'Name of the token, shown in the audit log')
     .option('--days <n>', 'Days until the token expires, up to 365', parsePositiveInteger, 90)
@@ -75,16 +77,25 @@ const createCommand = (): Command =>
         'Also let the token manage projects: roles, protections, safeguards, webhooks, API keys and copies',
       ).conflicts(['role', 'backup']),
     )
+    .addOption(
+      new Option(
+        '--audit',
+        'Create a token that can only read the audit log and the access review (system administrators only)',
+      ).conflicts(['role', 'everywhere', 'backup', 'manage']),
+    )
     .action(
-      withContext(async (context, name: string, { days, role, everywhere, backup, manage }: Options) => {
+      withContext(async (context, name: string, { days, role, everywhere, backup, manage, audit }: Options) => {
         const { api, out, currentProject, projectFlag } = context;
         if (backup && projectFlag !== undefined)
           abortCommand(
             'failed',
             'A backup contains all projects, so a backup token cannot be limited to one. Omit --project.',
           );
-        const project = everywhere || backup ? undefined : await currentProject();
-        const scope = backup ? 'backup' : manage && 'manage';
+        if (audit && projectFlag !== undefined)
+          abortCommand('failed', 'An audit token covers all projects, and cannot be limited to one. Omit --project.');
+        const exclusiveScope = backup ? 'backup' : audit && 'audit';
+        const project = everywhere || exclusiveScope ? undefined : await currentProject();
+        const scope = exclusiveScope ?? (manage && 'manage');
         const body = { name, expiresInDays: days, projectId: project?.id, role, scope };
         const created = await api.change<ApiSchemas['CreatedTokenDto']>('POST', await tokensPath(api, undefined), body);
         await showOnce(out, created, {
@@ -93,7 +104,7 @@ const createCommand = (): Command =>
           recoveryHint: `Revoke it and create another one: cg token revoke ${created.id} --yes`,
         });
         out.message(
-          `Created ${manage ? 'a manage' : 'an API'} token for ${project?.name ?? (backup ? 'backups' : 'all your projects')}. It expires at ${created.expiresAt}.`,
+          `Created ${manage ? 'a manage' : 'an API'} token for ${project?.name ?? (exclusiveScope ? `${exclusiveScope}s` : 'all your projects')}. It expires at ${created.expiresAt}.`,
         );
       }),
     );

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { Api } from '../../api/api';
+import { type Api, isId } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { promptFor, readLine } from '../../terminal/prompt';
@@ -13,7 +13,8 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
 import { describeRestore, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-resources';
-import { confirmDeletion, describeSoleAdmin } from '../deletions/deletion-preview';
+import { confirmDeletion, describeUserImpact } from '../deletions/deletion-preview';
+import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
 import type { User } from './find-user';
 import { findUser } from './find-user';
 
@@ -29,6 +30,7 @@ export const userCommand = (): Command =>
     createCommand(),
     passwordCommand(),
     deleteCommand(),
+    leftoversCommand(),
     restoreCommand(),
     eraseCommand(),
   ]);
@@ -111,7 +113,7 @@ const deleteCommand = (): Command =>
         out.message(`Deleted user ${email}.${describeRestore(preview, `user restore ${id}${targetFlags}`)}`);
         if (preview?.tokens)
           out.message(`Revoked their API tokens: ${preview.tokens.map(({ name }) => name).join(', ')}.`);
-        for (const line of describeSoleAdmin(preview)) out.message(line);
+        out.message(describeUserImpact(preview));
       }),
     );
 
@@ -133,6 +135,43 @@ async function describePendingRequests(api: Api, createdBy: string): Promise<rea
     ),
     ...list('These rollouts continue without their author. To stop one, run cg rollout halt ID:', rollingOut),
   ];
+}
+
+const leftoversCommand = (): Command =>
+  defineCommand('leftovers', "List a user's API keys and webhooks, and the lists of approvers that depend on them", [
+    'cg user leftovers ada@example.com',
+  ])
+    .argument('<user>', 'Email address or ID. The user may be deleted')
+    .action(
+      withContext(async ({ api, out }, user: string) => {
+        const found: Leftovers[] = [];
+        for (const id of await findAccountIds(api, user)) found.push(await api.get(`/v1/users/${id}/leftovers`));
+        const approverLists = new Map(
+          found.flatMap((each) => each.approverLists).map((list) => [list.projectId, list]),
+        );
+        const leftovers = {
+          apiKeys: found.flatMap(({ apiKeys }) => apiKeys),
+          webhooks: found.flatMap(({ webhooks }) => webhooks),
+          approverLists: [...approverLists.values()],
+        };
+        const lines = describeLeftovers(user, leftovers);
+        out.object(
+          leftovers,
+          lines.length > 0 ? lines : `${user} leaves no API key, webhook or list of approvers behind.`,
+        );
+      }),
+    );
+
+/** An address can belong to a current user and to several deleted ones. */
+async function findAccountIds(api: Api, emailOrId: string): Promise<readonly string[]> {
+  if (isId(emailOrId)) return [emailOrId];
+  const { items: deleted } = await api.get<ApiSchemas['DeletedUserNamesDto']>('/v1/deleted-users', {
+    email: emailOrId,
+  });
+  if (deleted.length === 0) return [(await findUser(api, emailOrId)).id];
+  const candidates = await api.list<User>('/v1/users', { q: emailOrId });
+  const current = candidates.filter(({ email }) => email.toLowerCase() === emailOrId.toLowerCase());
+  return [...current, ...deleted].map(({ id }) => id);
 }
 
 const restoreCommand = (): Command =>

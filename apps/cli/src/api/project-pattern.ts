@@ -1,0 +1,43 @@
+import { abortCommand } from '../terminal/command-error';
+import type { Api } from './api';
+import { type Project, labelOf, listVisibleProjects } from './find-project';
+
+/** `*` stands for any characters except a slash, so only a pattern with a slash matches environments. */
+export function matchesPattern(pattern: string, label: string): boolean {
+  const [patternParts, labelParts] = [pattern.split('/'), label.split('/')];
+  return (
+    patternParts.length === labelParts.length &&
+    patternParts.every((part, position) => matchesPart(part, labelParts[position] ?? ''))
+  );
+}
+
+function matchesPart(pattern: string, text: string): boolean {
+  const [prefix = '', ...literals] = pattern.split('*');
+  const suffix = literals.pop();
+  if (suffix === undefined) return text === prefix;
+  if (!text.startsWith(prefix)) return false;
+  let position = prefix.length;
+  for (const literal of literals) {
+    const found = text.indexOf(literal, position);
+    if (found < 0) return false;
+    position = found + literal.length;
+  }
+  return text.slice(position).endsWith(suffix);
+}
+
+export const sortByLabel = (projects: readonly Project[]): readonly Project[] =>
+  projects.toSorted((a, b) => labelOf(a).localeCompare(labelOf(b)));
+
+/**
+ * Returns the visible projects and environments that match, sorted by name. Returns undefined if the text is no
+ * pattern, or is the exact name of a project.
+ */
+export async function findByPattern(api: Api, text: string | undefined): Promise<readonly Project[] | undefined> {
+  if (!text?.includes('*')) return undefined;
+  const projects = await listVisibleProjects(api);
+  if (projects.some((project) => labelOf(project) === text)) return undefined;
+  const matches = projects.filter((project) => matchesPattern(text, labelOf(project)));
+  if (matches.length === 0)
+    abortCommand('failed', `No project in which you have a role matches "${text}". To see them, run: cg project list`);
+  return sortByLabel(matches);
+}

@@ -1,0 +1,135 @@
+// Shows and changes one kind of settings, such as protection, in all projects that match a pattern.
+import { formatCount } from '@config-guardian/values';
+import { Option } from 'commander';
+import type { Api } from '../../api/api';
+import { ApiError } from '../../api/api-error';
+import { type Project, findProject, labelOf, listVisibleProjects } from '../../api/find-project';
+import { findByPattern, sortByLabel } from '../../api/project-pattern';
+import { abortCommand } from '../../terminal/command-error';
+import { requireConfirmation } from '../../terminal/prompt';
+import { hangingIndent } from '../../terminal/terminal-text';
+import type { Context } from './command';
+
+/** The settings of one project as text, by column heading. */
+export type Cells = Readonly<Record<string, string>>;
+
+export interface SettingsKind<Settings extends object> {
+  readonly read: (project: Project) => Promise<Settings>;
+  readonly toCells: (settings: Settings, project: Project) => Cells | Promise<Cells>;
+}
+
+export interface SettingsChange<Settings extends object> extends SettingsKind<Settings> {
+  /** Predicts the result of `write`, for the preview. */
+  readonly plan: (current: Settings) => Settings;
+  readonly write: (project: Project) => Promise<unknown>;
+}
+
+export const listOption = (): Option =>
+  new Option('--list', 'Print one row for each project and environment, or for those that match the pattern');
+
+export const confirmPatternOption = (): Option => new Option('--yes', 'Confirm the changes that a pattern selects');
+
+export const projectOrPatternHelp = "Project name, PROJECT/ENVIRONMENT, or a pattern such as '*/production'";
+
+export const requireProjectName = (name: string | undefined): string =>
+  name ?? abortCommand('failed', 'Name a project or a pattern, or use --list.');
+
+async function selectForList(api: Api, name: string | undefined): Promise<readonly Project[]> {
+  const matches = await findByPattern(api, name);
+  if (matches) return matches;
+  const projects = sortByLabel(await listVisibleProjects(api));
+  if (name === undefined) return projects;
+  const { id } = await findProject(api, name);
+  return projects.filter((project) => project.id === id || project.parentId === id);
+}
+
+/** Implements `--list`. */
+export async function listSettings<Settings extends object>(
+  { api, out }: Context,
+  name: string | undefined,
+  { read, toCells }: SettingsKind<Settings>,
+): Promise<void> {
+  const cellsByRow = new Map<object, Cells>();
+  for (const project of await selectForList(api, name)) {
+    const settings = await read(project);
+    const row = { projectId: project.id, project: labelOf(project), ...settings };
+    cellsByRow.set(row, { PROJECT: labelOf(project), ...(await toCells(settings, project)) });
+  }
+  const [firstCells = {}] = cellsByRow.values();
+  const columns = Object.keys(firstCells).map(
+    (heading) => [heading, (row: object) => cellsByRow.get(row)?.[heading] ?? null] as const,
+  );
+  out.list([...cellsByRow.keys()], Object.fromEntries(columns));
+}
+
+/** Previews the differences, asks once, and changes the projects. Fails with exit code 1 if any is left. */
+export async function changeSettings<Settings extends object>(
+  { out }: Context,
+  projects: readonly Project[],
+  change: SettingsChange<Settings>,
+  { yes }: { readonly yes?: true | undefined },
+): Promise<void> {
+  const differences = new Map<Project, string>();
+  for (const project of projects) {
+    const difference = await describeDifference(project, change);
+    if (difference !== '') differences.set(project, difference);
+  }
+  const unchangedCount = projects.length - differences.size;
+  const preview = [
+    ...describeGroups(differences),
+    ...(unchangedCount > 0 ? [`Already as requested: ${formatCount(unchangedCount, 'project')}.`] : []),
+  ];
+  if (yes || differences.size === 0) out.message(preview);
+  else await requireConfirmation(`Change ${formatCount(differences.size, 'project')}?`, preview);
+
+  const refusals = await writeUntilStuck([...differences.keys()], change.write);
+  const results = projects.map((project) => ({
+    projectId: project.id,
+    project: labelOf(project),
+    result: refusals.has(project) ? 'refused' : differences.has(project) ? 'changed' : 'unchanged',
+  }));
+  out.object(results, `Changed ${formatCount(differences.size - refusals.size, 'project')}.`);
+  if (refusals.size > 0)
+    abortCommand('differs', [
+      ...describeGroups(refusals),
+      `Incomplete: ${formatCount(refusals.size, 'project')} did not change.`,
+    ]);
+}
+
+/** Returns an empty string if nothing would change. */
+async function describeDifference<Settings extends object>(
+  project: Project,
+  { read, toCells, plan }: SettingsChange<Settings>,
+): Promise<string> {
+  const current = await read(project);
+  const [before, after] = [await toCells(current, project), await toCells(plan(current), project)];
+  return Object.keys(after)
+    .filter((heading) => before[heading] !== after[heading])
+    .map((heading) => `${heading.toLowerCase()}: ${before[heading]} → ${after[heading]}`)
+    .join('; ');
+}
+
+/**
+ * An owner must stay as protected as its consumers, so links impose an order. Retrying the refused projects while any
+ * succeeds finds it. Returns the reason for each project that is left.
+ */
+async function writeUntilStuck(
+  projects: readonly Project[],
+  write: (project: Project) => Promise<unknown>,
+): Promise<ReadonlyMap<Project, string>> {
+  const refusals = new Map<Project, string>();
+  for (const project of projects)
+    await write(project).catch((error: unknown) => {
+      if (!(error instanceof ApiError) || error.status === 401) throw error;
+      refusals.set(project, error.message);
+    });
+  const isStuck = refusals.size === 0 || refusals.size === projects.length;
+  return isStuck ? refusals : writeUntilStuck([...refusals.keys()], write);
+}
+
+/** Prints each text once, followed by the projects to which it applies. */
+function describeGroups(texts: ReadonlyMap<Project, string>): readonly string[] {
+  const labelsByText = new Map<string, string[]>();
+  for (const [project, text] of texts) labelsByText.set(text, [...(labelsByText.get(text) ?? []), labelOf(project)]);
+  return [...labelsByText].flatMap(([text, labels]) => hangingIndent([text, `in ${labels.join(', ')}`]));
+}

@@ -1,0 +1,16 @@
+import { escapeControls } from './terminal-text';
+
+/** Spreadsheets run a cell that starts with one of these characters, or its full-width form, as a formula. */
+const formulaStart = /^\s*[=+\-@＝＋－＠]/;
+
+/** Numbers stay numbers. Text is always quoted, because some spreadsheets also split at semicolons and tabs. */
+function formatCell(value: string | number | null): string {
+  if (value === null || value === '') return '';
+  if (typeof value === 'number') return String(value);
+  const text = escapeControls(value);
+  return `"${formulaStart.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+}
+
+/** Formats rows as in RFC 4180, with one line for each. A spreadsheet never takes a cell for a formula. */
+export const formatCsv = (rows: readonly (readonly (string | number | null)[])[]): string =>
+  rows.map((row) => `${row.map(formatCell).join()}\r\n`).join('');

@@ -1,0 +1,93 @@
+import { CommandLine, like } from '../../../support/cli/command-line';
+import { aConsumer } from '../../../support/delivery/linked-projects';
+import { unique } from '../../../support/node/remote-world';
+import type { TestProject, World } from '../../../support/node/world';
+import { sharedWorld } from '../../../support/runner/shared-node';
+
+let world: World;
+let shell: CommandLine;
+let pattern: string;
+let consumer: TestProject;
+let owner: TestProject;
+
+beforeAll(async () => void (world = await sharedWorld()));
+beforeEach(async () => {
+  const prefix = unique('many');
+  pattern = `${prefix}-*`;
+  // The consumer sorts first, so it is refused until the owner has changed.
+  [consumer, owner] = [await world.aProject(`${prefix}-consumer`), await world.aProject(`${prefix}-owner`)];
+  await world.aConfig(owner, await world.aSchema(), 'kafka');
+  shell = CommandLine.in(world);
+});
+afterEach(() => shell.remove());
+
+const shareKafka = (...args: readonly string[]) => [
+  'share',
+  'add',
+  'kafka',
+  pattern,
+  '-p',
+  owner.name,
+  '--yes',
+  ...args,
+];
+
+it('previews the differences, and changes linked projects in the order that they need', async () => {
+  await shell.cg(...shareKafka());
+  const preview = await shell.cg('protect', pattern, '--approvals', '2');
+  expect(preview).toMatchObject({ code: 2, err: like(/approvals: 0 → 2.*\n {2}in .*-consumer, .*-owner\nAdd --yes/) });
+  const changes = [
+    ['protect', pattern, '--approvals', '2'],
+    ['safeguards', pattern, '--stages', '--size-guard'],
+  ];
+  for (const change of changes) {
+    expect(await shell.cg(...change, '--yes')).toMatchObject({ code: 0, out: 'Changed 2 projects.\n' });
+    expect(await shell.cg(...change)).toMatchObject({ code: 0, out: 'Changed 0 projects.\n' });
+  }
+  expect((await shell.cg('protect', pattern, '--list')).out).toMatch(
+    /^PROJECT +APPROVALS.*\n.*-consumer +2 .*\n.*-owner +2 /,
+  );
+  const listed = JSON.parse((await shell.cg('safeguards', owner.name, '--list', '-o', 'json')).out);
+  expect(listed).toMatchObject([{ project: owner.name, sizeGuard: true }]);
+  expect(await shell.cg('protect', pattern, '--lift', '--yes')).toMatchObject({
+    code: 0,
+    out: 'Changed 2 projects.\n',
+  });
+  expect(await shell.cg('protect', `${pattern}/nothing`)).toMatchObject({
+    code: 2,
+    err: like(/No project .* matches/),
+  });
+});
+
+it('names the projects that are left', async () => {
+  const admin = await world.aMember(owner, 'admin');
+  await shell.cg('role', 'give', admin.email, 'viewer', '-p', consumer.name);
+  expect(await shell.with({ CG_TOKEN: admin.accessToken }, '', 'protect', pattern, '--yes')).toMatchObject({
+    code: 1,
+    out: 'Changed 1 project.\n',
+    err: like(/admin role.*\n {2}in .*-consumer\nIncomplete: 1 project did not change/),
+  });
+});
+
+it("links another admin's share, and renews a share only after the owner's protection has changed", async () => {
+  const second = await world.aUser({ isAdmin: true });
+  const asSecond = (...args: readonly string[]) => shell.with({ CG_TOKEN: second.accessToken }, '', ...args);
+  await shell.cg('protect', pattern, '--yes');
+  expect(await shell.cg(...shareKafka())).toMatchObject({ code: 1, err: like(/cannot also link it/) });
+  await shell.cg('protect', owner.name, '--approvals', '2');
+  expect(await asSecond(...shareKafka())).toMatchObject({ code: 1, err: like(/cannot also link it/) });
+  expect(await shell.cg(...shareKafka())).toMatchObject({ code: 0, out: like(/ linked\n$/) });
+});
+
+it('lists a deleted consumer under its name, and stops sharing with it', async () => {
+  const deleted = await aConsumer(world, owner, 'kafka');
+  await world.asAdmin('delete', `/v1/projects/${deleted.id}`).expect(204);
+  expect((await shell.cg('share', 'list', '-p', owner.name)).out).toContain(`${deleted.name} (deleted)`);
+  expect(await shell.cg('share', 'remove', 'kafka', deleted.name, '-p', owner.name)).toMatchObject({ code: 0 });
+  expect(await shell.cg('delete', 'kafka', '-p', owner.name, '--yes')).toMatchObject({ code: 0 });
+});
+
+it('does not ask for --yes if no config can be changed', async () => {
+  const { code, err } = await shell.cg('replace', '8080', '0', '-p', owner.name);
+  expect([code, err]).toEqual([1, expect.not.stringContaining('--yes')]);
+});

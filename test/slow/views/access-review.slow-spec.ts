@@ -1,0 +1,143 @@
+import { createApiToken } from '../../e2e/permission-matrix/actors';
+import { CommandLine, like } from '../../support/cli/command-line';
+import { eventually } from '../../support/common/eventually';
+import { freezeLogClock, skipMinutes, skipSeconds } from '../../support/common/frozen-clock';
+import { aConsumer } from '../../support/delivery/linked-projects';
+import { expectProblem } from '../../support/http/problem';
+import { unique } from '../../support/node/remote-world';
+import type { Session, TestProject, World } from '../../support/node/world';
+import { aWorld } from '../../support/node/world';
+
+let world: World;
+let shell: CommandLine;
+let auditToken: string;
+
+freezeLogClock();
+beforeAll(async () => {
+  world = await aWorld({ ACCESS_TOKEN_TTL: '24h', WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+  shell = CommandLine.in(world);
+  auditToken = (await shell.cg('token', 'create', 'auditor', '--audit')).out.trim();
+});
+afterAll(async () => {
+  shell.remove();
+  await world.close();
+});
+
+const cgWith = (token: string, ...args: readonly string[]) => shell.with({ CG_TOKEN: token }, '', ...args);
+
+async function aProduction({ id }: TestProject, creator: Session = world.admin): Promise<TestProject> {
+  const request = world.as(creator, 'post', `/v1/projects/${id}/environments`).send({ name: 'production' });
+  return (await request.expect(201)).body;
+}
+
+describe('an audit token', () => {
+  it('works only while its owner is a system administrator, even in their own projects', async () => {
+    const [owner, project] = [await world.aUser({ isAdmin: true }), await world.aProject()];
+    await shell.cg('role', 'give', owner.email, 'admin', '-p', project.name);
+    const accessToken = await createApiToken(world, owner, { scope: 'audit' });
+    const paths = ['/v1/access-review', '/v1/audit/verify', `/v1/audit?projectId=${project.id}`];
+    for (const path of paths) await world.as({ accessToken }, 'get', path).expect(200);
+    await world.asAdmin('patch', `/v1/users/${owner.userId}`).send({ isAdmin: false }).expect(200);
+    for (const path of paths) expectProblem(await world.as({ accessToken }, 'get', path), 403, 'forbidden');
+  });
+
+  it('finds the records of a deleted project and user by name, before and after they are purged', async () => {
+    const project = await world.aProject();
+    const author = await world.aMember(project, 'admin');
+    const production = await aProduction(project, author);
+    await world.as(author, 'put', `/v1/projects/${production.id}/secrets/login`).send({ value: 'x' }).expect(200);
+    expect((await world.asAdmin('get', '/v1/activity').expect(200)).body.omitsDeletedProjects).toBeUndefined();
+    await world.asAdmin('delete', `/v1/users/${author.userId}`).expect(204);
+    await world.asAdmin('delete', `/v1/projects/${project.id}?include=environments`).expect(204);
+    const record = `${author.email} (deleted)  ${project.name}/production (deleted)  applied`;
+    const expectRecord = async (): Promise<void> => {
+      for (const filter of [['-p', project.name], ['-p', `${project.name}/production`], ['--production']])
+        for (const token of [auditToken, world.admin.accessToken])
+          expect((await cgWith(token, 'audit', 'list', '--command', 'secret', ...filter)).out).toContain(record);
+      expect((await shell.cg('activity', '--everywhere')).err).toContain('Deleted projects');
+    };
+    await expectRecord();
+    skipMinutes(25 * 60);
+    await eventually('the project is purged', async () => {
+      const { body } = await world.asAdmin('get', '/v1/audit?command=project.remove').expect(200);
+      return body.items.length === 2;
+    });
+    await expectRecord();
+    expect(await cgWith(auditToken, 'audit', 'list', '-p', 'misspelled')).toMatchObject({
+      code: 2,
+      err: like(/not found/),
+    });
+  });
+});
+
+describe('the access review', () => {
+  it('has each project once across its pages', async () => {
+    await Promise.all([world.aProject(), world.aProject(), world.aProject()]);
+    const listIds = async (limit: number): Promise<readonly string[]> => {
+      const ids: string[] = [];
+      for (let cursor: string | undefined | null; cursor !== null;) {
+        const { body } = await world.asAdmin('get', '/v1/access-review').query({ limit, cursor }).expect(200);
+        ids.push(...body.items.map(({ projectId }: { projectId: string }) => projectId));
+        cursor = body.nextCursor;
+      }
+      return ids;
+    };
+    const { body } = await world.asAdmin('get', '/v1/projects?include=environments&limit=200').expect(200);
+    expect(await listIds(2)).toEqual(body.items.map(({ id }: { id: string }) => id));
+  });
+
+  it("lists a consumer's key for the configs that it may read, and keeps formulas out of a spreadsheet", async () => {
+    const [owner, schema] = [await world.aProject(), await world.aSchema()];
+    for (const key of ['kafka', 'redis']) await world.aConfig(owner, schema, key);
+    const consumer = await aConsumer(world, owner, 'kafka', 'redis');
+    await world.anApiKey(consumer, 'queue', ['ka*']);
+    await world.anApiKey(consumer, 'unrelated', ['menu']);
+    await createApiToken(world, await world.aMember(owner, 'editor'), { name: '=SUM(A1)' });
+    const { out } = await cgWith(auditToken, 'access', '-p', owner.name, '-o', 'csv');
+    expect(out).toMatch(/^"PROJECT","KIND","NAME","ROLE","VIA","USER","EXPIRES","CONFIGS","THROUGH"\r\n/);
+    expect(out).toContain(`"token","'=SUM(A1)","editor","token"`);
+    expect(out).toMatch(new RegExp(`"queue ….*","viewer","link-to-consumer",.*,"kafka","${consumer.name}"`));
+    expect(out).not.toContain('unrelated');
+    expect(await shell.cg('project', 'list', '-o', 'csv')).toMatchObject({ code: 2, err: like(/only works for/) });
+  });
+});
+
+describe('a leaver', () => {
+  it('leaves the keys that they created, also in a grace period, their webhooks and a list of approvers', async () => {
+    const project = await world.aProject();
+    const leaver = await world.aMember(project, 'admin');
+    skipSeconds(1);
+    const production = await aProduction(project, leaver);
+    skipSeconds(1);
+    const label = `${project.name}/production`;
+    await cgWith(leaver.accessToken, 'api-key', 'create', 'laptop', '-p', label);
+    const webhook = { url: 'http://127.0.0.1:9/private-path', events: ['rollout.halted'] };
+    await world.as(leaver, 'post', `/v1/projects/${project.id}/webhooks`).send(webhook).expect(201);
+    await world.anApiKey(production, 'of-another');
+    await shell.cg('project', 'new-key', label, '--grace', '1h');
+    await shell.cg('protect', label, '--approvers', leaver.email);
+    const leftovers = like(
+      new RegExp(
+        `keep reading.*\\n.*${label} +default ….* replaced, and valid until .*\\n.*${label} +laptop ….* cg api-key revoke laptop .*\\n` +
+          `.*keep sending.*\\n.* 127.0.0.1:9 +cg webhook delete .*\\n.*too few approvers.*\\n.*${label} +needs 1 approval, with nobody left`,
+      ),
+    );
+    expect(await shell.cg('user', 'delete', leaver.email)).toMatchObject({ code: 2, err: leftovers });
+    expect(await shell.cg('role', 'take', leaver.email, '-p', project.name)).toMatchObject({ code: 0, err: leftovers });
+    expect(await shell.cg('user', 'delete', leaver.email, '--yes')).toMatchObject({ code: 0, err: leftovers });
+    expect(await shell.cg('user', 'leftovers', leaver.email)).toMatchObject({ code: 0, out: leftovers });
+    expect((await shell.cg('access', '-p', label)).out).toMatch(new RegExp(`laptop .* ${leaver.email} \\(deleted\\)`));
+  });
+
+  it("is reported when they leave a team, which the members of the team's projects can look up", async () => {
+    const [project, leaver, team] = [await world.aProject(), await world.aUser(), unique('team')];
+    await shell.cg('team', 'create', team);
+    await shell.cg('team', 'add', team, leaver.email);
+    await shell.cg('role', 'give', `team:${team}`, 'admin', '-p', project.name);
+    await cgWith(leaver.accessToken, 'api-key', 'create', 'laptop', '-p', project.name);
+    const [viewer, stranger] = [await world.aMember(project, 'viewer'), await world.aUser()];
+    expect((await cgWith(viewer.accessToken, 'team', 'list', team)).out).toContain(leaver.email);
+    expect(await cgWith(stranger.accessToken, 'team', 'list', team)).toMatchObject({ code: 2 });
+    expect((await shell.cg('team', 'remove', team, leaver.email)).err).toContain('cg api-key revoke laptop');
+  });
+});
