@@ -251,6 +251,11 @@ const globalRoutes = {
     validateSearch: readAuditSearch,
     component: lazyRouteComponent(() => import('./screens/audit/audit-screen'), 'AuditScreen'),
   }),
+  accessReview: createRoute({
+    getParentRoute: () => root,
+    path: 'access-review',
+    component: lazyRouteComponent(() => import('./screens/audit/access-review-screen'), 'AccessReviewScreen'),
+  }),
   cluster: createRoute({
     getParentRoute: () => root,
     path: 'cluster',

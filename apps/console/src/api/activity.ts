@@ -1,3 +1,4 @@
+import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { hasCode } from './problem';
@@ -38,6 +39,16 @@ export const activityQuery = (filter: ActivityFilter) =>
       items: [...activeRollouts, ...[...items, ...rolloutEvents].sort((a, b) => b.index - a.index)],
       nextCursor,
     };
+  });
+
+/** Whether the feed lacks the changes of a deleted project or environment. */
+export const omitsDeletedProjectsQuery = (filter: ActivityFilter) =>
+  queryOptions({
+    queryKey: ['projects', 'omitted from activity', filter],
+    queryFn: async ({ signal }) => {
+      const page = await dataOf(api.GET('/v1/activity', { params: { query: { ...filter, limit: 1 } }, signal }));
+      return page.omitsDeletedProjects === true;
+    },
   });
 
 /** Only the owner of a shared config can reverse such a change. */

@@ -17,6 +17,21 @@ export const deletionPreviewQuery = (path: string) =>
       requestJson<DeletionPreview>(`${path}?dryRun=true`, { method: 'DELETE', headers: { 'If-Match': '"0"' }, signal }),
   });
 
+/** What would outlive a member's role in a project and its environments. Never cached. */
+export const memberLeftoversQuery = (projectId: string, userId: string) =>
+  queryOptions({
+    queryKey: ['deletion', 'leftovers', projectId, userId],
+    staleTime: 0,
+    gcTime: 0,
+    queryFn: ({ signal }) =>
+      dataOf(
+        api.GET('/v1/projects/{projectId}/roles/{userId}/leftovers', {
+          params: { path: { projectId, userId } },
+          signal,
+        }),
+      ),
+  });
+
 /** The deleted projects that the user can restore. */
 export const deletedProjectsQuery = () =>
   pagedQuery(['projects', { deleted: true }], (cursor, signal) =>

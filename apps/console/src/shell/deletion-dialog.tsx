@@ -9,6 +9,7 @@ import { currentUserQuery, instancesQuery } from '../api/queries';
 import { QueryView } from '../ui/query-view';
 import { ChangeButton } from '../ui/change-button';
 import { EnvironmentBadge, isProduction, ProjectName } from '../ui/environment';
+import { Leftovers } from '../ui/leftovers';
 import { ClockTime } from '../ui/relative-time';
 import { TargetSummary } from '../ui/target-summary';
 import type { Target } from '../ui/target-summary';
@@ -169,8 +170,9 @@ const ProjectImpact = ({ configs, environments }: DeletionPreview) => (
   </div>
 );
 
-const UserImpact = ({ tokens, soleAdminOf }: DeletionPreview) => (
+const UserImpact = ({ tokens, soleAdminOf, leftovers }: DeletionPreview) => (
   <>
+    {leftovers && <Leftovers {...leftovers} />}
     {tokens && (
       <div>
         These API tokens are revoked permanently:

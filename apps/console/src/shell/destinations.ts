@@ -74,6 +74,7 @@ const globalScreens = [
   destination('members', 'Users', '/users', { scope: 'system', requires: 'system-admin', keywords: 'settings' }),
   destination('teams', 'Teams', '/teams', { scope: 'system' }),
   destination('audit', 'System audit log', '/audit', { scope: 'system', requires: 'system-admin' }),
+  destination('key', 'Access review', '/access-review', { scope: 'system', requires: 'system-admin' }),
   destination('cluster', 'Cluster', '/cluster', { scope: 'system' }),
   destination('account', 'Sessions and tokens', '/account', { scope: 'account', keywords: 'account settings' }),
 ];

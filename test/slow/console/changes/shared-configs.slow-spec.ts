@@ -88,6 +88,22 @@ describeConsole('shared configs in the console', () => {
     await see('Not protected, although the owner is');
   });
 
+  it('keeps the config by default when it is unlinked', async () => {
+    await world.asAdmin('put', `/v1/projects/${owner.id}/shares/${key}/${consumer.id}`).expect(200);
+    await world
+      .asAdmin('put', `/v1/projects/${consumer.id}/links/${key}`)
+      .send({ sourceProjectId: owner.id })
+      .expect(200);
+    const admin = await world.aMember(consumer, 'admin');
+    const { user, see, press } = await signIn(admin, `/projects/${consumer.id}/shared-configs`);
+    await press(`Unlink ${key} of ${owner.name}`);
+    await see('Services get the same value');
+    expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
+    await press('Unlink and keep');
+    await see('not linked yet');
+    expect(await statusOfCopy()).toBe(200);
+  });
+
   it('lets an admin of only the consumer link a config, and follow its rollout', async () => {
     await world.asAdmin('put', `/v1/projects/${owner.id}/shares/${key}/${consumer.id}`).expect(200);
     const admin = await world.aMember(consumer, 'admin');

@@ -74,6 +74,7 @@ describeConsole('every screen of the console', () => {
     ['teams', () => '/teams', markup],
     ['a team', ({ teamId }) => `/teams/${teamId}`, markup],
     ['the system audit log', () => '/audit', markup],
+    ['the access review', () => '/access-review', markup],
     ['cluster', () => '/cluster', 'healthy'],
     ['sessions and tokens', () => '/account', markup],
     ['`cg login`', () => `/cg?machine=${encodeURIComponent(markup)}`, markup],

@@ -1,9 +1,11 @@
-import { Group } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
+import { Group, Stack } from '@mantine/core';
+import { useMutation, useQueries } from '@tanstack/react-query';
 import type { Project } from '../../ui/project-family';
+import { memberLeftoversQuery } from '../../api/deletion';
 import { Avatar } from '../../ui/avatar';
 import { environmentNameOf, EnvironmentBadge } from '../../ui/environment';
 import { Icon } from '../../ui/icons';
+import { Leftovers } from '../../ui/leftovers';
 import { TextLink } from '../../ui/links';
 import { MenuButton, MenuItem } from '../../ui/menu-button';
 import { UserText } from '../../ui/user-text';
@@ -183,6 +185,9 @@ function RemoveMember({ member, access }: { member: MemberRoles; access: Access 
       {member.kind === 'user'
         ? access.members.some(({ kind }) => kind !== 'user') && 'Any role that they have through a team or group stays.'
         : `Users who have a role only through this ${member.kind} lose it immediately.`}
+      {member.userId !== undefined && (
+        <MemberLeftovers userId={member.userId} projects={base ? [base] : changes.map(({ project }) => project)} />
+      )}
     </>
   );
   return (
@@ -194,5 +199,22 @@ function RemoveMember({ member, access }: { member: MemberRoles; access: Access 
       isReady={refresh.isSuccess}
       onConfirm={() => void remove()}
     />
+  );
+}
+
+/** The result for a base project includes its environments. */
+function MemberLeftovers({ userId, projects }: { readonly userId: string; readonly projects: readonly Project[] }) {
+  const results = useQueries({ queries: projects.map(({ id }) => memberLeftoversQuery(id, userId)) });
+  const found = results.flatMap(({ data }) => data ?? []);
+  if (results.some(({ isError }) => isError))
+    return <p className="hint">The API keys and webhooks that they created could not be listed.</p>;
+  return (
+    <Stack gap="xs" mt="sm">
+      <Leftovers
+        apiKeys={found.flatMap(({ apiKeys }) => apiKeys)}
+        webhooks={found.flatMap(({ webhooks }) => webhooks)}
+        approverLists={found.flatMap(({ approverLists }) => approverLists)}
+      />
+    </Stack>
   );
 }

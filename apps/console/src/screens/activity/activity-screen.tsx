@@ -1,7 +1,7 @@
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { useMemo } from 'react';
-import { activityQuery, isChange } from '../../api/activity';
+import { activityQuery, isChange, omitsDeletedProjectsQuery } from '../../api/activity';
 import { useProjectFamily } from '../../ui/project-family';
 import { toTimeBounds } from '../../ui/timeline/time-range';
 import { QueryView } from '../../ui/query-view';
@@ -35,6 +35,7 @@ export function ActivityScreen() {
     // Stop polling once the user has loaded older pages, so that the list does not shift.
     refetchInterval: ({ state: { data } }) => ((data?.pages.length ?? 0) > 1 ? false : pollIntervalMs),
   });
+  const { data: omitsDeletedProjects } = useQuery({ ...omitsDeletedProjectsQuery(filter), enabled: list.isSuccess });
   const isFiltered = Object.keys(search).length > 0 || list.isPlaceholderData;
   return (
     <Screen
@@ -65,6 +66,11 @@ export function ActivityScreen() {
         }
       </QueryView>
       <LoadMore {...list} />
+      {omitsDeletedProjects && (
+        <p className="hint">
+          Deleted projects and environments are not shown. Their changes remain in the system audit log.
+        </p>
+      )}
     </Screen>
   );
 }

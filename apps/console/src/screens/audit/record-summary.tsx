@@ -101,10 +101,10 @@ const maxProjects = 3;
 /** The projects and environments that a record affects, which the API calls `places`. */
 export const RecordProjects = ({ subject: { places } }: { subject: Subject }) => (
   <>
-    {places.slice(0, maxProjects).map(({ projectId, projectName, environment }) => (
+    {places.slice(0, maxProjects).map(({ projectId, projectName, environment, formerName }) => (
       <span key={projectId}>
         {projectName === null ? (
-          'a deleted project'
+          <UserText>{formerName === undefined ? 'a deleted project' : `${formerName} (deleted)`}</UserText>
         ) : (
           <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
             <ClampedText text={projectName} />

@@ -30,12 +30,12 @@ const suspect = (index: number, environment: string, fields: object = {}, suspec
 
 function show(items: readonly object[], path = '/', responses: object = {}) {
   mockApi({
-    ...responses,
     'GET /v1/activity?worse=true&limit=200': { items },
     'GET /v1/auth/me': { id: 'ada', roles: [] },
     'GET /v1/projects/staging': { id: 'staging', parentId: null },
     'GET /v1/projects/staging/permissions': { permissions: [] },
     'GET /v1/projects/production/permissions': { permissions: ['config.update'] },
+    ...responses,
   });
   const root = createRootRoute({ component: HealthAlerts });
   const routeTree = root.addChildren([createRoute({ getParentRoute: () => root, path: 'projects/$projectId' })]);
@@ -126,12 +126,46 @@ it("offers the owner of a shared config an undo when a consumer's app is worse",
   await screen.findByRole('button', { name: 'Undo this change' });
 });
 
-it('names the owner of a shared change to a consumer, and offers no restore', async () => {
+describe('after a shared change', () => {
   const source = { projectId: 'owner', projectName: 'platform', environment: 'production', version: 2 };
   const items = [{ projectId: 'production', key: 'db', operation: 'update', changes: [], source }];
-  show([suspect(1, 'production', { items, undo: null })]);
-  await screen.findByText('Ask an editor of platform/production to undo the shared change.');
-  expect(screen.queryByRole('button', { name: /Restore|Undo/ })).toBeNull();
+  const askOwner = 'Ask an editor of platform/production to undo the shared change: the team sre.';
+
+  function showToConsumer({ isAdmin = false, isLinked = true, change = {} }): void {
+    show([suspect(1, 'production', { items, undo: null, ...change })], '/', {
+      'GET /v1/projects/production/links?limit=200': {
+        items: [{ key: 'db', source, isLinked, ownerTeams: ['sre'] }],
+        nextCursor: null,
+      },
+      'GET /v1/projects/production/permissions': {
+        permissions: ['config.update', ...(isAdmin ? ['project.update'] : [])],
+      },
+    });
+  }
+
+  it("names the author and the owner's teams to a consumer, and offers an editor nothing", async () => {
+    showToConsumer({});
+    await screen.findByText(askOwner);
+    expect(screen.getByRole('alert').textContent).toContain('by Bob');
+    expect(screen.queryByRole('button', { name: /Restore|Undo|Unlink/ })).toBeNull();
+  });
+
+  it('offers an admin to unlink and keep the config', async () => {
+    showToConsumer({ isAdmin: true });
+    await screen.findByRole('button', { name: 'Unlink and keep db' });
+  });
+
+  it('does not offer that after a rotation, whose value the config would keep', async () => {
+    showToConsumer({ isAdmin: true, change: { rotation: { name: 'password', isUndo: false } } });
+    await screen.findByText(askOwner);
+    expect(screen.queryByRole('button', { name: /Unlink/ })).toBeNull();
+  });
+
+  it('points to a rollback instead of the owner once the config is unlinked', async () => {
+    showToConsumer({ isAdmin: true, isLinked: false });
+    await screen.findByRole('link', { name: 'Roll it back to an earlier version' });
+    expect(screen.queryByText(askOwner)).toBeNull();
+  });
 });
 
 it('does not blame the owner after an unlink', async () => {

@@ -4,12 +4,12 @@ import { useQueries } from '@tanstack/react-query';
 import { type Activity, changesOnlyCopies, describeActivity } from '../../api/activity';
 import { projectPermissionsQuery } from '../../api/queries';
 import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
-import { fullNameOf } from '../../ui/environment';
 import { InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import { UndoDialog } from '../drafts/undo-dialog';
 import type { Incident } from './incidents';
 import { RestoreValues } from './restore-values';
+import { SharedChangeRemedies } from './shared-change-remedy';
 
 /** Offers the ways back from an incident's likely suspects. Each goes through the project's protection as usual. */
 export function Remedies({ incident: { change, otherSuspects, apps } }: { readonly incident: Incident }) {
@@ -21,7 +21,7 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
   );
   const suspects = [change, ...otherSuspects];
   if (suspects.every(isUnlink)) return <LinkAgain projectId={apps[0].projectId} />;
-  if (suspects.every(changesOnlyCopies)) return <AskOwners suspects={suspects} />;
+  if (suspects.every(changesOnlyCopies)) return <SharedChangeRemedies suspects={suspects} />;
   if (editableIds.length === 0)
     return (
       <span>
@@ -36,7 +36,7 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
   const needsRestore = edits.some((edit) => edit !== change || !canUndo);
   return (
     <>
-      <AskOwners suspects={suspects} />
+      <SharedChangeRemedies suspects={suspects} />
       {canUndo && <UndoButton change={change} />}
       {needsRestore && <RestoreValues suspects={edits} projectIds={editableIds} />}
       {latestRotationsOf(ownSuspects).map((suspect) => (
@@ -44,13 +44,6 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
       ))}
     </>
   );
-}
-
-/** A consumer cannot reverse a change of a shared config. */
-function AskOwners({ suspects }: { readonly suspects: readonly Activity[] }) {
-  const sources = suspects.flatMap(({ items }) => items).flatMap(({ source }) => source ?? []);
-  const owners = [...new Set(sources.map(fullNameOf))];
-  return owners.length > 0 && <UserText>Ask an editor of {owners.join(' or ')} to undo the shared change.</UserText>;
 }
 
 const isUnlink = (change: Activity): boolean =>

@@ -1,5 +1,3 @@
-import { TextInput } from '@mantine/core';
-import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
@@ -7,7 +5,6 @@ import { api, dataOf } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { linksQuery } from '../../api/shares';
 import type { Link } from '../../api/shares';
-import { useProtection } from '../../editing/publishing/use-protection';
 import { CopyableText } from '../../ui/copyable-text';
 import { Empty } from '../../ui/empty';
 import { fullNameOf, ProjectName } from '../../ui/environment';
@@ -19,7 +16,7 @@ import { Screen } from '../../ui/screen';
 import { RowButton, Table } from '../../ui/table';
 import { useChange } from '../../ui/use-change';
 import { UserText } from '../../ui/user-text';
-import { CopyReaders, useCopyReaders } from './copy-readers';
+import { UnlinkDialog } from './unlink-dialog';
 
 /** Lists the configs that other projects have shared with this one, and lets an admin link and unlink them. */
 export function LinksScreen() {
@@ -111,42 +108,6 @@ function LinkDialog({ projectId, link: { key, source }, onClose }: LinkDialogPro
         services, under that project’s approvals and safeguards.
       </p>
       <p>If you already have a config with this key, it must have the same value.</p>
-    </FormDialog>
-  );
-}
-
-function UnlinkDialog({ projectId, link: { key }, onClose }: LinkDialogProps) {
-  const readers = useCopyReaders(projectId, projectId, key);
-  const isProtected = useProtection(projectId).approvals > 0;
-  const [reason, setReason] = useInputState('');
-  const unlink = useChange(
-    (_input: undefined, header) => {
-      const query = { confirm: true, ...(isProtected && { emergency: reason }) };
-      const params = { path: { projectId, key }, query, header };
-      return dataOf(api.DELETE('/v1/projects/{projectId}/links/{key}', { params }));
-    },
-    { invalidates: [['project']], showsErrorsInline: true, successMessage: () => `Unlinked ${key}.`, onDone: onClose },
-  );
-  return (
-    <FormDialog
-      title={`Unlink ${key}?`}
-      submitLabel="Unlink"
-      canSubmit={readers.count !== undefined}
-      mutation={unlink}
-      onSubmit={() => unlink.mutate(undefined)}
-      onClose={onClose}
-    >
-      <p>This deletes the copy in this project immediately.</p>
-      <CopyReaders {...readers} />
-      {isProtected && (
-        <TextInput
-          label="Emergency reason"
-          description="In a protected project, unlinking is an emergency change, which a reviewer must acknowledge."
-          required
-          value={reason}
-          onChange={setReason}
-        />
-      )}
     </FormDialog>
   );
 }
