@@ -95,19 +95,6 @@ export const linkOperations: Readonly<Record<string, Operation>> = {
     },
   },
 
-  keep: {
-    weight: 4,
-    async run(scenario) {
-      const [, copy] = aSharedPair(scenario, (pair) => isLinked(pair) && !pair[1].project.isDeleted) ?? [];
-      if (!copy) return;
-      const { intent } = anIntent(scenario);
-      const path = `${linkPath(scenario, copy)}?keep=true${intent.isEmergency ? '&emergency=Outage' : ''}`;
-      await scenario.perform(`unlink and keep ${copy.name}`, [intent.by, 'DELETE', path], () =>
-        keep(scenario.model, copy, intent),
-      );
-    },
-  },
-
   unshare: {
     weight: 2,
     async run(scenario) {
@@ -121,6 +108,19 @@ export const linkOperations: Readonly<Record<string, Operation>> = {
         () => unshare(scenario.model, source, target, by),
       );
     },
+  },
+};
+
+export const keepCopy: Operation = {
+  weight: 6,
+  async run(scenario) {
+    const [, copy] = aSharedPair(scenario, (pair) => isLinked(pair) && !pair[1].project.isDeleted) ?? [];
+    if (!copy) return;
+    const { intent } = anIntent(scenario);
+    const path = `${linkPath(scenario, copy)}?keep=true${intent.isEmergency ? '&emergency=Outage' : ''}`;
+    await scenario.perform(`unlink and keep ${copy.name}`, [intent.by, 'DELETE', path], () =>
+      keep(scenario.model, copy, intent),
+    );
   },
 };
 

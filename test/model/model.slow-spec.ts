@@ -45,6 +45,12 @@ describe('a node', () => {
     expect(steps.join('\n')).toMatch(/: link .* -> 200[^]*erase versions .* -> 200/);
   }, 500_000);
 
+  it('agrees with it when a copy is unlinked and kept', async () => {
+    const steps: string[] = [];
+    expect(await runSequence(node, 92, steps)).toBeUndefined();
+    expect(steps.join('\n')).toMatch(/unlink and keep .* -> 204/);
+  }, 500_000);
+
   it('gives the same results after pruning and erasure, or reports that a version is gone', async () => {
     const steps: string[] = [];
     for (const seed of retentionSeeds) {

@@ -148,4 +148,11 @@ export const mutants: readonly ModelMutant[] = [
     replace: '(payload.copiedVersions ?? []).slice(1)',
     seed: 1_064,
   },
+  {
+    name: 'keeps a copy whose secret has another value in the consumer',
+    file: 'apps/server/src/content/shares/copy-keeper.ts',
+    find: 'version: own.version, isSameValue }',
+    replace: 'version: own.version, isSameValue: isSameValue || true }',
+    seed: 23,
+  },
 ];

@@ -3,7 +3,7 @@ import { promoteFields } from './field-operations';
 import { slotAfter, stepMs } from './generators';
 import type { Operation } from './generators';
 import { PermanenceInvariant, ProtectionInvariant, requireCopiesEqualSources, RolloutInvariant } from './invariants';
-import { linkOperations, removeLinks } from './link-operations';
+import { keepCopy, linkOperations, removeLinks } from './link-operations';
 import type { ControlledNode } from './node';
 import { NodeView } from './node-view';
 import { operations, prepare, rareOperations } from './operations';
@@ -24,6 +24,7 @@ const chooseMix = ({
   hasFieldPromotions,
   hasRotations,
   hasLinks,
+  hasKeptCopies,
 }: Scenario): Operation[] =>
   Object.values({
     ...operations,
@@ -33,6 +34,7 @@ const chooseMix = ({
     ...(hasRetention && retentionOperations),
     ...(hasFieldPromotions && { promoteFields }),
     ...(hasLinks && linkOperations),
+    ...(hasKeptCopies && { keepCopy }),
   }).flatMap((operation) => Array.from({ length: operation.weight * random.pick([1, 1, 1, 4])! }, () => operation));
 
 /**

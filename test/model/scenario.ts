@@ -55,6 +55,7 @@ export class Scenario {
   readonly hasRotations: boolean;
   /** Every nineteenth sequence also has a second project, and shares and links configs. */
   readonly hasLinks: boolean;
+  readonly hasKeptCopies: boolean;
   readonly referTo = (secret: string): object =>
     secret === this.model.templatedSecret ? { $template: `{{secret ${secret}}}` } : { $secret: secret };
   readonly instances = new Instances(this);
@@ -77,7 +78,8 @@ export class Scenario {
     this.hasRareOperations = seed % 5 === 0;
     this.hasRetention = seed % 7 === 0;
     this.hasFieldPromotions = seed % 17 === 0;
-    this.hasLinks = seed % 19 === 0;
+    this.hasKeptCopies = seed % 23 === 0;
+    this.hasLinks = seed % 19 === 0 || this.hasKeptCopies;
     if (this.hasLinks) this.model.allProjects.push(new Project('checkout'));
     this.focus = this.random.pick([0.5, 0.95])!;
     this.scheduledShare = this.random.pick([0.1, 0.35, 0.8])!;
