@@ -128,7 +128,9 @@ class Agent {
     const actions = (this.#actions = this.#createActions());
     this.#files = new FileSync(settings, actions.length > 0, log);
     if (turns && this.#health) {
-      this.#turns = new ServiceTurns(settings, turns, this.#projects, this.#health, log, this.#files.allFilesExist);
+      const hadFiles = this.#files.allFilesExist;
+      const parts = { projects: this.#projects, health: this.#health, service: this.#service, log, hadFiles };
+      this.#turns = new ServiceTurns(settings, turns, parts);
       this.#projects.failures.trackTurns(this.#turns.running);
     }
     const onDone = (sequence: number): Promise<void> =>
@@ -331,6 +333,7 @@ class Agent {
       hasChangedFiles: result.hasChanged,
       hasReplacedCandidate: wasMarked && result.hasChanged,
       needsReload: !this.#reloads.isDone(),
+      hasFailedValidation: this.#hasFailedValidation,
     });
     if (problem === undefined && validationError === undefined && !result.hasKeptNewerFile) {
       const write = { positions, startedAt, reload: this.#reloads.latestSequence };
@@ -347,7 +350,7 @@ class Agent {
       this.#files.clearPendingReload();
       this.#mayRunStaleCandidate = false;
       // The restart may have been skipped.
-      if (this.#turns) this.#service?.markCurrent();
+      if (this.#turns?.running.outdatedKeys.length === 0) this.#service?.markCurrent();
       this.#turns?.onUpToDate();
     }
     this.#reportApplied();

@@ -92,9 +92,13 @@ export class Service implements ReloadAction {
   /** Whether the values have changed since the service was started. */
   isOutdated(): boolean {
     if (!this.#instance) return false;
+    return this.hasOutdatedVariables() || this.#instance.hasStaleValues || this.#instance.isReplaced;
+  }
+
+  hasOutdatedVariables(): boolean {
+    if (!this.#instance) return false;
     const { variables, fieldsWithNul } = this.getVariables();
-    const { hasStaleValues, isReplaced, variables: runningVariables } = this.#instance;
-    return hasStaleValues || isReplaced || fieldsWithNul.length > 0 || !isDeepStrictEqual(variables, runningVariables);
+    return fieldsWithNul.length > 0 || !isDeepStrictEqual(variables, this.#instance.variables);
   }
 
   start({ variables, keyByVariable } = this.getVariables()): void {

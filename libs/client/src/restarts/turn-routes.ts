@@ -1,4 +1,4 @@
-import type { NodeRequests } from '../http/node-requests';
+import { hasNodeStatus, type NodeRequests } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import type { ClientIdentity, ReportSender } from '../http/report-sender';
 import type { ApiKey } from '../options/api-key';
@@ -13,7 +13,7 @@ const askTimeoutMs = 35_000;
 
 /** Sends the two requests with which the agent restarts its service in turns. */
 export class TurnRoutes {
-  /** False once the latest stream has shown that its cluster gives no turns. */
+  /** False once a node has shown that its cluster gives no turns. */
   isAccepted = true;
 
   constructor(
@@ -36,6 +36,8 @@ export class TurnRoutes {
         return parseTurnResponse(response.body);
       } catch (error) {
         lastError = error;
+        // A client that polls has no stream to learn this from.
+        if (hasNodeStatus(error, 404)) this.isAccepted = false;
         if (signal.aborted) break;
       }
     throw lastError;

@@ -43,6 +43,24 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     shell.remove();
   });
 
+  it('a variable that changed together with an invalid file takes its turn once the file is valid again', async () => {
+    const { world, project } = fixture;
+    await fixture.create('page', 'good');
+    const turns = ['--max-unavailable', '1', '--health', `${world.url}/health`];
+    const file = ['--write', 'page=page.txt', '--validate', 'grep -q good page.txt'];
+    const cg = start('agent', '--restart', ...turns, ...file, ...service);
+    await cg.waitForOutput('started 1');
+    const update = { projectId: project.id, operation: 'update', expectedVersion: 1 };
+    const items = [
+      { ...update, key: 'app', content: { VALUE: 2 } },
+      { ...update, key: 'page', content: 'bad' },
+    ];
+    await world.asAdmin('post', '/v1/changesets').send({ title: 'Both', items }).expect(201);
+    await cg.waitForOutput('Validation failed');
+    await world.asAdmin('put', fixture.path('configs/page')).send({ content: 'good', expectedVersion: 2 }).expect(200);
+    await cg.waitForOutput('started 2');
+  });
+
   describe('a field that controls how programs start', () => {
     beforeEach(async () => {
       shell.write('hook.sh', 'echo hook');

@@ -36,7 +36,7 @@ export class RunningValues {
   }
 
   get latestCandidates(): readonly TurnCandidate[] {
-    return [...this.#latest.values()].flatMap(({ candidate }) => candidate ?? []);
+    return this.#candidatesAmong(this.#latest);
   }
 
   /** The configs whose latest values the service has not been given. */
@@ -50,13 +50,13 @@ export class RunningValues {
   }
 
   get mayRunCandidate(): boolean {
-    return this.#doubtsCandidate || this.#runningCandidateKeys.length > 0;
+    return this.#doubtsCandidate || this.#candidatesAmong(this.#running).length > 0;
   }
 
   get runsWithdrawnCandidate(): boolean {
-    const isWithdrawn = (key: string): boolean => this.isUntried(key) && !this.#latest.get(key)?.candidate;
+    const isWithdrawn = ({ key }: TurnCandidate): boolean => this.isUntried(key) && !this.#latest.get(key)?.candidate;
     if (this.#doubtsCandidate && this.latestCandidates.length === 0) return true;
-    return this.#runningCandidateKeys.some(isWithdrawn);
+    return this.#candidatesAmong(this.#running).some(isWithdrawn);
   }
 
   isUntried(key: string): boolean {
@@ -105,11 +105,10 @@ export class RunningValues {
     this.#doubtsCandidate = true;
   }
 
-  get #runningCandidateKeys(): readonly string[] {
-    const candidates = [...this.#running].filter(
-      ([key, config]) => config.candidate && !this.wasPublished(key, config),
-    );
-    return candidates.map(([key]) => key);
+  /** A finished rollout changes no text, so it may not cause a write. */
+  #candidatesAmong(configs: DeliveredConfigs): readonly TurnCandidate[] {
+    const unpublished = [...configs].filter(([key, config]) => !this.wasPublished(key, config));
+    return unpublished.flatMap(([, { candidate }]) => candidate ?? []);
   }
 
   #markUnsettled(configs: DeliveredConfigs): DeliveredConfigs {

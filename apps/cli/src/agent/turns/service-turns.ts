@@ -3,6 +3,7 @@ import type { AgentLog } from '../agent-log';
 import { findFinishedAfter } from '../agent-values';
 import { type HealthCheck, isPortClosed } from '../health-check';
 import type { ReloadGate } from '../reload/reload-scheduler';
+import type { Service } from '../service';
 import type { AgentSettings, TurnSettings } from '../settings/agent-settings';
 import type { WatchedProjects } from '../watched-projects';
 import { ConnectedCluster } from './connected-cluster';
@@ -13,6 +14,15 @@ import { type RestartDecision, TurnTaker } from './turn-taker';
 /** How long an undelivered result delays the agent's exit. */
 const lastResultTimeoutMs = 5_000;
 
+export interface AgentParts {
+  readonly projects: WatchedProjects;
+  readonly health: HealthCheck;
+  readonly service: Service | undefined;
+  readonly log: AgentLog;
+  /** Whether files from an earlier run exist, without which the service cannot have been serving. */
+  readonly hadFiles: boolean;
+}
+
 /** The state after a write of the files. */
 export interface WrittenValues {
   readonly configs: DeliveredConfigs;
@@ -22,6 +32,7 @@ export interface WrittenValues {
   readonly hasChangedFiles: boolean;
   readonly hasReplacedCandidate: boolean;
   readonly needsReload: boolean;
+  readonly hasFailedValidation: boolean;
 }
 
 /** A run of the reload actions. */
@@ -37,20 +48,16 @@ export class ServiceTurns implements ReloadGate {
   readonly #cluster: ConnectedCluster;
   readonly #taker: TurnTaker;
   #decide: ((decision: RestartDecision) => void) | undefined;
-  #writtenIndex: number | undefined;
-  #isReloadDue = false;
+  #lastWrite: WrittenValues | undefined;
   #attempt: Attempt | undefined;
   #startedAt = -Infinity;
 
   constructor(
     private readonly settings: AgentSettings,
     turns: TurnSettings,
-    private readonly projects: WatchedProjects,
-    private readonly health: HealthCheck,
-    private readonly log: AgentLog,
-    /** Whether files from an earlier run exist, without which the service cannot have been serving. */
-    private readonly hadFiles: boolean,
+    private readonly agent: AgentParts,
   ) {
+    const { projects, log } = agent;
     this.running = new RunningValues(
       () => performance.now(),
       (key, candidate) => findFinishedAfter(projects, key, candidate) !== undefined,
@@ -82,21 +89,20 @@ export class ServiceTurns implements ReloadGate {
   }
 
   onWritten(write: WrittenValues): void {
-    const isFirstWrite = this.#writtenIndex === undefined;
+    const isFirstWrite = this.#lastWrite === undefined;
     const hasNewValues = this.running.recordWrite(write.configs, write.unwrittenKeys);
-    this.#writtenIndex = write.index;
-    this.#isReloadDue = write.needsReload;
-    if (!write.needsReload) this.running.recordLoad();
+    this.#lastWrite = write;
+    if (!write.needsReload) this.onUpToDate();
     // The service may have read a file that was edited, and has now been repaired.
     else if (write.hasChangedFiles && !hasNewValues) this.running.doubt();
-    if (isFirstWrite && !this.settings.service) this.#adoptService(write);
-    if (this.#decide) this.#taker.requestRestart();
+    if (isFirstWrite && !this.agent.service) this.#adoptService(write);
+    if (this.#decide) this.#requestRestart();
   }
 
   onFirstStart(): void {
     this.running.recordLoad();
     // `--signal` and `--reload` may be for another process, which still has the old files.
-    if (this.#isReloadDue) this.running.doubt();
+    if (this.#lastWrite?.needsReload) this.running.doubt();
     this.#recordStart(this.#latestValues);
   }
 
@@ -109,7 +115,8 @@ export class ServiceTurns implements ReloadGate {
         this.#decide = undefined;
         resolve(decision);
       };
-      this.#taker.requestRestart();
+      // A reload that an earlier agent left is scheduled before there are values to compare.
+      if (this.#lastWrite) this.#requestRestart();
     });
   }
 
@@ -135,20 +142,20 @@ export class ServiceTurns implements ReloadGate {
     this.#recordStart(this.#latestValues);
   }
 
-  /** Call this when no reload is left to do. Any remaining difference does not reach the service. */
+  /** Call this when no reload is left to do. */
   onUpToDate(): void {
-    this.#isReloadDue = false;
-    this.running.recordLoad();
+    // A remaining difference does not reach the service, unless its reload is held back with an invalid file.
+    if (!this.#lastWrite?.hasFailedValidation) this.running.recordLoad();
   }
 
   onProbe(error: string | undefined): void {
     this.#warnAboutOlderCluster();
     if (error === undefined) {
-      if (this.health.wasGoodAfter(this.#startedAt)) this.#taker.onProbe('good');
+      if (this.agent.health.wasGoodAfter(this.#startedAt)) this.#taker.onProbe('good');
       return;
     }
     // A service that its own supervisor restarts reads the files without a turn.
-    if (isPortClosed(error) && !this.settings.service) this.running.doubt(this.running.untriedKeys);
+    if (isPortClosed(error) && !this.agent.service) this.running.doubt(this.running.untriedKeys);
     this.#taker.onProbe(isPortClosed(error) ? 'closed' : 'failed');
   }
 
@@ -178,13 +185,21 @@ export class ServiceTurns implements ReloadGate {
 
   get #latestValues(): TurnValues {
     // The index also advances without a write, for example when a rollout finishes.
-    const index = this.running.isSettled ? this.projects.positions[0] : this.#writtenIndex;
+    const index = this.running.isSettled ? this.agent.projects.positions[0] : this.#lastWrite?.index;
     return { index: index ?? 0, candidates: this.running.latestCandidates };
+  }
+
+  #requestRestart(): void {
+    const { running } = this;
+    // A restart keeps the previous variables if the latest ones have become invalid while the old process stopped.
+    const looksCurrent = running.isSettled && running.outdatedKeys.length === 0;
+    if (looksCurrent && this.agent.service?.hasOutdatedVariables()) running.doubt();
+    this.#taker.requestRestart();
   }
 
   /** Takes over a service that the agent does not start itself. */
   #adoptService({ needsReload, hasReplacedCandidate }: WrittenValues): void {
-    if (!this.hadFiles) this.onFirstStart();
+    if (!this.agent.hadFiles) this.onFirstStart();
     else if (!needsReload) this.#taker.onFound(this.#latestValues);
     else if (hasReplacedCandidate) this.running.doubtCandidate();
   }
@@ -197,6 +212,6 @@ export class ServiceTurns implements ReloadGate {
   #warnAboutOlderCluster(): void {
     const warning =
       'Ignoring --max-unavailable until all nodes run 0.9.0 or later. A change may restart all instances at once.';
-    this.log.warnIfNew('older cluster', this.#cluster.acceptsTurns ? [] : [warning]);
+    this.agent.log.warnIfNew('older cluster', this.#cluster.acceptsTurns ? [] : [warning]);
   }
 }
