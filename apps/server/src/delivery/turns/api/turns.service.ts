@@ -17,6 +17,7 @@ import type { Ask } from '../rule/grant.rules';
 import { countInstances } from '../rule/progress.rules';
 import { recordGoodbye, recordResult } from '../rule/result.rules';
 import type { Result } from '../rule/result.rules';
+import { includesChange } from '../rule/turn.rules';
 import type { Change } from '../rule/turn.rules';
 import { Recoveries } from './recoveries';
 import { TurnQueue } from './turn-queue';
@@ -107,8 +108,11 @@ export class TurnsService implements OnModuleInit {
       return keys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
     };
     const undos = await this.recoveries.findUndos(projectId, findCurrentChanges().changes);
+    // An instance whose stream lags behind would restart with the values that the fix replaces.
+    const values = { index: dto.index, candidates: dto.candidates ?? [] };
     const recovers = (change: Change): boolean =>
-      undos.has(change.index) || this.recoveries.mayEndOutage({ projectId, app }, change);
+      includesChange(values, change) &&
+      (undos.has(change.index) || this.recoveries.mayEndOutage({ projectId, app }, change));
     return () => {
       const { changes, hasForeignChanges } = findCurrentChanges();
       const isFix = !hasForeignChanges && changes.length > 0 && changes.every(recovers);
