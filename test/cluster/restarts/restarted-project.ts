@@ -1,0 +1,123 @@
+import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
+import { type AppOptions, RestartingApp } from '../../support/cli/restarting-app';
+import { eventually } from '../../support/common/eventually';
+import type { TestedProject } from '../clients/config-client';
+import { createProject } from '../clients/workload';
+import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
+import { hasEnded, type RolloutView, type Stage } from '../rollouts/staged-project';
+import { BalancedTraffic } from './balanced-traffic';
+
+type Restarts = NonNullable<InstancesDto['restarts']>[number];
+
+/** A project whose config `env` is read at startup by eight instances that take 8 s to start. */
+export class RestartedProject {
+  readonly app: RestartingApp;
+  readonly traffic = new BalancedTraffic();
+
+  private constructor(
+    private readonly cluster: ClusterOfProcesses,
+    readonly project: TestedProject,
+    options: Partial<AppOptions>,
+  ) {
+    const urls = cluster.nodes.map(({ url }) => url);
+    this.app = new RestartingApp({ urls, apiKey: project.apiKey, size: 8, startMs: 8_000, ...options });
+  }
+
+  static async create(
+    cluster: ClusterOfProcesses,
+    name: string,
+    options: Partial<AppOptions> = {},
+  ): Promise<RestartedProject> {
+    return new RestartedProject(cluster, await createProject(cluster.admin, name, []), options);
+  }
+
+  get path(): string {
+    return `/v1/projects/${this.project.projectId}`;
+  }
+
+  /** Runs `work` once all instances serve `hello` and have reported that. */
+  async run(work: () => Promise<void>): Promise<void> {
+    try {
+      await this.app.start('hello');
+      await this.waitUntilSettled();
+      await work();
+    } finally {
+      this.traffic.stop();
+      await this.app.close();
+    }
+  }
+
+  async createConfig(key: string, content: object): Promise<void> {
+    await this.cluster.admin.do('POST', `${this.path}/configs`, { key, schemaId: this.project.schemaId, content });
+  }
+
+  /** Returns the log index of the change. */
+  async publish(greeting: string, otherFields: object = {}): Promise<number> {
+    const update = await this.#toUpdate(greeting, otherFields);
+    const { modIndex } = await this.cluster.admin.do('PUT', `${this.path}/configs/env`, update);
+    return Number(modIndex);
+  }
+
+  async undo(index: number): Promise<void> {
+    const { items, reverts } = await this.cluster.admin.do('POST', `/v1/activity/${index}/undo`, {});
+    await this.cluster.admin.do('POST', '/v1/changesets', { title: 'Undo', items, reverts });
+  }
+
+  /** Returns the rollout's path. */
+  async startRollout(greeting: string, stages: readonly Stage[]): Promise<string> {
+    const { admin } = this.cluster;
+    const target = { projectId: this.project.projectId, key: 'env', operation: 'update' };
+    const items = [{ ...target, ...(await this.#toUpdate(greeting)) }];
+    const { id, hash } = await admin.do('POST', '/v1/requests', { title: greeting, items, stages });
+    await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
+    return `/v1/rollouts/${String(id)}`;
+  }
+
+  waitForEnd(rolloutPath: string): Promise<RolloutView> {
+    return eventually('the rollout has ended', async (seen) => {
+      const rollout = seen(await this.cluster.admin.do('GET', rolloutPath)) as unknown as RolloutView;
+      return hasEnded(rollout) && rollout;
+    });
+  }
+
+  async listInstances(): Promise<InstancesDto> {
+    return (await this.cluster.admin.do('GET', `${this.path}/instances`)) as unknown as InstancesDto;
+  }
+
+  /** Waits until the restarts have stopped, and the seven other instances wait for these configs. */
+  waitUntilStopped(keys = ['env']): Promise<Restarts> {
+    return eventually(`the restarts for ${keys.join()} have stopped`, async (seen) => {
+      const { items, restarts: [restarts] = [] } = seen(await this.listInstances());
+      const waiting = items.filter(({ lost, unreadKeys }) => !lost && unreadKeys?.join() === keys.join());
+      return restarts?.state === 'stopped' && restarts.waitingCount === 7 && waiting.length >= 7 && restarts;
+    });
+  }
+
+  /** Waits until every instance has applied the latest value, and no turn is left. */
+  async waitUntilSettled(): Promise<void> {
+    const { modIndex } = await this.cluster.admin.do('GET', `${this.path}/configs/env`);
+    await eventually('all instances have applied the latest value', async (seen) => {
+      const { items, restarts = [] } = seen(await this.listInstances());
+      const settled = items.filter(
+        ({ lost, appliedIndex, problem }) => !lost && appliedIndex >= Number(modIndex) && problem === undefined,
+      );
+      return restarts.length === 0 && settled.length === this.app.instances.length;
+    });
+  }
+
+  async #toUpdate(greeting: string, otherFields: object = {}): Promise<object> {
+    const { version } = await this.cluster.admin.do('GET', `${this.path}/configs/env`);
+    return { content: { GREETING: greeting, ...otherFields }, expectedVersion: version };
+  }
+}
+
+export async function withRestartedProject(
+  cluster: ClusterOfProcesses,
+  name: string,
+  work: (project: RestartedProject) => Promise<void>,
+  options: Partial<AppOptions> = {},
+): Promise<void> {
+  const project = await RestartedProject.create(cluster, name, options);
+  await project.createConfig('env', { GREETING: 'hello' });
+  await project.run(() => work(project));
+}

@@ -1,0 +1,168 @@
+import { spawn } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { eventually } from '../common/eventually';
+import { freePort } from '../common/free-port';
+import { CommandLine } from './command-line';
+import { killProcessesIn, Supervisor } from './supervision';
+
+export interface AppOptions {
+  readonly urls: readonly string[];
+  readonly apiKey: string;
+  readonly size: number;
+  readonly startMs: number;
+  /** Further options of the agents. */
+  readonly flags?: readonly string[];
+  /** The cg.js of release 0.8.0, which has no turns. */
+  readonly releasedCg?: string;
+}
+
+export interface AppInstance {
+  readonly name: string;
+  readonly port: number;
+  readonly readyPort: number;
+  agent: Supervisor;
+  isRemoved: boolean;
+}
+
+interface ServiceEvent {
+  readonly name: string;
+  readonly step: 'starting' | 'serving' | 'stopping';
+  readonly greeting: string;
+}
+
+const supervisorDelayMs = 2_000;
+
+/** The app `web`: instances of slow-service.cjs, each behind an agent that is started again whenever it exits. */
+export class RestartingApp {
+  readonly shell = new CommandLine();
+  instances: readonly AppInstance[] = [];
+  #createdCount = 0;
+  #markedEventCount = 0;
+
+  constructor(private readonly options: AppOptions) {
+    this.shell.write('key', options.apiKey);
+    this.shell.write('events', '');
+  }
+
+  /** The greeting of each instance that is listening. */
+  get greetings(): readonly string[] {
+    const latest = new Map(this.#events.map((event) => [event.name, event]));
+    return [...latest.values()].filter(({ step }) => step === 'serving').map(({ greeting }) => greeting);
+  }
+
+  /** The lowest number of instances that were listening at the same time, since `mark`. */
+  get fewestServing(): number {
+    const serving = new Set<string>();
+    const counts = this.#events.map(({ name, step }) => {
+      if (step === 'serving') serving.add(name);
+      else serving.delete(name);
+      return serving.size;
+    });
+    return Math.min(...counts.slice(this.#markedEventCount - 1));
+  }
+
+  /** The instance of each start since `mark`, optionally only of those with this greeting. */
+  listStarts(greeting?: string): readonly string[] {
+    const starts = this.#events.slice(this.#markedEventCount).filter(({ step }) => step === 'starting');
+    return starts.filter((start) => start.greeting === (greeting ?? start.greeting)).map(({ name }) => name);
+  }
+
+  mark(): void {
+    this.#markedEventCount = this.#events.length;
+  }
+
+  /** Until `release`, no instance finishes a start with the field `HOLD_FILE: 'hold'`. */
+  hold(): void {
+    this.shell.write('hold', '');
+  }
+
+  release(): void {
+    rmSync(join(this.shell.folder, 'hold'));
+  }
+
+  async start(greeting: string): Promise<void> {
+    while (this.instances.length < this.options.size) this.#add(await freePort(), await freePort());
+    await this.waitUntilAllServe(greeting);
+    this.mark();
+  }
+
+  async waitUntilAllServe(greeting: string): Promise<void> {
+    const countServing = (): number => this.greetings.filter((served) => served === greeting).length;
+    await this.waitUntil(`all instances serve ${greeting}`, () => countServing() === this.options.size);
+    if (this.options.releasedCg !== undefined) return;
+    for (const instance of this.instances)
+      await this.waitUntil(`${instance.name} is ready`, async () => (await this.readinessOf(instance)) === 200);
+  }
+
+  /** Adds the agents' logs to the message of a timeout. */
+  async waitUntil(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+    await eventually(description, (seen) => {
+      seen(this.instances.map(({ name, agent }) => `\n--- ${name}\n${agent.err.slice(-1_500)}`).join(''));
+      return condition();
+    });
+  }
+
+  readinessOf({ readyPort }: AppInstance): Promise<number | undefined> {
+    return fetch(`http://127.0.0.1:${readyPort}/ready`).then(
+      ({ status }) => status,
+      () => undefined,
+    );
+  }
+
+  instance(name: string | undefined): AppInstance {
+    const instance = this.instances.find((each) => each.name === name);
+    if (!instance) throw new Error(`there is no instance ${name}`);
+    return instance;
+  }
+
+  /** Replaces an instance as Kubernetes replaces a pod: under a new name. */
+  async replace(instance: AppInstance): Promise<AppInstance> {
+    instance.isRemoved = true;
+    await instance.agent.stop();
+    this.instances = this.instances.filter((other) => other !== instance);
+    return this.#add(instance.port, instance.readyPort);
+  }
+
+  async close(): Promise<void> {
+    for (const instance of this.instances) instance.isRemoved = true;
+    await Promise.all(this.instances.map(({ agent }) => agent.stop('SIGKILL')));
+    killProcessesIn(this.shell);
+    this.shell.remove();
+  }
+
+  get #events(): readonly ServiceEvent[] {
+    const lines = this.shell.read('events').split('\n').slice(0, -1);
+    return lines.map((line) => JSON.parse(line) as ServiceEvent);
+  }
+
+  #add(port: number, readyPort: number): AppInstance {
+    const address = { name: `web-${++this.#createdCount}`, port, readyPort };
+    const instance = { ...address, agent: this.#startAgent(address), isRemoved: false };
+    this.instances = [...this.instances, instance];
+    void this.#supervise(instance);
+    return instance;
+  }
+
+  async #supervise(instance: AppInstance): Promise<void> {
+    for (;;) {
+      await instance.agent.exited;
+      await new Promise((resolve) => setTimeout(resolve, supervisorDelayMs).unref());
+      if (instance.isRemoved) return;
+      instance.agent = this.#startAgent(instance);
+    }
+  }
+
+  #startAgent({ name, port, readyPort }: Pick<AppInstance, 'name' | 'port' | 'readyPort'>): Supervisor {
+    const { urls, startMs, flags = [], releasedCg } = this.options;
+    const identity = ['--url', urls.join(), '--api-key-file', 'key', '--app', 'web', '--instance', name];
+    const restart = ['--safe-env', '--restart', '--health', `http://127.0.0.1:${port}/health`];
+    const turns = releasedCg ? [] : ['--max-unavailable', '25%', '--ready-listen', `127.0.0.1:${readyPort}`];
+    const service = ['--', process.execPath, join(__dirname, 'slow-service.cjs')];
+    const args = ['agent', ...identity, ...restart, ...turns, ...flags, ...service];
+    const { command, options } = this.shell.invocation(args);
+    const [program = '', ...programArgs] = releasedCg ? [process.execPath, releasedCg, ...args] : command;
+    const env = { ...options.env, NAME: name, PORT: String(port), START_MS: String(startMs) };
+    return new Supervisor(spawn(program, programArgs, { ...options, env, detached: true }));
+  }
+}
