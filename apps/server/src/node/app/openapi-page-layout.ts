@@ -15,8 +15,10 @@ The operations for these steps are under *Getting started* below. Open each, fil
    \`\`\`sh
    npm install --global ${exampleNodeUrl}/downloads/config-guardian-cli.tgz
    echo API_KEY > shop.key
-   cg agent --url ${exampleNodeUrl} --api-key-file shop.key --app shop --safe-env --restart --spread 0s \\
-     --write database.primary=shop-database.json -- sh -c 'cat shop-database.json; exec sleep 3600'
+   cg agent --url ${exampleNodeUrl} --api-key-file shop.key --app shop --safe-env --restart \\
+     --max-unavailable 25% --health http://127.0.0.1:3000/ --write database.primary=shop-database.json \\
+     -- node -e "console.log(fs.readFileSync('shop-database.json', 'utf8'));
+       http.createServer((request, response) => response.end()).listen(3000, '127.0.0.1')"
    \`\`\`
 5. **Open a change request**, and **start a rollout** with its \`id\` and \`hash\`. If you skipped step 4, choose the example
    *Publish if no instance is connected*.
