@@ -74,18 +74,21 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
   };
   yield* get('/v1/auth', ['/me', '/sessions?limit=200']);
   yield* get('/v1/users?limit=200', ['', '&q=example.com', '&q=%C3%9Cmit']);
-  for (const id of users) yield* get(`/v1/users/${id}`, ['', '/roles', '/tokens']);
+  for (const id of users) yield* get(`/v1/users/${id}`, ['', '/roles', '/tokens', '/teams']);
+  yield* get('/v1/teams', ['', '?name=bakers', ...scenario.teams.map((id) => `/${id}`)]);
   yield* get('/v1/projects?limit=200', [
     '',
     '&q=SHOP',
     '&q=%F0%9F%9B%92',
     '&include=environments',
+    '&copyable=true',
     '&include=environments-without-base',
   ]);
   for (const { id } of projects) {
     const project = `/v1/projects/${id}`;
     yield* get(project, ['', '/permissions', '/roles', '/environments', '/instances', '/webhooks']);
     yield* get(project, ['/protection', '/secrets', '/group-roles', '/retention', '/safeguards', '/api-keys']);
+    yield* get(project, ['/team-roles', '/delegation', '/shares', '/links']);
     yield* get(`${project}/values`, ['?limit=200', '/revision']);
     yield* get(`${project}/configs`, ['', '?include=content&limit=200']);
     yield* get(`${project}/configs`, ['?prefix=a.&limit=1', '?q=%D0%9A%D0%B0', '?q=443']);
@@ -101,7 +104,7 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
   const filters = ['', '&waitingFor=me', '&only=active', ...changeRequestStates.map((state) => `&state=${state}`)];
   yield* get('/v1/requests?limit=200', filters);
   for (const id of changeRequests) yield* get(`/v1/requests/${id}`, ['', '/comments', '/approvers']);
-  yield* get('/v1/rollouts', ['', '?only=active', '?only=unfinished']);
+  yield* get('/v1/rollouts', ['', '?only=active', '?only=unfinished', '?shared=true']);
   for (const id of rollouts) yield* get(`/v1/rollouts/${id}`, ['', '?series=true']);
   yield* get('/v1', ['/overview?limit=200', `/deleted-users?ids=${users.join(',')}`, '/activity?key=prices']);
   yield* get('/v1', ['/activity?limit=200', `/people?ids=${users.join(',')}`]);
@@ -149,7 +152,8 @@ function* requestsForAdmin(
 
 function* requestsForApiTokens({ projects, tokenProjects, schemas, changesets }: Scenario): Generator<RecordedRequest> {
   const globalPaths = ['/auth/me', '/projects?include=environments&limit=200', '/schemas?limit=200', '/changesets'];
-  for (const path of [...globalPaths, '/configs?q=443', '/users', '/cluster', '/audit']) yield { path: `/v1${path}` };
+  for (const path of [...globalPaths, '/configs?q=443', '/users', '/teams', '/cluster', '/audit'])
+    yield { path: `/v1${path}` };
   // The permissions show what a token may do in each project. A few projects show that the routes enforce them.
   for (const { id } of projects) yield { path: `/v1/projects/${id}/permissions` };
   for (const id of tokenProjects)

@@ -25,9 +25,11 @@ import { seedRollouts } from './scenario/rollouts';
 import type { PendingRotation } from './scenario/rotations';
 import { seedRotations } from './scenario/rotations';
 import { seedSecrets } from './scenario/secrets';
+import { seedSharedConfigs } from './scenario/shared-configs';
 import type { SsoCredentials } from './scenario/sso';
 import { seedLeaver, seedSso } from './scenario/sso';
 import { Seeder } from './scenario/seeder';
+import { seedTeams } from './scenario/teams';
 import { seedOneDayToken, seedTokens } from './scenario/tokens';
 import { seedValueChanges } from './scenario/value-changes';
 import type { SeededWebhook } from './scenario/webhooks';
@@ -45,6 +47,7 @@ import {
  */
 export interface Scenario {
   readonly users: readonly string[];
+  readonly teams: readonly string[];
   readonly projects: readonly ScenarioProject[];
   readonly schemas: readonly SeededSchema[];
   readonly apiKeys: readonly ScenarioApiKey[];
@@ -124,6 +127,8 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     const acknowledgements = await seedAcknowledgements(seeder, basics);
     const rollouts = await seedRollouts(seeder, basics);
     const rotations = await seedRotations(seeder, basics);
+    const teams = await seedTeams(seeder, basics);
+    const shared = await seedSharedConfigs(seeder, basics);
     const evidence = await seedRolloutEvidence(seeder, basics);
     const lastHaltAtMs = Date.now();
     const values = await seedValueChanges(seeder, basics, dueAt);
@@ -153,6 +158,8 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       ...acknowledgements.projects,
       ...values.projects,
       ...promotions.projects,
+      ...teams.projects,
+      ...shared.projects,
       ...[signedIn, restored, retention, rollouts, rotations, evidence, namedKeys, ...webhooks].map(
         ({ projectId }) => projectId,
       ),
@@ -160,6 +167,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     for (const id of projects) await seeder.recordCurrentVersions(id);
     return {
       users: [...basics.users, ...signedIn.users, restored.userId, ...retention.users],
+      teams: teams.teams,
       projects: [...projects].map((id) => ({ id, configs: seeder.versionsIn(id) })),
       schemas: [
         ...basics.schemas,
@@ -173,14 +181,21 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
         rollouts.apiKey,
         rotations.apiKey,
         ...namedKeys.apiKeys,
+        ...shared.apiKeys,
       ],
       changesets: [...changesets.changesets, ...promotions.changesets, ...tea.changesets, ...garden.changesets],
-      tokens: [...tokens, expired, signedIn.credentials.apiTokens.developer, signedIn.credentials.apiTokens.operator],
-      tokenProjects: [tea.project, ...tea.environments.slice(1, 2), signedIn.projectId],
+      tokens: [
+        ...tokens,
+        expired,
+        signedIn.credentials.apiTokens.developer,
+        signedIn.credentials.apiTokens.operator,
+        teams.manageToken,
+      ],
+      tokenProjects: [tea.project, ...tea.environments.slice(1, 2), signedIn.projectId, teams.tokenProject],
       webhooks,
       repeats,
       changeRequests: await requestsInEveryState(seeder.admin),
-      rollouts: [...rollouts.rollouts, ...rotations.rollouts, ...evidence.rollouts],
+      rollouts: [...rollouts.rollouts, ...rotations.rollouts, ...shared.rollouts, ...evidence.rollouts],
       springApiKey: values.apiKeys[0]?.apiKey ?? '',
       activity: activity.items.map(({ index }) => index),
       watchedChanges: health.changes,

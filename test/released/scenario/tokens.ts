@@ -13,10 +13,17 @@ const createToken = (client: ApiClient, userId: string, body: object): Promise<C
   client.call('POST', `/v1/users/${userId}/tokens`, body);
 
 /** Sends a request with an API token. */
-async function sendWithToken(url: string, token: string, method: string, path: string, body?: unknown): Promise<void> {
+export async function sendWithToken<Body>(
+  url: string,
+  token: string,
+  method: string,
+  path: string,
+  body?: unknown,
+): Promise<Body> {
   const headers = { authorization: `Bearer ${token}`, 'if-match': '*' };
-  const { status, body: responseBody } = await new ApiClient(url).send(method, path, body, headers);
+  const { status, body: responseBody } = await new ApiClient(url).send<Body>(method, path, body, headers);
   if (status >= 300) throw new Error(`${method} ${path} with a token: ${status} ${JSON.stringify(responseBody)}`);
+  return responseBody;
 }
 
 /** Seeds an API token that expires after a day. Runs two days before the rest of the scenario. */
@@ -61,7 +68,7 @@ export async function seedTokens(
 }
 
 /** The node records a token's last-used date after a short delay. */
-const untilUsesAreRecorded = (admin: ApiClient, userId: string, tokens: number): Promise<true> =>
+export const untilUsesAreRecorded = (admin: ApiClient, userId: string, tokens: number): Promise<true> =>
   eventually('the use of each token is recorded', async () => {
     const path = `/v1/users/${userId}/tokens`;
     const { items } = await admin.call<{ items: readonly { lastUsedOn: string | null }[] }>('GET', path);
