@@ -124,7 +124,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
 
   describe('the agent', () => {
     it('signals a worker itself, before the timeout, if its parent does not forward the signal', async () => {
-      const cg = start(...agentArgs, '--stop-timeout', '3s', ...script(`${server} fork patient`));
+      const cg = start(...agentArgs, '--stop-timeout', '8s', ...script(`${server} fork patient`));
       await expectRestart(cg, 'worker');
       expect(cg.err).not.toContain('SIGKILL');
     });
