@@ -41,7 +41,8 @@ describeConsole('navigating the console', () => {
     const key = unique('latest');
     await world.aConfig(project, await world.aSchema(), key);
     await user.open(`/?q=${project.name}`);
-    await page.getByRole('listitem').filter({ hasText: project.name }).getByText(`${key} by you`).waitFor();
+    const lastChange = page.getByRole('row').filter({ hasText: project.name }).getByRole('link', { name: key });
+    expect(await lastChange.getAttribute('title')).toBe(`${key} by ${world.admin.email}`);
     expect(user.browserErrors).toEqual([]);
   });
 
