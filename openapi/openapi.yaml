@@ -21195,6 +21195,22 @@ components:
       required:
         - items
         - nextCursor
+    RestartStateDto:
+      type: object
+      properties:
+        app:
+          type: string
+          example: web
+          description: Untrusted text.
+        state:
+          type: string
+          enum:
+            - restarting
+            - stopped
+          example: restarting
+      required:
+        - app
+        - state
     ConnectionsDto:
       type: object
       properties:
@@ -21225,6 +21241,11 @@ components:
           type: array
           items:
             type: string
+        restarts:
+          description: The apps in which an instance holds a turn to restart.
+          type: array
+          items:
+            $ref: "#/components/schemas/RestartStateDto"
         apiKeyUsedAt:
           type: string
           format: date-time

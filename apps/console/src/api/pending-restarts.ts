@@ -2,15 +2,38 @@ import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { instancesQuery } from './queries';
 
-export type PendingRestart = ApiSchemas['PendingRestartDto'];
+export type AppRestarts = ApiSchemas['AppRestartsDto'];
+
+/** A config that an app uses only after a restart. With `turns`, its instances restart by themselves. */
+export type PendingRestart = ApiSchemas['PendingRestartDto'] & { readonly turns?: AppRestarts };
 
 /** Instances report a pending restart a few seconds after a change, and no event announces it. */
 const reportDelayMs = 15_000;
-const pollIntervalsMs = { afterChange: 1_500, whilePending: 5_000, idle: 30_000 } as const;
+const pollIntervalsMs = { afterChange: 1_500, inTurns: 2_000, whilePending: 5_000, idle: 30_000 } as const;
 
-/** Older nodes do not send the field. */
-const selectRestarts = ({ pendingRestarts = [] }: ApiSchemas['InstancesDto']): readonly PendingRestart[] =>
-  pendingRestarts;
+/** Older nodes send neither field. Turns are listed even if no instance is pending, as when the last one has failed. */
+export function selectRestarts({
+  pendingRestarts = [],
+  restarts = [],
+}: Pick<ApiSchemas['InstancesDto'], 'pendingRestarts' | 'restarts'>): readonly PendingRestart[] {
+  const inTurns = restarts.flatMap((turns) =>
+    turns.keys.map((key) => ({
+      ...turns,
+      key,
+      pendingCount: turns.waitingCount,
+      instanceCount: turns.totalCount,
+      turns,
+    })),
+  );
+  const manual = pendingRestarts.filter(
+    ({ key, app, consumer }) => !inTurns.some((it) => it.key === key && it.app === app && it.consumer === consumer),
+  );
+  return [...inTurns, ...manual];
+}
+
+export const turnsOf = (restarts: readonly PendingRestart[]): readonly AppRestarts[] => [
+  ...new Set(restarts.flatMap(({ turns }) => turns ?? [])),
+];
 
 interface RestartScope {
   readonly projectId: string;
@@ -28,6 +51,7 @@ export const pendingRestartsQuery = ({ projectId, key, changedAt }: RestartScope
     refetchInterval: ({ state }) => {
       if (changedAt !== undefined && Date.now() - Date.parse(changedAt) < reportDelayMs)
         return pollIntervalsMs.afterChange;
+      if (state.data?.restarts?.length) return pollIntervalsMs.inTurns;
       return state.data?.pendingRestarts?.length ? pollIntervalsMs.whilePending : pollIntervalsMs.idle;
     },
   });

@@ -1,9 +1,11 @@
-import { describePendingRestarts } from '@config-guardian/values';
+import { describePendingRestarts, formatCount } from '@config-guardian/values';
 import { useQueries } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { type PendingRestart, pendingRestartsQuery } from '../../api/pending-restarts';
+import { type AppRestarts, type PendingRestart, pendingRestartsQuery, turnsOf } from '../../api/pending-restarts';
+import { describeApp } from '../../ui/app-names';
 import { Icon } from '../../ui/icons';
 import { type NoticeAction, notifyInfo } from '../../ui/notices';
+import { UserText } from '../../ui/user-text';
 import { RequestProject } from './request-project';
 
 export interface ChangedConfig {
@@ -16,7 +18,23 @@ const maxPolledProjects = 10;
 /** Leaves time to read a pending restart, which appears after a few seconds. */
 const noticeDurationMs = 12_000;
 
-/** Renders nothing if the list is empty. */
+/** The owner of a shared config can have many apps. Those whose restarts have stopped come first. */
+const maxListedApps = 3;
+
+function TurnsLabel({ turns }: { readonly turns: AppRestarts }) {
+  const { state, stop, text } = turns;
+  return (
+    <span className="pending-restart" data-state={state}>
+      <Icon name={stop ? 'alert' : 'redo'} size={14} />
+      <span>
+        <UserText>{`${describeApp(turns)}: ${text}`}</UserText>
+        {stop?.kind === 'gone' && ' If that instance is lost, restart any instance to continue.'}
+      </span>
+    </span>
+  );
+}
+
+/** Renders nothing if the list is empty. `children` continue the sentence about instances that wait for a person. */
 export function RestartLabel({
   restarts,
   children,
@@ -25,13 +43,25 @@ export function RestartLabel({
   readonly children?: ReactNode;
 }) {
   if (restarts.length === 0) return null;
+  const apps = turnsOf(restarts).toSorted((a, b) => Number(b.stop !== undefined) - Number(a.stop !== undefined));
+  const manual = restarts.filter(({ turns }) => !turns);
   return (
-    <span className="pending-restart">
-      <Icon name="clock" size={14} />
-      <span>
-        {describePendingRestarts(restarts)}
-        {children}
-      </span>
+    <span className="pending-restarts">
+      {apps.slice(0, maxListedApps).map((turns) => (
+        <TurnsLabel key={describeApp(turns)} turns={turns} />
+      ))}
+      {apps.length > maxListedApps && (
+        <span className="hint">{formatCount(apps.length - maxListedApps, 'more app')}</span>
+      )}
+      {manual.length > 0 && (
+        <span className="pending-restart">
+          <Icon name="clock" size={14} />
+          <span>
+            {describePendingRestarts(manual)}
+            {children}
+          </span>
+        </span>
+      )}
     </span>
   );
 }

@@ -1,15 +1,13 @@
-import { Button } from '@mantine/core';
-import { useDisclosure } from '@mantine/hooks';
 import { useQueries } from '@tanstack/react-query';
-import { type Activity, changesOnlyCopies, describeActivity } from '../../api/activity';
+import { type Activity, changesOnlyCopies } from '../../api/activity';
 import { projectPermissionsQuery } from '../../api/queries';
 import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
 import { InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
-import { UndoDialog } from '../drafts/undo-dialog';
 import type { Incident } from './incidents';
 import { RestoreValues } from './restore-values';
 import { SharedChangeRemedies } from './shared-change-remedy';
+import { UndoButton } from './undo-button';
 
 /** Offers the ways back from an incident's likely suspects. Each goes through the project's protection as usual. */
 export function Remedies({ incident: { change, otherSuspects, apps } }: { readonly incident: Incident }) {
@@ -63,20 +61,6 @@ const LinkAgain = ({ projectId }: { readonly projectId: string }) => (
 function latestRotationsOf(suspects: readonly Activity[]): readonly Activity[] {
   const oldestFirst = suspects.filter(({ rotation }) => rotation).toSorted((a, b) => a.index - b.index);
   return [...new Map(oldestFirst.map((change) => [change.rotation?.name, change])).values()];
-}
-
-function UndoButton({ change }: { readonly change: Activity }) {
-  const [isUndoing, dialog] = useDisclosure();
-  return (
-    <>
-      <Button size="xs" color="red" onClick={dialog.open}>
-        Undo this change
-      </Button>
-      {isUndoing && (
-        <UndoDialog change={{ index: change.index, title: describeActivity(change) }} onClose={dialog.close} />
-      )}
-    </>
-  );
 }
 
 function RotationRemedy({ change, projectId }: { readonly change: Activity; readonly projectId: string }) {

@@ -12,6 +12,7 @@ import { ScheduledTime } from '../../ui/scheduled-time';
 import { RequestStatus } from '../../ui/status-badge';
 import { UserText } from '../../ui/user-text';
 import { blockingReasonOf } from '../change-requests/request-problem';
+import { UndoStoppedRestarts } from '../change-health/undo-stopped-restarts';
 import { TemporaryChangeActions } from '../change-requests/temporary-change-actions';
 import { SharingNotice } from '../sharing/sharing-notice';
 
@@ -21,6 +22,7 @@ const maxPending = 5;
 export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }) {
   const { projectId, key, until, untilBy, updatedAt } = current;
   const { data: restarts = [] } = useQuery(pendingRestartsQuery({ projectId, key, changedAt: updatedAt }));
+  const manualRestarts = restarts.filter(({ turns }) => !turns);
   const { data: requests = [] } = useQuery(activeChangeRequestsQuery(projectId, key));
   const runningIds = requests.filter(({ isLive }) => isLive).map(({ id }) => id);
   const rollingOut = requests.find(({ rollout }) => rollout && isActive(rollout));
@@ -32,14 +34,15 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
         <div>
           <RestartLabel restarts={restarts}>
             {' '}
-            of <UserText>{restarts.map(describeApp).join(', ')}</UserText>.
+            of <UserText>{manualRestarts.map(describeApp).join(', ')}</UserText>.
           </RestartLabel>
           <span className="grow">
-            This config was read only at startup, so an older value is still in use.{' '}
+            {manualRestarts.length > 0 && 'This config was read only at startup, so an older value is still in use. '}
             <InlineLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} search={{ tab: 'used-by' }}>
               View instances
             </InlineLink>
           </span>
+          <UndoStoppedRestarts projectId={projectId} restarts={restarts} />
         </div>
       )}
       {rollingOut && (

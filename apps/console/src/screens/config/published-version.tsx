@@ -2,6 +2,7 @@ import { formatCount, groupByInstance } from '@config-guardian/values';
 import { CloseButton } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { changeHealthQuery } from '../../api/change-health';
+import { selectRestarts } from '../../api/pending-restarts';
 import type { ApiSchemas } from '../../api/client';
 import { instancesQuery } from '../../api/queries';
 import { Subject, useSubject } from '../../api/subject';
@@ -27,7 +28,7 @@ function DeliveryStatus({ projectId, configKey, index }: { projectId: string; co
   });
   const instances = groupByInstance(data?.items.filter(({ lost }) => !lost) ?? []);
   const updated = instances.filter((processes) => processes.every(({ appliedIndex }) => appliedIndex >= index));
-  const restarts = data?.pendingRestarts ?? [];
+  const restarts = selectRestarts(data ?? {});
   const { data: changes } = useQuery(changeHealthQuery({ projectId, index }));
   const health = changes?.[0]?.health;
   return (

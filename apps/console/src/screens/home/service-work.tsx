@@ -9,16 +9,32 @@ import { statusOfRequest } from '../../ui/status-badge';
 import { revealBidiControls, UserText } from '../../ui/user-text';
 import type { CurrentWork } from './current-work';
 
-type Status = ApiSchemas['ProjectStatusDto'];
+type Status = ApiSchemas['ProjectOverviewDto']['environments'][number];
 
 interface WorkItem {
   readonly icon: IconName;
   readonly label: string;
   readonly title: string;
   readonly status: Status;
-  readonly requestId: string;
-  readonly isRollout?: boolean;
+  readonly link: 'project' | 'request' | 'rollout';
+  readonly requestId?: string;
 }
+
+const paths = {
+  project: '/projects/$projectId/configs',
+  request: '/projects/$projectId/requests/$requestId',
+  rollout: '/projects/$projectId/requests/$requestId/rollout',
+} as const;
+
+/** Older nodes do not send `restarts`. */
+const listRestarts = (status: Status): readonly WorkItem[] =>
+  (status.connections.restarts ?? []).map(({ app, state }) => ({
+    icon: state === 'stopped' ? 'alert' : 'redo',
+    label: state === 'stopped' ? 'Restarts stopped' : 'Restarting',
+    title: app,
+    status,
+    link: 'project',
+  }));
 
 function labelOfRollout({ state, stage, stages }: RolloutSummary): string {
   return state === 'running' ? `Rolling out, ${stages[stage - 1]?.percent}%` : `Rollout ${state}`;
@@ -29,14 +45,14 @@ function labelOfRequest(request: ChangeRequest): string {
   return label === 'Open' ? 'In review' : label;
 }
 
-/** Rollouts come before change requests. */
+/** Restarts come first, and then rollouts. */
 function listWork(statuses: readonly Status[], { rollouts, requests }: CurrentWork): readonly WorkItem[] {
   const findStatus = (projectIds: readonly string[]) => statuses.find(({ id }) => projectIds.includes(id));
   const rolloutItems = rollouts.flatMap((rollout): WorkItem | [] => {
     const { projectId, requestId, title } = rollout;
     const status = findStatus([projectId]);
     return status
-      ? { icon: 'rollouts', label: labelOfRollout(rollout), title, status, requestId, isRollout: true }
+      ? { icon: 'rollouts', label: labelOfRollout(rollout), title, status, requestId, link: 'rollout' }
       : [];
   });
   const requestItems = requests.flatMap((request): WorkItem | [] => {
@@ -44,20 +60,22 @@ function listWork(statuses: readonly Status[], { rollouts, requests }: CurrentWo
     const status = findStatus(projectIds);
     const isPending = isLive || (!rollout && ['open', 'approved', 'failed'].includes(state));
     const icon = isLive || publishAt !== null ? 'clock' : 'requests';
-    return status && isPending ? { icon, label: labelOfRequest(request), title, status, requestId } : [];
+    return status && isPending
+      ? { icon, label: labelOfRequest(request), title, status, requestId, link: 'request' }
+      : [];
   });
-  return [...rolloutItems, ...requestItems];
+  return [...statuses.flatMap(listRestarts), ...rolloutItems, ...requestItems];
 }
 
 /** Links to the first thing that is running or waiting in a service, and counts the rest. */
 export function ServiceWork({ statuses, work }: { readonly statuses: readonly Status[]; readonly work: CurrentWork }) {
   const [first, ...others] = listWork(statuses, work);
   if (!first) return null;
-  const { icon, label, title, status, requestId, isRollout } = first;
+  const { icon, label, title, status, requestId = '', link } = first;
   return (
     <Link
       className="service-work"
-      to={isRollout ? '/projects/$projectId/requests/$requestId/rollout' : '/projects/$projectId/requests/$requestId'}
+      to={paths[link]}
       params={{ projectId: status.id, requestId }}
       title={revealBidiControls(title)}
     >

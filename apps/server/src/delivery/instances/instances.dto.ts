@@ -319,6 +319,8 @@ export class ApiKeysDto extends PickType(InstancesDto, ['unreachableNodes', 'sta
   readonly items: ListedApiKeyDto[];
 }
 
+export class RestartStateDto extends PickType(AppRestartsDto, ['app', 'state']) {}
+
 export class ConnectionsDto {
   @ApiProperty({
     type: 'integer',
@@ -342,6 +344,12 @@ export class ConnectionsDto {
 
   @WorkingAppsProperty()
   readonly workingApps?: readonly string[];
+
+  @ApiPropertyOptional({
+    type: [RestartStateDto],
+    description: 'The apps in which an instance holds a turn to restart.',
+  })
+  readonly restarts?: readonly RestartStateDto[];
 
   @ApiProperty({
     type: String,

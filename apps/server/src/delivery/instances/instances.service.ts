@@ -256,6 +256,7 @@ export class InstancesService implements OnModuleInit {
         ...mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
         failingApps: this.#failingAppsOf(projectId),
         workingApps: working[projectId] ?? [],
+        restarts: this.#describeRestarts(projectId, []).map(({ app, state }) => ({ app, state })),
       }),
       unreachableNodes: unreachable,
     };
