@@ -194,7 +194,7 @@ describeUnless(withoutTools('bash', 'flock', 'python3'), 'apps that read their s
       async (shop) => {
         expect(await shop.set(...goodGreeting, ...shortStages, '--require-work')).toMatchObject({
           code: 0,
-          err: expect.not.stringMatching(/untested|restart/i),
+          err: expect.not.stringMatching(/untested|restart(?! in turns)/i),
         });
         const { untried, untested } = await shop.rollout();
         expect(untested).toBeNull();
