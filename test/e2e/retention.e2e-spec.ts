@@ -185,3 +185,13 @@ it('erases all versions or none', async () => {
   expectProblem(await erase([1, 3]), 404, 'revision-not-found');
   expect(await keptVersions()).toEqual([1, 2]);
 });
+
+it("ends a pruning pass although a project's last key sorts before its ID", async () => {
+  const project = await world.aProject();
+  await world.aConfig(project, schema, '0', 1);
+  const path = `/v1/projects/${project.id}`;
+  await world.asAdmin('put', `${path}/configs/0`).send({ content: 2, expectedVersion: 1 }).expect(200);
+  await world.asAdmin('put', `${path}/retention`).send({ versions: 1, days: 0 }).expect(200);
+  await world.app.get(HistoryPruner).prune();
+  await world.asAdmin('get', `${path}/configs/0/revisions/1`).expect(410);
+});

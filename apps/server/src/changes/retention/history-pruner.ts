@@ -14,6 +14,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../storage/consensus/leader-tasks';
+import { encodeKey } from '../../storage/consensus/state/table-definition';
 import { lastPrunableVersion, pruneVersions } from './commands/prune-versions.command';
 import type { PruneVersions } from './commands/prune-versions.command';
 import { activeRequestsOf, dependenciesInState } from './retention.rules';
@@ -116,9 +117,10 @@ export class HistoryPruner implements LeaderTask, OnModuleInit {
     }
   }
 
-  #nextKeys(table: 'current' | 'deleted', projectId: string, after?: string): readonly string[] {
+  #nextKeys(table: 'current' | 'deleted', projectId: string, lastKey?: string): readonly string[] {
     const { state } = this.consensus;
     const rows = table === 'current' ? state.of(configs) : state.of(configTombstones);
+    const after = lastKey === undefined ? undefined : encodeKey([projectId, lastKey]);
     const keys: string[] = [];
     for (const { key } of rows.list('byProject', [projectId], { after })) if (keys.push(key) === keysPerStep) break;
     return keys;
