@@ -21064,6 +21064,9 @@ components:
           description: Details for undoing the change with `POST /v1/activity/{index}/undo`. Null if you cannot undo it or it is already undone.
           allOf:
             - $ref: "#/components/schemas/UndoDto"
+        isKeptCopy:
+          type: boolean
+          description: True if a copy was unlinked and kept, which changed no value.
         rotation:
           description: Set if a secret got another value.
           allOf:

@@ -232,7 +232,7 @@ it("unlinks a config and keeps its bytes, secrets and history, unless the consum
   expect([kept.version, kept.schemaId, kept.source]).toEqual([3, anyJsonSchemaId, undefined]);
 
   const [change] = await itemsOf(world.as(shopAdmin, 'get', `/v1/activity?projectId=${shop.id}&key=database`));
-  expect(change).toMatchObject({ note: `Unlinked from ${platform.name}, and kept.`, undo: null });
+  expect(change).toMatchObject({ note: `Unlinked from ${platform.name}, and kept.`, isKeptCopy: true, undo: null });
   expectProblem(await world.as(shopAdmin, 'post', `/v1/activity/${change.index}/undo`).send({}), 409, 'config-linked');
   const ownersLog = world.as(platformAdmin, 'get', `/v1/audit?projectId=${platform.id}&command=link.keep`);
   expect(await itemsOf(ownersLog)).toMatchObject([{ summary: expect.stringMatching(/keep it with the secrets db-/) }]);

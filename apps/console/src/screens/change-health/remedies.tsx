@@ -28,7 +28,8 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
     );
 
   const ownSuspects = suspects.filter((suspect) => !changesOnlyCopies(suspect));
-  const edits = ownSuspects.filter(({ rotation }) => !rotation);
+  // A kept copy had the same values before, so restoring them would not return to the time before the failure.
+  const edits = ownSuspects.filter(({ rotation, isKeptCopy }) => !rotation && !isKeptCopy);
   // An undo is exact only while its configs are unchanged, and then it restores all that a single suspect changed.
   const canUndo = change.undo?.isExact === true;
   const needsRestore = edits.some((edit) => edit !== change || !canUndo);

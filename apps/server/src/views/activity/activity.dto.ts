@@ -255,6 +255,9 @@ export class ActivityDto {
   })
   readonly undo: UndoDto | null;
 
+  @ApiPropertyOptional({ description: 'True if a copy was unlinked and kept, which changed no value.' })
+  readonly isKeptCopy?: boolean;
+
   @ApiPropertyOptional({ type: ActivityRotationDto, description: 'Set if a secret got another value.' })
   readonly rotation?: ActivityRotationDto;
 

@@ -214,6 +214,7 @@ export class ActivityService {
       isPartlyUndone: change.isPartlyUndone,
       hasMore: differences.hasMore || visibleItems.length > previewItems.length,
       undo: canUndo ? describeUndo(state, context, items, new Date(this.consensus.now).toISOString()) : null,
+      ...(change.isKeptCopy && { isKeptCopy: true }),
       ...(change.rotatedSecret && {
         rotation: { name: change.rotatedSecret.name, isUndo: change.isSecretUndo === true },
       }),
