@@ -14,6 +14,7 @@ import { hangTimeoutMs } from './timeout';
 
 /** The last release that can neither keep a copy nor create an audit token. */
 const release = '0.8.0';
+const variables = { SECRETS_KEYS: `a:${'a'.repeat(32)}` };
 
 type Request = readonly [method: string, path: string, body?: object];
 
@@ -91,7 +92,7 @@ describeUnless(withoutRelease(release), `keeping a copy and audit tokens wait fo
   it(
     'and work once it is upgraded',
     () =>
-      withCluster({ size: 3, entryOf: () => releasedServer }, async (cluster) => {
+      withCluster({ size: 3, variables, entryOf: () => releasedServer }, async (cluster) => {
         const auditToken = await upgradeAndKeep(cluster);
         // Even with the token's row in its database, the release would never look it up.
         const released = createRequire(releasedServer)('./access/auth/api-token') as typeof ApiTokens;

@@ -233,7 +233,8 @@ function* checkCopies(action: Action): Faults {
   const describe = (projectId: unknown): string => {
     const protection = findRow(rows, 'protections', projectId);
     return JSON.stringify([
-      [...grantsIn(rows, projectId)].sort(),
+      // The roles of a deleted user stay in the rows until the purge, and are not copied.
+      [...grantsIn(rows, projectId)].filter(([name]) => !findRow(rows, 'deletions', name.replace('user:', ''))).sort(),
       valuesOf(protection && { ...protection, projectId: null }),
       findRow(rows, 'safeguards', projectId)?.['stages'] ?? null,
       findRow(rows, 'delegations', projectId)?.['editorsCreateConfigs'] ?? false,

@@ -57,18 +57,14 @@ export async function setUpCompany(node: ProposingNode): Promise<void> {
   const projectId = 'production';
   await run(createConfig, { projectId, key: 'a', schemaId: 'of shop', closure: [], content: '1' });
   const checkedIndex = Number.MAX_SAFE_INTEGER;
-  await run(putSecret, {
-    projectId,
-    name: 'login',
-    version: 1,
-    sealed: 'a~login',
-    expectedVersion: null,
-    checkedIndex,
-  });
+  const secret = { version: 1, sealed: 'a~secret', expectedVersion: null, checkedIndex };
   for (const key of ['kafka', 'redis']) {
-    const content = { content: '{"$secret":"login"}', secrets: '{"login":1}' };
+    await run(putSecret, { projectId, name: key, ...secret });
+    const content = { content: `{"$secret":"${key}"}`, secrets: `{"${key}":1}` };
     await run(createConfig, { projectId, key, schemaId: 'of shop', closure: [], ...content });
   }
+  // Keeping this config can conflict.
+  await run(putSecret, { projectId: 'dans', name: 'redis', ...secret });
   await run(createApiKey, { projectId, name: 'orders', configs: null, hash: 'key of orders', hint: 'hint' });
   await run(setDelegation, { projectId: 'shop', adminsCopyProject: true, editorsCreateConfigs: true });
   await run(setDelegation, { projectId, editorsCreateConfigs: true });
