@@ -1,8 +1,10 @@
 import { HistoryPruner } from '../../../apps/server/src/changes/retention/history-pruner';
+import { rollouts as rolloutsTable } from '../../../apps/server/src/content/write-gate/tables/rollouts.table';
 import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
 import { WatchedProcesses } from '../../../apps/server/src/delivery/change-health/observation/watched-processes';
 import { WindowSurvey } from '../../../apps/server/src/delivery/change-health/observation/window-survey';
 import { RolloutConductor } from '../../../apps/server/src/delivery/rollouts/conductor/rollout-conductor';
+import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { eventually } from '../../support/common/eventually';
 import { skipSeconds } from '../../support/common/frozen-clock';
 import { HealthReporter } from '../../support/delivery/health-reporter';
@@ -87,6 +89,49 @@ it('blames no published change for the late crash of a process that started with
   await suite.crash(starting);
   await suite.run(60, 'good');
   expect(await suite.healthOf(published)).toMatchObject({ state: 'watching' });
+});
+
+it('calls no app working while its holder fails, nor while that keeps the halted candidate', async () => {
+  const { world, fixture } = suite;
+  const workingApps = async () => (await world.asAdmin('get', fixture.path('instances')).expect(200)).body.workingApps;
+  const reporters = [await suite.connect({ instance: 'a' }), await suite.connect({ instance: 'b' })];
+  const index = await suite.publish(2);
+  await suite.run(10, 'good');
+  const rollouts = new Rollouts(world, fixture.project);
+  const items = [{ projectId: fixture.project.id, key: 'menu', operation: 'update', content: 3, expectedVersion: 2 }];
+  const request = { title: 'Try', items, stages: longStages };
+  const { id } = (await world.asAdmin('post', '/v1/requests').send(request).expect(201)).body;
+  expect(await rollouts.start(id)).toMatchObject({ status: 201 });
+  const { attempt } = world.app.get(ConsensusService).state.of(rolloutsTable).get(id)!;
+  const { instances } = (await rollouts.get(id)).apps[0];
+  const { instance } = instances.find(({ state }: { state: string }) => state !== 'value');
+  const holder = reporters.find(({ identity }) => identity.instance === instance)!;
+  expect(await workingApps()).toEqual(['web']);
+
+  for (let seconds = 5; seconds <= 60; seconds += 5) {
+    await suite.run(5, 'good');
+    const counters = {
+      before: { seconds: 600, responses: { all: 6_000, bad: 0 } },
+      since: { seconds, responses: { all: 10 * seconds, bad: 10 * seconds } },
+    };
+    const times = { uptimeMs: holder.uptimeMs, healthyMs: seconds * 1_000 };
+    await holder.post('health', { rollout: id, attempt, status: 'healthy', used: true, counters, ...times });
+    await world.app.get(RolloutConductor).runPass();
+  }
+  expect([(await rollouts.get(id)).state, await workingApps()]).toEqual(['running', []]);
+
+  const restarted = await suite.connect({ instance });
+  restarted.uptimeMs = 0;
+  await holder.post('applied', { index, leaving: true });
+  await suite.crash([holder]);
+  await rollouts.control(id, 'halt').expect(200);
+  await restarted.post('applied', { index, unreadKeys: ['menu'] });
+  await suite.run(200, 'good', 20);
+  expect(await workingApps()).toEqual([]);
+
+  await restarted.post('applied', { index });
+  await suite.run(10, 'good');
+  expect(await workingApps()).toEqual(['web']);
 });
 
 it('sees a recovery behind a restarted agent only once it has applied its values', async () => {

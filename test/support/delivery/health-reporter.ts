@@ -83,7 +83,7 @@ export class HealthReporter {
     return this.post('turns/results', { command: 'web', result, ...fields });
   }
 
-  async post(route: 'counters' | 'applied' | 'turns/results', fields: object): Promise<number> {
+  async post(route: 'counters' | 'health' | 'applied' | 'turns/results', fields: object): Promise<number> {
     const response = await this.#send(route, fields);
     await response.arrayBuffer();
     return response.status;

@@ -7,6 +7,7 @@ import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { projects } from '../../../access/projects/projects.table';
+import { findAppsWithHaltedCandidate } from '../rule/stage.rules';
 import { stepWatch } from '../rule/watch.rules';
 import type { WindowLedger } from '../rule/watch.rules';
 import { hasFailingHolders, listParts } from '../../rollouts/conductor/rollout-parts';
@@ -27,6 +28,7 @@ interface Watch {
   /** The row that the ledger continues. */
   readonly modIndex: number | undefined;
   readonly hasGap: boolean;
+  readonly appsWithHaltedCandidate: ReadonlySet<string>;
 }
 
 type ByProject<Value> = Readonly<Partial<Record<string, Value>>>;
@@ -104,7 +106,10 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
   #workingAppsIn(projectId: string, window: HealthWindow): readonly string[] {
     const { state, now } = this.consensus;
     const parts = listParts(state, projectId);
-    return workingAppsOf(window, now).filter((app) => !parts.some((part) => hasFailingHolders(part, app)));
+    const watch = this.#watches.get(projectId);
+    return workingAppsOf(window, now)
+      .filter((app) => !parts.some((part) => hasFailingHolders(part, app)))
+      .filter((app) => !watch?.appsWithHaltedCandidate.has(app));
   }
 
   #localWindows(projectIds: readonly string[]): LiveWindows {
@@ -186,8 +191,10 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     if (!(await this.#record(projectId, row, writes, transitions))) return;
 
     const { hasGap, now: surveyedAt } = evidence;
+    const modIndex = this.#rowOf(projectId)?.modIndex;
+    const appsWithHaltedCandidate = findAppsWithHaltedCandidate(evidence);
     if (this.windows.openIn(projectId))
-      this.#watches.set(projectId, { ledger, surveyedAt, modIndex: this.#rowOf(projectId)?.modIndex, hasGap });
+      this.#watches.set(projectId, { ledger, surveyedAt, modIndex, hasGap, appsWithHaltedCandidate });
     else if (!current && !hasGap) this.changes.forget(projectId, ({ index }) => index <= appliedIndex);
   }
 

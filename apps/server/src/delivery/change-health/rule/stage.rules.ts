@@ -6,7 +6,7 @@ import type { AppView } from '../../rollouts/rule/losses.rules';
 import { joinWorkers } from '../../rollouts/rule/pools.rules';
 import type { Progress } from '../../rollouts/rule/progress.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
-import type { FailedRestart, WatchedProcess } from './evidence.rules';
+import type { FailedRestart, WatchedProcess, WindowEvidence } from './evidence.rules';
 import { reportMs, watchMs } from './window.rules';
 import type { Failure, HealthWindow, NotedChange, Restart, WatchedApp } from './window.rules';
 
@@ -66,6 +66,11 @@ const maxStartMs = 180_000;
 function mayKeepCandidate({ haltedKeys, unreadKeys = [], startedAt }: WatchedProcess, at: number): boolean {
   if (!haltedKeys) return false;
   return at - startedAt < maxStartMs || unreadKeys.some((key) => haltedKeys.includes(key));
+}
+
+export function findAppsWithHaltedCandidate({ processes, now }: WindowEvidence): ReadonlySet<string> {
+  const keepers = processes.filter((process) => process.isConnected && mayKeepCandidate(process, now));
+  return new Set(keepers.map(({ app }) => app));
 }
 
 /** A rollout judges its own holders, so their failures are no evidence against a published change. */
