@@ -21819,6 +21819,9 @@ components:
         lost:
           type: boolean
           description: Whether the instance disconnected without shutting down cleanly. Lost instances are listed for one minute.
+        handlesSigterm:
+          type: boolean
+          description: True if a lost instance is an agent or a JVM, which shuts down cleanly on SIGTERM by itself.
         refused:
           type: boolean
           description: True if the instance's API key was rotated, so it no longer receives updates. Detected only for instances that were connected before.

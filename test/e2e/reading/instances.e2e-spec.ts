@@ -50,7 +50,31 @@ describe('GET /v1/projects/{id}/instances', () => {
     );
     await Promise.all(clients.map((client) => client.close()));
     const empty = { items: [], index: expect.any(Number), unreachableNodes: [], startingNodes: expect.any(Array) };
-    expect(await listInstances()).toEqual({ ...empty, pendingRestarts: [], failingApps: [], workingApps: [] });
+    expect(await listInstances()).toEqual({
+      ...empty,
+      pendingRestarts: [],
+      restarts: [],
+      failingApps: [],
+      workingApps: [],
+    });
+  });
+
+  it.each([
+    ['an agent', true, { 'User-Agent': 'config-guardian-client/0.9.0 node/24', 'X-Config-Applied': '0' }],
+    ['a JVM', true, { 'User-Agent': 'config-guardian-client/0.9.0 java/21' }],
+    ['a Node process', undefined, { 'User-Agent': 'config-guardian-client/0.9.0 node/24' }],
+    [
+      'a Go process that is behind',
+      undefined,
+      { 'User-Agent': 'config-guardian-client/0.9.0 go/1', 'X-Config-Applied': '0' },
+    ],
+  ])('reports whether %s handles SIGTERM once it is lost', async (_name, handlesSigterm, traits) => {
+    const headers = { 'X-Config-App': 'shop', 'X-Config-Instance': 'one', ...traits };
+    const stream = await EventStream.open(`${world.url}/v1/watch/${fixture.project.apiKey}`, { headers });
+    await eventually('it is listed', async () => (await listInstances()).items[0]);
+    stream.close();
+    const instance = await eventually('it is lost', async () => (await listInstances()).items.find(({ lost }) => lost));
+    expect(instance.handlesSigterm).toBe(handlesSigterm);
   });
 
   it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {

@@ -36,6 +36,14 @@ describe('listBlockers', () => {
     ]);
   });
 
+  it('gives advice about SIGTERM only for a lost instance that does not handle it', () => {
+    const lines = blockers([
+      createInstance('a', { lost: true }),
+      createInstance('b', { lost: true, handlesSigterm: true }),
+    ]);
+    expect(lines.map((line) => line.includes('SIGTERM'))).toEqual([true, false]);
+  });
+
   it('lists an outdated instance whose API key is rejected', () => {
     const result = blockers([
       createInstance('a', { refused: true }),

@@ -266,10 +266,12 @@ export function listBlockers(
   ];
 }
 
-function describeBlocker({ lost, refused, problem }: Instances['items'][number]): string {
+function describeBlocker({ lost, handlesSigterm, refused, problem }: Instances['items'][number]): string {
   if (refused) return 'is stuck on an older version: its API key is rejected, and it needs a new one';
-  if (lost)
-    return 'is lost: it disconnected without shutting down, and counts for a minute even if restarted (a plain process must turn SIGTERM into an ordinary exit)';
+  if (lost) {
+    const advice = handlesSigterm ? '' : ' (a plain process must turn SIGTERM into an ordinary exit)';
+    return `is lost: it disconnected without shutting down, and counts for a minute even if restarted${advice}`;
+  }
   return problem === undefined ? 'has an older version' : `has not applied it: ${escapeControls(problem)}`;
 }
 

@@ -63,7 +63,7 @@ function FamilyInstances({ family, current }: { family: ProjectFamily; current: 
               {untrackedReadsNote} {scopeNote}
             </p>
           )}
-          {processes.some(({ lost }) => lost) && (
+          {processes.some(({ lost, handlesSigterm }) => lost && !handlesSigterm) && (
             <p className="hint">
               A plain process must turn SIGTERM into an ordinary exit, or each restart lists it as disconnected.
             </p>

@@ -29,7 +29,8 @@ export function toOwnerView(consumer: Consumer, list: ConsumerInstances): Consum
 }
 
 function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): InstanceDto {
-  const { app, instance, node, connectedSince, appliedIndex, lost, refused, problem, takesTurns } = item;
+  const { app, instance, node, connectedSince, appliedIndex, lost, refused, problem, takesTurns, handlesSigterm } =
+    item;
   const failures = item.failures?.filter(({ key }) => keys.includes(key)) ?? [];
   const unreadKeys = item.unreadKeys?.filter((key) => keys.includes(key)) ?? [];
   return {
@@ -47,5 +48,6 @@ function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): In
     ...(failures.length > 0 && { failures }),
     ...(unreadKeys.length > 0 && { unreadKeys }),
     ...(takesTurns && { takesTurns }),
+    ...(handlesSigterm && { handlesSigterm }),
   };
 }

@@ -29,6 +29,7 @@ export interface LimitedWatchers {
 interface ProcessTraits {
   readonly pool?: string | undefined;
   readonly takesTurns?: boolean;
+  readonly handlesSigterm?: boolean;
 }
 
 interface InstanceEntry extends InstanceIdentity {
@@ -196,6 +197,7 @@ export class InstanceRegistry {
         ...(baseline && hasWork(baseline) && { hasWork: true as const }),
         ...(isShortLived && { isShortLived }),
         ...(entry.traits?.takesTurns && { takesTurns: true as const }),
+        ...(presence === 'lost' && entry.traits?.handlesSigterm && { handlesSigterm: true as const }),
         ...(configKeys?.every((key) => keys?.has(key) === false) && { ignoresKey: true as const }),
       };
     });

@@ -55,6 +55,8 @@ export interface SeenInstance extends InstanceIdentity {
   readonly isShortLived?: true;
   /** Set if it restarts its service in turns. */
   readonly takesTurns?: true;
+  /** Set if it is lost, although SIGTERM would have started an orderly shutdown. */
+  readonly handlesSigterm?: true;
   /** Set if the list was requested for configs that the instance does not watch. */
   readonly ignoresKey?: true;
 }
@@ -65,6 +67,13 @@ const maxSdkLength = 100;
 export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string => sdk.slice(0, maxSdkLength);
 
 export const takesTurnsOf = (headers: IncomingHttpHeaders): boolean => headers['x-config-turns'] === '1';
+
+/** The agent and the JVM do. The agent uses the Node client, and every release sends its applied index with the stream. */
+export function handlesSigtermOf(headers: IncomingHttpHeaders): boolean {
+  const sdk = sdkOf(headers);
+  const isAgent = sdk.includes(' node/') && headers['x-config-applied'] !== undefined;
+  return isAgent || sdk.includes(' java/');
+}
 
 /** An agent sends this header with its stream and its applied reports while its `--metrics` page is of no use. */
 export const hasUnusableMetrics = (headers: IncomingHttpHeaders): boolean => headers['x-config-metrics'] === 'unusable';

@@ -211,6 +211,11 @@ export class InstanceDto extends AppLocationDto {
   readonly lost: boolean;
 
   @ApiPropertyOptional({
+    description: 'True if a lost instance is an agent or a JVM, which shuts down cleanly on SIGTERM by itself.',
+  })
+  readonly handlesSigterm?: boolean;
+
+  @ApiPropertyOptional({
     description:
       "True if the instance's API key was rotated, so it no longer receives updates. Detected only for instances " +
       'that were connected before.',

@@ -20,7 +20,7 @@ import { findConsumers } from './consumers.rules';
 import type { Consumer } from './consumers.rules';
 import type { Counters } from './counters.rules';
 import { DepartedReplicas } from './departed-replicas';
-import { identityKeyOf, identityOf, parseName, sdkOf, takesTurnsOf } from './instance';
+import { handlesSigtermOf, identityKeyOf, identityOf, parseName, sdkOf, takesTurnsOf } from './instance';
 import type { InstanceIdentity, SeenInstance, ValueFailure } from './instance';
 import { InstanceRegistry } from './instance-registry';
 import type { InstanceStream, LimitedWatchers } from './instance-registry';
@@ -122,7 +122,11 @@ export class InstancesService implements OnModuleInit {
       const grant = 'apiKeyHash' in credential ? credential : undefined;
       const identity = identityOf(headers);
       if (!identity) return undefined;
-      const traits = { pool: parseName(headers['x-config-pool']), takesTurns: takesTurnsOf(headers) };
+      const traits = {
+        pool: parseName(headers['x-config-pool']),
+        takesTurns: takesTurnsOf(headers),
+        handlesSigterm: handlesSigtermOf(headers),
+      };
       return this.#registry.registerStream(credential.projectId, identity, sdkOf(headers), stream, grant, traits);
     });
     this.streams.onOpened((_stream, _request, credential) =>
@@ -356,6 +360,7 @@ function mergeViews(
       problem,
       failures,
       takesTurns,
+      handlesSigterm,
     }) => ({
       projectId,
       app,
@@ -370,6 +375,7 @@ function mergeViews(
       ...(problem !== undefined && { problem }),
       ...(failures && { failures }),
       ...(takesTurns && { takesTurns }),
+      ...(handlesSigterm && { handlesSigterm }),
       unreadKeys: unreadKeysOf({ app, instance }),
     }),
   );

@@ -8,7 +8,7 @@ import type { WatchStream } from '../read/watch/watch-stream';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { Watchers } from '../read/watch/watchers';
 import type { Counters } from './counters.rules';
-import { hasUnusableMetrics, identityKeyOf, identityOf, parseName, sdkOf, takesTurnsOf } from './instance';
+import { handlesSigtermOf, hasUnusableMetrics, identityKeyOf, identityOf, parseName, takesTurnsOf } from './instance';
 import type { InstanceIdentity, ValueFailure } from './instance';
 import { InstancesService } from './instances.service';
 import type { AppliedReport } from './instances.service';
@@ -73,10 +73,6 @@ const sweepIntervalMs = 10_000;
 
 export const follows = (follower: Follower, keys: readonly string[]): boolean =>
   keys.some((key) => follower.keys?.has(key) ?? true);
-
-/** The agent and the JVM handle it. Every release of the agent sends its applied index with the stream. */
-const handlesSigterm = (headers: IncomingHttpHeaders): boolean =>
-  headers['x-config-applied'] !== undefined || sdkOf(headers).includes(' java/');
 
 /** The processes that stream from this node or report to it, and those that did in the last ten minutes. */
 @Injectable()
@@ -158,7 +154,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
       supportsRollouts,
       supportsHealth: supportsRollouts && headers['x-config-health'] === '1',
       takesTurns: takesTurnsOf(headers),
-      handlesSigterm: handlesSigterm(headers),
+      handlesSigterm: handlesSigtermOf(headers),
       openedAt: this.now,
     };
     const process = this.#findOrCreate(projectId, identity);
