@@ -52,13 +52,7 @@ it('stops at the first failure, until the config that caused it changes', async 
   expect(app.grants).toEqual([]);
 
   const fix = await suite.publish('fixed');
+  await app.ask(fix);
   await app.takeGrants(1);
   expect(await readRestarts()).toMatchObject([{ state: 'restarting', changes: [fix], waitingCount: 6 }]);
-});
-
-it('does not hurry the restarts of instances that have yet to receive an undo', async () => {
-  const bad = await suite.publish('bad');
-  await suite.undo(bad);
-  await app.ask(bad);
-  expect(await app.takeGrants(1)).toMatchObject([{ drain: true }]);
 });

@@ -46,6 +46,7 @@ it('calls a change worse if one holder of eight fails to start, and offers the u
 
     // The failure of one start is no outage, so a second attempt also reaches only one instance.
     const attempt = await suite.publish('bad again');
+    await app.ask(attempt);
     expect(await app.takeGrants(1)).toMatchObject([{ drain: true }]);
     expect(await readRestarts()).toMatchObject([{ changes: [attempt], waitingCount: 6 }]);
   } finally {

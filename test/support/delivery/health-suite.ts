@@ -45,6 +45,10 @@ export class HealthSuite {
     return reporter;
   }
 
+  isConnected(reporter: HealthReporter): boolean {
+    return this.#reporters.has(reporter);
+  }
+
   /** Disconnects the instances without a goodbye, and waits until the node has noticed. */
   async crash(reporters: readonly HealthReporter[]): Promise<void> {
     for (const reporter of reporters) {

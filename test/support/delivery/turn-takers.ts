@@ -13,22 +13,27 @@ export class TurnTakers {
   readonly grants: Grant[] = [];
   #asks = new AbortController();
 
-  private constructor(readonly instances: readonly HealthReporter[]) {}
+  private constructor(
+    private readonly suite: HealthSuite,
+    readonly instances: readonly HealthReporter[],
+  ) {}
 
   static async connect(suite: HealthSuite, count: number, apiKey?: string): Promise<TurnTakers> {
     const instances: HealthReporter[] = [];
     for (let number = 1; number <= count; number++)
       instances.push(await suite.connect({ instance: `web-${number}`, takesTurns: true }, apiKey));
-    return new TurnTakers(instances);
+    return new TurnTakers(suite, instances);
   }
 
-  /** Lets all instances report that `menu` is pending, and wait for a turn. */
+  /** Lets all running instances report that `menu` is pending, and wait for a turn with the values at this index. */
   async ask(index: number, fields: object = {}): Promise<void> {
-    for (const instance of this.instances) {
+    this.stopAsking();
+    const running = this.instances.filter((instance) => this.suite.isConnected(instance));
+    for (const instance of running) {
       instance.pendingKeys = ['menu'];
       await instance.post('applied', { index: index - 1, unreadKeys: ['menu'] });
     }
-    for (const instance of this.instances) void this.#askUntilGranted(instance, { index, ...fields });
+    for (const instance of running) void this.#askUntilGranted(instance, { index, ...fields });
   }
 
   /** Ends the waits, as an undo does. */

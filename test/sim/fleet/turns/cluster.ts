@@ -22,6 +22,8 @@ export interface Config {
   readonly isUndo?: boolean;
 }
 
+export type Snapshot = Readonly<Pick<Cluster, 'index' | 'configs' | 'candidate'>>;
+
 interface Waiter {
   readonly client: Client;
   readonly ask: TurnAsk;
@@ -58,6 +60,11 @@ export class Cluster implements CurrentValues {
 
   get turns(): AppTurns {
     return withoutReleased(this.#turns, this);
+  }
+
+  /** The values that a stream delivers now. */
+  get snapshot(): Snapshot {
+    return { index: this.index, configs: new Map(this.configs), candidate: this.candidate };
   }
 
   readonly changeOf: CurrentValues['changeOf'] = (key, candidates) => {
@@ -136,10 +143,10 @@ export class Cluster implements CurrentValues {
     if (!this.#hasLeader || this.#waiters.size === 0) return;
     const instanceCount = countInstances(this.listInstances());
     for (const { client, ask, reply } of this.#waiters) {
-      const { changes, hasForeignChanges } = findChanges(ask.keys, ask.candidates, this);
-      const isRecovery = ask.dropsCandidate || changes.every(({ key }) => this.configs.get(key)?.isUndo);
+      const asked = findChanges(ask.keys, ask, this);
+      const isRecovery = ask.dropsCandidate || asked.changes.every(({ key }) => this.configs.get(key)?.isUndo);
       const { exits, maxUnavailable } = this.scenario;
-      const fields = { changes, hasForeignChanges, exits, maxUnavailable, isRecovery };
+      const fields = { ...asked, exits, maxUnavailable, isRecovery };
       const { status, app } = decide(this.turns, { ...client, ...fields }, instanceCount, this.clock.now());
       this.#turns = app;
       if (status === 'granted') reply({ status, drain: !isRecovery });

@@ -6,7 +6,7 @@ import type { ListedInstance } from '../../../../apps/server/src/delivery/turns/
 import type { Clock } from '../../../../libs/client/src/common/clock';
 import type { Random } from '../../random';
 import { rolloutId } from './cluster';
-import type { Cluster } from './cluster';
+import type { Cluster, Snapshot } from './cluster';
 import type { TurnScenario } from './scenario';
 
 export interface World {
@@ -30,8 +30,10 @@ export class Instance {
   isServing = false;
   readonly #taker: TurnTaker;
   readonly #startedAt: number;
+  readonly #streamDelayMs: number;
   #endedAt: number | undefined;
   #healthySince = 0;
+  #received: Snapshot;
   #running: ReadonlyMap<string, string> = new Map();
   #runsCandidate = false;
   #cancelStart = (): void => undefined;
@@ -46,6 +48,8 @@ export class Instance {
     const { scenario, clock, random, cluster } = world;
     const identity = { instance: name, client, command: 'web' };
     this.#startedAt = clock.now();
+    this.#streamDelayMs = random.between(1, 500);
+    this.#received = cluster.snapshot;
     this.#role = { role: world.roleOf(name), since: this.#startedAt };
     this.#taker = new TurnTaker(
       { maxUnavailable: scenario.maxUnavailable, drainMs, spreadMs: 0 },
@@ -103,8 +107,16 @@ export class Instance {
     };
   }
 
-  /** Call this when its values or its role may have changed. An application asks only once it is ready. */
-  update(): void {
+  /** Call this when its values or its role may have changed. Its stream can be slower than the response to an ask. */
+  deliver(snapshot: Snapshot): void {
+    this.world.clock.after(this.#streamDelayMs, () => {
+      this.#received = snapshot;
+      this.#update();
+    });
+  }
+
+  /** An application asks only once it is ready. */
+  #update(): void {
     if (!this.isRunning) return;
     const role = this.world.roleOf(this.name);
     if (role !== this.#role.role) this.#role = { role, since: this.world.clock.now() };
@@ -112,7 +124,7 @@ export class Instance {
   }
 
   get #latest(): { readonly texts: ReadonlyMap<string, string>; readonly attempt: number | undefined } {
-    const { configs, candidate } = this.world.cluster;
+    const { configs, candidate } = this.#received;
     const texts = new Map(Array.from(configs, ([key, { text }]) => [key, text]));
     if (!candidate || this.#role.role !== 'holder') return { texts, attempt: undefined };
     return { texts: texts.set('env', candidate.text), attempt: candidate.index };
@@ -122,7 +134,7 @@ export class Instance {
     const { texts, attempt } = this.#latest;
     const keys = [...texts].flatMap(([key, text]) => (this.#running.get(key) === text ? [] : key));
     return {
-      index: this.world.cluster.index,
+      index: this.#received.index,
       candidates: attempt === undefined ? [] : [{ key: 'env', rollout: rolloutId, attempt }],
       keys,
       dropsCandidate: this.#runsCandidate && attempt === undefined && keys.includes('env'),
@@ -151,7 +163,7 @@ export class Instance {
       this.isServing = true;
       this.#healthySince = clock.now();
       this.#taker.onProbe('good');
-      this.update();
+      this.#update();
     });
   }
 

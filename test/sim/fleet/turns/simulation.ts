@@ -147,7 +147,8 @@ class App implements World {
   }
 
   #deliver(): void {
-    for (const instance of this.#running) instance.update();
+    const { snapshot } = this.cluster;
+    for (const instance of this.#running) instance.deliver(snapshot);
   }
 
   #startProcess(name: string | undefined, startMs?: number): void {
@@ -171,8 +172,9 @@ function publishAndUndo(app: App): void {
   app.publish('env', breaksStart);
   app.clock.advance(5 * minute);
   app.publish('other', 'unrelated');
-  app.clock.advance(5 * minute);
+  app.clock.advance(4 * minute);
   app.publish('other', 'first');
+  app.clock.advance(minute);
   app.publish('env', 'first', true);
 }
 

@@ -13,11 +13,10 @@ import { currentValuesOf, loadTurns } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { turnsRecorded } from '../log/turns.events';
 import { findChanges } from '../rule/grant.rules';
-import type { Ask } from '../rule/grant.rules';
+import type { Ask, AskedChanges } from '../rule/grant.rules';
 import { countInstances } from '../rule/progress.rules';
 import { recordGoodbye, recordResult } from '../rule/result.rules';
 import type { Result } from '../rule/result.rules';
-import { includesChange } from '../rule/turn.rules';
 import type { Change } from '../rule/turn.rules';
 import { Recoveries } from './recoveries';
 import { TurnQueue } from './turn-queue';
@@ -103,23 +102,22 @@ export class TurnsService implements OnModuleInit {
   async #prepareAsk(dto: TurnAskDto, { projectId, permitted }: ApiKeyGrant): Promise<() => Ask> {
     const { app, instance, client = '', command, maxUnavailable, exits = false, dropsCandidate = false } = dto;
     const keys = dto.keys.filter((key) => permitted?.has(key) ?? true);
-    const findCurrentChanges = (): Pick<Ask, 'changes' | 'hasForeignChanges'> => {
-      const found = findChanges(keys, dto.candidates ?? [], currentValuesOf(this.consensus.state, projectId));
+    const values = { index: dto.index, candidates: dto.candidates ?? [] };
+    const findCurrentChanges = (): AskedChanges => {
+      const found = findChanges(keys, values, currentValuesOf(this.consensus.state, projectId));
       return keys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
     };
     const undos = await this.recoveries.findUndos(projectId, findCurrentChanges().changes);
-    // An instance whose stream lags behind would restart with the values that the fix replaces.
-    const values = { index: dto.index, candidates: dto.candidates ?? [] };
     const recovers = (change: Change): boolean =>
-      includesChange(values, change) &&
-      (undos.has(change.index) || this.recoveries.mayEndOutage({ projectId, app }, change));
+      undos.has(change.index) || this.recoveries.mayEndOutage({ projectId, app }, change);
     return () => {
-      const { changes, hasForeignChanges } = findCurrentChanges();
+      const asked = findCurrentChanges();
+      const { changes, hasForeignChanges } = asked;
       const isFix = !hasForeignChanges && changes.length > 0 && changes.every(recovers);
       // A corrected rollout can start before the holders of the halted one have restarted.
       const followsHalt = dropsCandidate && changes.every(({ rollout }) => rollout === undefined);
       const isRecovery = followsHalt || isFix;
-      return { instance, client, command, changes, hasForeignChanges, exits, maxUnavailable, isRecovery };
+      return { instance, client, command, ...asked, exits, maxUnavailable, isRecovery };
     };
   }
 

@@ -2,6 +2,7 @@
 import {
   hasReportedFailure,
   haveSameChanges,
+  includesChange,
   isSameChange,
   isSameClient,
   replaceTurn,
@@ -9,10 +10,15 @@ import {
 } from './turn.rules';
 import type { AppTurns, Change, Client, CurrentValues, Turn, Values } from './turn.rules';
 
-export interface Ask extends Client {
+export interface AskedChanges {
   readonly changes: readonly Change[];
+  /** Set if the instance has yet to receive the latest value of one of these configs, such as an undo. */
+  readonly isOutdated: boolean;
   /** Set if it also restarts for configs of another project, whose values cannot be proven here. */
   readonly hasForeignChanges: boolean;
+}
+
+export interface Ask extends Client, AskedChanges {
   readonly exits: boolean;
   /** A count such as `2`, or a percentage such as `25%`. */
   readonly maxUnavailable: string;
@@ -29,15 +35,12 @@ export interface Decision {
 /** A start with the newest changes has the older ones too, so this limit loses little. */
 const maxChanges = 20;
 
-export function findChanges(
-  keys: readonly string[],
-  candidates: Values['candidates'],
-  current: CurrentValues,
-): Pick<Ask, 'changes' | 'hasForeignChanges'> {
+export function findChanges(keys: readonly string[], values: Values, current: CurrentValues): AskedChanges {
   const distinctKeys = [...new Set(keys)];
-  const changes = distinctKeys.flatMap((key) => current.changeOf(key, candidates) ?? []);
+  const changes = distinctKeys.flatMap((key) => current.changeOf(key, values.candidates) ?? []);
   return {
     changes: changes.sort((a, b) => b.index - a.index).slice(0, maxChanges),
+    isOutdated: !changes.every((change) => includesChange(values, change)),
     hasForeignChanges: changes.length < distinctKeys.length,
   };
 }
@@ -72,6 +75,8 @@ const hasReturnedFor = (turn: Turn, ask: Ask): boolean =>
 
 /** `instanceCount` is the number of the app's instances that take turns. */
 export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: number): Decision {
+  // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
+  if (ask.isOutdated) return { status: 'waiting', app: current };
   const own = current.turns.find((turn) => isSameClient(turn, ask) || hasReturnedFor(turn, ask));
   const isRepeated = own !== undefined && haveSameChanges(own.changes, ask.changes);
   const isRetry = isRepeated && !isSameClient(own, ask);

@@ -10,6 +10,7 @@ import type { AppTurns, CurrentValues, HeldCandidate } from './turn.rules';
 
 interface AskOptions extends Partial<Ask> {
   readonly keys?: readonly string[];
+  readonly index?: number;
   readonly candidates?: readonly HeldCandidate[];
 }
 
@@ -52,9 +53,12 @@ class App implements CurrentValues {
     return [{ key: 'env', rollout: 'r', attempt: this.index }];
   }
 
-  ask(instance: string, { keys = ['env'], candidates = [], ...fields }: AskOptions = {}): Decision['status'] {
+  ask(
+    instance: string,
+    { keys = ['env'], index = this.index, candidates = [], ...fields }: AskOptions = {},
+  ): Decision['status'] {
     const defaults = { instance, client: instance, command: 'web', exits: false, isRecovery: false };
-    const ask = { ...defaults, maxUnavailable: '25%', ...findChanges(keys, candidates, this), ...fields };
+    const ask = { ...defaults, maxUnavailable: '25%', ...findChanges(keys, { index, candidates }, this), ...fields };
     const { status, app } = decide(this.state, ask, 8, ++this.now);
     this.#state = app;
     return status;
@@ -130,6 +134,15 @@ describe('granting turns', () => {
     app.publish('env');
     expect(app.askAll('bc')).toEqual(['c']);
     expect(app.holders).toEqual(['c']);
+  });
+
+  it('gives no turn to an instance that has yet to learn of a change or a halt', () => {
+    const app = new App();
+    const candidates = app.startRollout();
+    app.attempts.clear();
+    expect(app.ask('a', { candidates })).toBe('waiting');
+    app.publish('env');
+    expect(app.ask('a', { index: app.index - 1, isRecovery: true })).toBe('waiting');
   });
 
   it('restarts one at a time for the configs of another project', () => {
