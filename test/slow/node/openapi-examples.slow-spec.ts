@@ -169,6 +169,8 @@ const preparations: Readonly<Record<string, readonly Step[]>> = {
   finishRollout: [() => scene.run('setSafeguards', { stages: longStages }), startRollout],
   reportApplied: [connectInstance],
   reportCounters: [connectInstance],
+  askForTurn: [connectInstance],
+  reportRestart: [connectInstance],
   reportHealth: [startRollout],
   updateWebhook: [async () => (scene.path['webhookId'] = (await scene.run('createWebhook')).id)],
 

@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { Fallback } from '../../../../libs/client/src/connect';
-import { parseProject, parseUnavailable } from '../../../../libs/client/src/values/received-config';
+import { type Fallback, parseProject, parseUnavailable } from '../../../../libs/client/src/connect';
 import { decodeFile } from '../files/file-text';
 import { systemErrorReason } from '../files/system-error';
 import type { AgentLog } from './agent-log';
