@@ -2,13 +2,14 @@ import { abortCommand } from '../terminal/command-error';
 import type { Api } from './api';
 import { type Project, labelOf, listVisibleProjects } from './find-project';
 
-/** `*` stands for any characters except a slash, so only a pattern with a slash matches environments. */
-export function matchesPattern(pattern: string, label: string): boolean {
-  const [patternParts, labelParts] = [pattern.split('/'), label.split('/')];
-  return (
-    patternParts.length === labelParts.length &&
-    patternParts.every((part, position) => matchesPart(part, labelParts[position] ?? ''))
-  );
+/**
+ * `*` stands for any characters. Only a pattern with a slash matches environments: its last part matches their name,
+ * and the rest their project's name, which may contain slashes too.
+ */
+export function matchesPattern(pattern: string, { name, parentName }: Pick<Project, 'name' | 'parentName'>): boolean {
+  if (!parentName) return matchesPart(pattern, name);
+  const slash = pattern.lastIndexOf('/');
+  return slash >= 0 && matchesPart(pattern.slice(0, slash), parentName) && matchesPart(pattern.slice(slash + 1), name);
 }
 
 function matchesPart(pattern: string, text: string): boolean {
@@ -36,7 +37,7 @@ export async function findByPattern(api: Api, text: string | undefined): Promise
   if (!text?.includes('*')) return undefined;
   const projects = await listVisibleProjects(api);
   if (projects.some((project) => labelOf(project) === text)) return undefined;
-  const matches = projects.filter((project) => matchesPattern(text, labelOf(project)));
+  const matches = projects.filter((project) => matchesPattern(text, project));
   if (matches.length === 0)
     abortCommand('failed', `No project in which you have a role matches "${text}". To see them, run: cg project list`);
   return sortByLabel(matches);
