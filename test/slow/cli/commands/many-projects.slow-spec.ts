@@ -65,7 +65,9 @@ it('names the projects that are left', async () => {
   expect(await shell.with({ CG_TOKEN: admin.accessToken }, '', 'protect', pattern, '--yes')).toMatchObject({
     code: 1,
     out: 'Changed 1 project.\n',
-    err: like(/admin role.*\n {2}in .*-consumer\nIncomplete: 1 project did not change/),
+    err: like(
+      /only the projects in which you have a role[^]*admin role.*\n {2}in .*-consumer\nIncomplete: 1 project did not change/,
+    ),
   });
 });
 

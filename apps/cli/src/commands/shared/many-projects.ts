@@ -3,6 +3,7 @@ import { formatCount } from '@config-guardian/values';
 import { Option } from 'commander';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
+import type { ApiSchemas } from '../../api/api-schemas';
 import { type Project, findProject, labelOf, listVisibleProjects } from '../../api/find-project';
 import { findByPattern, sortByLabel } from '../../api/project-pattern';
 import { abortCommand } from '../../terminal/command-error';
@@ -64,7 +65,7 @@ export async function listSettings<Settings extends object>(
 
 /** Previews the differences, asks once, and changes the projects. Fails with exit code 1 if any is left. */
 export async function changeSettings<Settings extends object>(
-  { out }: Context,
+  { api, out }: Context,
   projects: readonly Project[],
   change: SettingsChange<Settings>,
   { yes }: { readonly yes?: true | undefined },
@@ -75,7 +76,9 @@ export async function changeSettings<Settings extends object>(
     if (difference !== '') differences.set(project, difference);
   }
   const unchangedCount = projects.length - differences.size;
+  const { isAdmin } = await api.get<ApiSchemas['MeDto']>('/v1/auth/me');
   const preview = [
+    ...(isAdmin ? [] : ['The pattern covers only the projects in which you have a role. Others may match it too.']),
     ...describeGroups(differences),
     ...(unchangedCount > 0 ? [`Already as requested: ${formatCount(unchangedCount, 'project')}.`] : []),
   ];
