@@ -99,7 +99,7 @@ async function findReviewFaults({ machine: { state }, applied, log }: ProposingN
   const projectIds = liveProjectIds(rows);
   const keys = projectIds.flatMap((projectId) => validApiKeysOf(state, projectId));
   const nowMs = log.at(-1)?.at ?? 0;
-  const review = new AccessReview(state, new Map(keys.map((key) => [key, null])), nowMs);
+  const review = new AccessReview(state, new Map(keys.map((key) => [key, null])), nowMs, null);
   const faults: string[] = [];
   for (const projectId of projectIds) faults.push(...checkReview(rows, await review.of(projectId), nowMs));
   return faults;

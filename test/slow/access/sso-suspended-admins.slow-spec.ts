@@ -56,3 +56,9 @@ describe('a system administrator who was removed at the identity provider', () =
     },
   );
 });
+
+it('lists the admin group in the access review, because its members need not have signed in', async () => {
+  const { id } = await sso.world.aProject();
+  const { body } = await sso.world.asAdmin('get', `/v1/access-review?project=${id}`).expect(200);
+  expect(body.items[0].access).toContainEqual({ kind: 'group', name: 'operators', role: 'admin', via: 'system-admin' });
+});

@@ -22,7 +22,7 @@ export class AccessReviewService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
-    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'oidcAdminGroup'>,
   ) {}
 
   async list(query: AccessReviewQuery, { deadline }: RequestContext): Promise<Page<ProjectAccessDto>> {
@@ -36,7 +36,7 @@ export class AccessReviewService {
     const keys = [...new Set([...pageIds, ...linkedIds])].flatMap((id) => validApiKeysOf(state, id));
     const creators = await this.history.at(appliedIndex, deadline, (transaction) => findKeyCreators(transaction, keys));
 
-    const review = new AccessReview(state, creators, now);
+    const review = new AccessReview(state, creators, now, this.settings.oidcAdminGroup);
     const reviewed: ProjectAccessDto[] = [];
     let entryCount = 0;
     let lastId = after;

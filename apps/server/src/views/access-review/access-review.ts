@@ -20,6 +20,8 @@ export class AccessReview {
     private readonly state: StateView,
     private readonly keyCreators: ReadonlyMap<ValidApiKey, string | null>,
     private readonly nowMs: number,
+    /** The SSO group whose members become system administrators when they sign in. */
+    private readonly adminGroup: string | null,
   ) {
     this.#administratorIds = listAdministratorIds(state);
     this.#keysByProject = groupBy([...keyCreators.keys()], ({ projectId }) => projectId);
@@ -44,10 +46,16 @@ export class AccessReview {
     const keys = this.#keysByProject.get(projectId) ?? [];
     const access = [
       ...listDirectAccess(this.state, projectId, this.#administratorIds, this.nowMs),
+      ...this.#adminGroupAccess(),
       ...keys.map((key) => this.#toAccess(key)),
     ];
     this.#directAccess.set(projectId, access);
     return access;
+  }
+
+  #adminGroupAccess(): readonly AccessDto[] {
+    if (this.adminGroup === null) return [];
+    return [{ kind: 'group', name: this.adminGroup, role: 'admin', via: 'system-admin' }];
   }
 
   #toAccess(key: ValidApiKey): AccessDto {
