@@ -1,4 +1,5 @@
 import type { AppRestartsDto } from '../../apps/server/src/delivery/instances/app-restarts.dto';
+import { maxWaitMs } from '../../apps/server/src/delivery/turns/api/turns.service';
 import { HealthSuite } from '../support/delivery/health-suite';
 import { TurnTakers } from '../support/delivery/turn-takers';
 
@@ -55,4 +56,11 @@ it('stops at the first failure, until the config that caused it changes', async 
   await app.ask(fix);
   await app.takeGrants(1);
   expect(await readRestarts()).toMatchObject([{ state: 'restarting', changes: [fix], waitingCount: 6 }]);
+});
+
+it('does not hold the ask of an instance whose values have been replaced', async () => {
+  const bad = await suite.publish('bad');
+  await suite.undo(bad);
+  const response = await app.instances[0]?.askForTurn({ index: bad }, AbortSignal.timeout(maxWaitMs));
+  expect(response).toEqual({ status: 'waiting' });
 });

@@ -11,7 +11,7 @@ import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 /** An instance that waits for a turn on this node. */
 export interface Waiter {
   readonly instance: string;
-  /** Equal for waiters that get the same decision, unless one of them holds a turn or is outdated. */
+  /** Equal for waiters that get the same decision, unless one of them holds a turn. */
   readonly kind: string;
   /** Returns its ask, given the current values. */
   toAsk(): Ask;
@@ -134,7 +134,7 @@ export class TurnQueue {
       const { status, app: decided } = decide(next, ask, instanceCount, now);
       next = decided;
       decisions.push({ waiter, status, ask });
-      if (!isHolder && status !== 'granted' && !ask.isOutdated) refusals.set(waiter.kind, { status, ask });
+      if (!isHolder && status !== 'granted') refusals.set(waiter.kind, { status, ask });
     }
     return { next, decisions };
   }

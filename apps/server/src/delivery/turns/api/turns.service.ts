@@ -52,19 +52,21 @@ export class TurnsService implements OnModuleInit {
     });
   }
 
-  /** Resolves when the instance has a turn, after `maxWaitMs`, or when it has disconnected. */
+  /** Resolves when the instance has a turn, its values are outdated or it has disconnected, or after `maxWaitMs`. */
   async ask(dto: TurnAskDto, grant: ApiKeyGrant, disconnected: AbortSignal): Promise<TurnDto> {
     this.#requireSupport();
     const name = { projectId: grant.projectId, app: dto.app };
     const toAsk = await this.#prepareAsk(dto, grant);
     if (disconnected.aborted) return { status: 'waiting' };
-    const { instance, keys, candidates, maxUnavailable, dropsCandidate } = dto;
-    const kind = JSON.stringify([keys, candidates, maxUnavailable, dropsCandidate, grant.name]);
+    const { instance, keys, index, candidates, maxUnavailable, dropsCandidate } = dto;
+    const kind = JSON.stringify([keys, index, candidates, maxUnavailable, dropsCandidate, grant.name]);
     const cleanups: (() => void)[] = [];
     return new Promise<TurnDto>((resolve, fail) => {
       let response: TurnDto = { status: 'waiting' };
-      const onDecision: Waiter['onDecision'] = (status, { isRecovery }) => {
+      const onDecision: Waiter['onDecision'] = (status, { isRecovery, isOutdated }) => {
         if (status === 'granted') resolve({ status, drain: !isRecovery });
+        // A client that blocks on its ask, as the Spring starter does, can send its new values only after a response.
+        else if (isOutdated) resolve({ status });
         else response = { status };
       };
       // A change releases a stopped turn without a command, and the heartbeat retries a step that has failed.
