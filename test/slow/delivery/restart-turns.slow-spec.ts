@@ -2,6 +2,7 @@ import { TurnConductor } from '../../../apps/server/src/delivery/turns/api/turn-
 import { CommandLine, like, waitForExit } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { HealthSuite } from '../../support/delivery/health-suite';
+import { longStages, Rollouts } from '../../support/delivery/rollouts';
 import { TurnTakers } from '../../support/delivery/turn-takers';
 import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 
@@ -94,6 +95,34 @@ it('restarts half of a failing app at a time for a new change, but not for the c
 
   await app.ask(await suite.publish('fixed'));
   expect(await app.takeGrants(4)).toMatchObject(Array.from({ length: 4 }, () => ({ drain: false })));
+});
+
+it.each([
+  ['the previous version', 2, false],
+  ['an older version', 1, true],
+])('after a rollback to %s (%i), a restart drains: %s', async (_name, version, drain) => {
+  const { world, fixture } = suite;
+  await suite.publish('second');
+  await suite.publish('third');
+  const rollback = world
+    .asAdmin('post', fixture.path('configs/menu/rollback'))
+    .send({ targetVersion: version, expectedVersion: 3 });
+  await app.ask(Number((await rollback.expect(200)).headers['x-config-index']));
+  expect((await app.takeGrants(1))[0].drain).toBe(drain);
+});
+
+it('hurries the return from a halted candidate, but not together with a change that no instance has tried', async () => {
+  const { world, fixture } = suite;
+  const rollouts = new Rollouts(world, fixture.project);
+  const items = [{ projectId: fixture.project.id, key: 'menu', operation: 'update', content: 2, expectedVersion: 1 }];
+  const request = await world.asAdmin('post', '/v1/requests').send({ title: 'Try', items, stages: longStages });
+  expect(await rollouts.start(request.body.id)).toMatchObject({ status: 201 });
+  await rollouts.control(request.body.id, 'halt').expect(200);
+  const { modIndex: index } = await fixture.create('untried');
+  const [first, second] = app.instances;
+  const drop = { index, dropsCandidate: true };
+  expect(await first!.askForTurn({ ...drop, keys: ['menu', 'untried'] })).toMatchObject({ drain: true });
+  expect(await second!.askForTurn(drop)).toMatchObject({ drain: false });
 });
 
 describe('cg wait', () => {

@@ -3,7 +3,8 @@ import { Deadline } from '../../../common/deadline';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { configs } from '../../../content/configs/tables/configs.table';
-import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
+import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
+import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import type { AppName } from '../log/stored-turns.rules';
 import type { Change } from '../rule/turn.rules';
 
@@ -12,12 +13,17 @@ type FindOutageOnset = (name: AppName) => number | undefined;
 const historyTimeoutMs = 2_000;
 const maxCachedIndexes = 1_000;
 
-/** The log index is the same in the owner of a shared config and in its consumers. */
+/**
+ * The log index is the same in the owner of a shared config and in its consumers. A rollback is an undo only if it
+ * returns to the previous version, because an older one may no longer start.
+ */
 const undoSql = `SELECT
   EXISTS (SELECT FROM changesets WHERE index = $1 AND (reverts IS NOT NULL OR undoes_index IS NOT NULL))
-  OR EXISTS (SELECT FROM config_revisions WHERE project_id = $2 AND mod_index = $1 AND operation = 'rollback')
+  OR EXISTS (SELECT FROM audit_records WHERE index = $1 AND split_part(command, '@', 1) = 'secret.undo')
   OR EXISTS (
-    SELECT FROM audit_records WHERE index = $1 AND split_part(command, '@', 1) IN ('config.rollback', 'secret.undo')
+    SELECT FROM config_revisions AS own JOIN config_revisions AS source
+      ON source.project_id = coalesce(own.source_project_id, own.project_id) AND source.mod_index = own.mod_index
+    WHERE own.project_id = $2 AND own.mod_index = $1 AND source.target_version = source.version - 2
   ) AS "isUndo"`;
 
 /** Recognizes the changes that are meant to end a failure, and so must not take as long as ordinary restarts. */
@@ -36,11 +42,19 @@ export class Recoveries {
     this.#findOutageOnset = findOutageOnset;
   }
 
-  /** Returns the log indexes of the changes that are undos or rollbacks. */
+  /** Returns the log indexes of the changes that are undos. */
   async findUndos(projectId: string, changes: readonly Change[]): Promise<ReadonlySet<number>> {
     const indexes = new Set(changes.filter(({ rollout }) => rollout === undefined).map(({ index }) => index));
     for (const index of indexes) if (!(await this.#isUndo(projectId, index))) indexes.delete(index);
     return indexes;
+  }
+
+  /** Returns whether this is the published value that a rollout's candidate has replaced for a while. */
+  precedesCandidate(projectId: string, { key, index, rollout }: Change): boolean {
+    const { state } = this.consensus;
+    const ownerId = state.of(configs).get(projectId, key)?.sourceProjectId ?? projectId;
+    const rows = [...state.of(rollouts).list('byProject', [ownerId])];
+    return rollout === undefined && rows.some((row) => row.attempt > index && keysOf(row).includes(key));
   }
 
   /** A change from before the outage may be its cause, and must not spread faster because of it. */

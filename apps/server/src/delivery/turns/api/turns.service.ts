@@ -111,14 +111,13 @@ export class TurnsService implements OnModuleInit {
     };
     const undos = await this.recoveries.findUndos(projectId, findCurrentChanges().changes);
     const recovers = (change: Change): boolean =>
-      undos.has(change.index) || this.recoveries.mayEndOutage({ projectId, app }, change);
+      undos.has(change.index) ||
+      (dropsCandidate && this.recoveries.precedesCandidate(projectId, change)) ||
+      this.recoveries.mayEndOutage({ projectId, app }, change);
     return () => {
       const asked = findCurrentChanges();
       const { changes, hasForeignChanges } = asked;
-      const isFix = !hasForeignChanges && changes.length > 0 && changes.every(recovers);
-      // A corrected rollout can start before the holders of the halted one have restarted.
-      const followsHalt = dropsCandidate && changes.every(({ rollout }) => rollout === undefined);
-      const isRecovery = followsHalt || isFix;
+      const isRecovery = !hasForeignChanges && changes.length > 0 && changes.every(recovers);
       return { instance, client, command, ...asked, exits, maxUnavailable, isRecovery };
     };
   }
@@ -159,8 +158,9 @@ export class TurnsService implements OnModuleInit {
 }
 
 function toResult(dto: TurnResultDto, now: number): Result {
-  const { instance, client = '', command, index, candidates = [], result, failure, serviceUptimeMs = 0 } = dto;
-  const start = { instance, client, command, values: { index, candidates }, startedAt: now - serviceUptimeMs };
+  const { instance, client = '', command, index, result, failure } = dto;
+  const values = { index, candidates: dto.candidates ?? [] };
+  const start = { instance, client, command, values, startedAt: now - (dto.serviceUptimeMs ?? 0) };
   if (result !== 'failed') return { ...start, result };
   return { ...start, result, failure: { kind: failure?.kind ?? 'start', exitCode: failure?.exitCode } };
 }
