@@ -85,10 +85,16 @@ module.exports = {
     },
     {
       name: 'values-import-nothing',
-      comment: 'The server, the CLI and the browser share this code.',
+      comment: 'The server, the CLI and the browser share this code. The format of flags is in the self-contained SDK.',
       severity: 'error',
       from: { path: '^libs/values/src/', pathNot: ['\\.spec\\.ts$', '^libs/values/src/(yaml|formats)/'] },
-      to: { pathNot: '^libs/values/src/(?!yaml/|formats/(?!file-))' },
+      to: { pathNot: ['^libs/values/src/(?!yaml/|formats/(?!file-))', '^libs/client/src/common/flag\\.ts$'] },
+    },
+    {
+      name: 'flag-rule-runs-in-browsers',
+      severity: 'error',
+      from: { path: '^libs/client/src/common/(flag|flag-rule|sha256-prefix)\\.ts$' },
+      to: { pathNot: '^libs/client/src/common/(flag|sha256-prefix)\\.ts$' },
     },
     {
       name: 'values-in-formats-import-one-library',
@@ -130,13 +136,13 @@ module.exports = {
     },
     {
       name: 'libs-are-entered-by-their-index',
-      comment: 'The CLI shares the HTTP and stream code of the SDK, which the SDK does not export.',
+      comment: 'The CLI and the console share some code of the SDK, which the SDK does not export.',
       severity: 'error',
       from: { path: '^apps/', pathNot: '\\.spec\\.ts$' },
       to: {
         path: '^libs/[^/]+/src/',
         pathNot:
-          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(connect|http/event-parser|http/outgoing-request|options/instance-name|options/overrides|options/proxies|signals/signal-source))\\.ts$',
+          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(connect|common/flag-rule|http/event-parser|http/outgoing-request|options/instance-name|options/overrides|options/proxies|signals/signal-source))\\.ts$',
       },
     },
     {
@@ -148,7 +154,7 @@ module.exports = {
     {
       name: 'no-test-code-in-the-product',
       severity: 'error',
-      from: { path: '^(apps|libs)/', pathNot: '(\\.spec\\.ts$|^libs/[^/]+/test/)' },
+      from: { path: '^(apps|libs)/', pathNot: '(\\.spec\\.tsx?$|^libs/[^/]+/test/)' },
       to: { path: ['^test/', '\\.spec\\.ts$', '^libs/[^/]+/test/'] },
     },
     {

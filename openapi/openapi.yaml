@@ -10964,7 +10964,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `boolean-becomes-flag`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
@@ -20492,6 +20492,19 @@ components:
         - version
         - schemaName
         - marks
+    FlagSummaryDto:
+      type: object
+      properties:
+        enabled:
+          type: boolean
+          example: true
+        audience:
+          type: string
+          example: acme and 10% of users
+          description: Who gets the feature while the flag is enabled.
+      required:
+        - enabled
+        - audience
     DifferingLineDto:
       type: object
       properties:
@@ -20533,6 +20546,10 @@ components:
           type: boolean
           example: false
           description: True if `preview` is only the start of the value.
+        flag:
+          description: Set for a well-formed `$flag` object.
+          allOf:
+            - $ref: "#/components/schemas/FlagSummaryDto"
         difference:
           description: For a long or multi-line text, the first line that differs from the most similar other column.
           allOf:

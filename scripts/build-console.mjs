@@ -40,7 +40,7 @@ export async function buildConsole() {
 function hashOfSources() {
   const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const hash = createHash('sha256').update(JSON.stringify(devDependencies));
-  const files = [sourceDirectory, join(root, 'libs/values/src')]
+  const files = [sourceDirectory, join(root, 'libs/values/src'), join(root, 'libs/client/src/common')]
     .flatMap((folder) => readdirSync(folder, { recursive: true, withFileTypes: true }))
     .filter((entry) => entry.isFile() && !entry.name.endsWith('.spec.ts') && entry.name !== 'api-types.ts')
     .map((entry) => join(entry.parentPath ?? entry.path, entry.name))

@@ -60,6 +60,7 @@ type Client struct {
 	updateMu     sync.Mutex // Serializes updates. Readers never take it.
 	listeners    queue
 	usages       usages
+	flags        flagCache
 	warned       sync.Map
 	checkedTexts sync.Map // The last text of each typedKey whose fields were checked.
 

@@ -29,6 +29,7 @@ func TestMain(m *testing.M) {
 type command struct {
 	ID                           int
 	Command, Key, AlsoRead, Name string
+	User                         string
 	Ms                           millis
 	OK                           bool
 	Count                        int
@@ -185,6 +186,8 @@ func (d *driver) execute(cmd command) (any, error) {
 		c.updateMu.Unlock()
 		<-done
 		return d.calls.all(), nil
+	case "flag":
+		return c.IsEnabled(cmd.Key, cmd.User), nil
 	case "warnings":
 		return d.warnings.all(), nil
 	case "record":

@@ -22,6 +22,7 @@ export type Command =
   | { readonly command: 'close' | 'status' | 'calls' | 'warnings' }
   | { readonly command: 'advance'; readonly ms: number }
   | { readonly command: 'get' | 'bind' | 'bound'; readonly key: string }
+  | { readonly command: 'flag'; readonly key: string; readonly user?: string }
   | { readonly command: 'listen'; readonly key: string; readonly alsoRead?: string }
   | { readonly command: 'record'; readonly name: string; readonly ok: boolean; readonly count: number };
 

@@ -92,6 +92,7 @@ export const sdk = {
   close: (stepMs = smallStepMs): Promise<void> => advanceUntilSettled(driver.send({ command: 'close' }), stepMs),
   text: (key: string): Promise<string> => driver.send({ command: 'get', key }),
   get: async (key: string): Promise<unknown> => parse(await sdk.text(key)),
+  isEnabled: (key: string, user?: string): Promise<boolean> => driver.send({ command: 'flag', key, user }),
   status: (): Promise<Status> => driver.send({ command: 'status' }),
   bind: (key: string): Promise<void> => driver.send({ command: 'bind', key }),
   bound: async (key: string): Promise<unknown> => parse(await driver.send<string>({ command: 'bound', key })),

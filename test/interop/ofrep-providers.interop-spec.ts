@@ -1,3 +1,4 @@
+import { flagConfigs, flagVectors } from '../conformance/flag-vectors';
 import { itUnless } from '../support/runner/skip-reasons';
 import { firstReport, goClient, javaOfrepClient, pythonClient, untilReported } from './clients/clients';
 import { ServedProject } from './tools/served-project';
@@ -18,6 +19,13 @@ describe("OpenFeature's OFREP providers", () => {
   const project = new ServedProject();
   beforeAll(() => project.start());
   afterAll(() => project.close());
+
+  itUnless(pythonClient.skipReason, 'Python agrees with the shared flag vectors', async () => {
+    await project.set(flagConfigs);
+    const { url } = await project.startAgent('--instance', 'vectors');
+    const program = await pythonClient.start('vectors', url, JSON.stringify(flagVectors));
+    expect(await firstReport(program)).toEqual({ answers: flagVectors.map(({ isOn }) => isOn) });
+  });
 
   for (const [language, client] of Object.entries({ Python: pythonClient, Java: javaOfrepClient, Go: goClient })) {
     itUnless(client.skipReason, `${language} evaluates flags of each type, and sees a change`, async () => {

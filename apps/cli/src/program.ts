@@ -19,6 +19,7 @@ import { setCommand } from './commands/configs/set-config.command';
 import { unsetCommand } from './commands/configs/unset-value.command';
 import { historyCommand } from './commands/configs/show-history.command';
 import { watchCommand } from './commands/configs/watch-configs.command';
+import { flagCommand } from './commands/flags/flags.command';
 import { applyCommand } from './commands/gitops/apply-directory.command';
 import { diffCommand } from './commands/gitops/diff-directory.command';
 import { pullCommand } from './commands/gitops/pull-directory.command';
@@ -66,6 +67,7 @@ const commandsByHeading: Readonly<Record<string, Readonly<Record<string, () => C
     activity: () => activityCommand(),
     compare: () => compareCommand(),
     watch: () => watchCommand(),
+    flag: () => flagCommand(),
   },
   'Changing configs:': {
     set: () => setCommand(),

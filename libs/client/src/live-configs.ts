@@ -85,6 +85,14 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
     return config.value as Frozen<Configs[K]>;
   }
 
+  /**
+   * Whether a flag, such as `flags/new-checkout`, is on for a user or customer. Without an ID, only a flag at 100% is
+   * on. A missing or malformed flag is off, and is logged once. It counts as a read of the config.
+   */
+  isEnabled(path: string, id?: string | number | null): boolean {
+    return this.#values.flags.isEnabled(path, String(id ?? ''));
+  }
+
   /** Whether `get` has a value for the key. */
   has(key: Key<Configs>): boolean {
     return this.#values.has(key);

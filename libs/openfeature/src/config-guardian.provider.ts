@@ -12,6 +12,7 @@ import {
   ProviderEvents,
   ProviderFatalError,
   ProviderNotReadyError,
+  type EvaluationContext,
   type JsonValue,
   type Provider,
   type ProviderMetadata,
@@ -40,8 +41,8 @@ const staleCheckIntervalMs = 1_000;
 const retryDelayMs = 1_000;
 
 /**
- * Exposes configs, and paths inside them, as feature flags. Values are the same for every user, so the evaluation
- * context is ignored.
+ * Exposes configs, and paths inside them, as feature flags. A `$flag` object is evaluated for the context's
+ * `targetingKey`. All other values are the same for every user.
  */
 export class ConfigGuardianProvider implements Provider {
   readonly metadata: ProviderMetadata = { name: 'config-guardian' };
@@ -86,8 +87,12 @@ export class ConfigGuardianProvider implements Provider {
     return this.#configs?.reject(key, reason) ?? false;
   }
 
-  async resolveBooleanEvaluation(flag: string): Promise<ResolutionDetails<boolean>> {
-    return this.#resolve(flag, 'boolean');
+  async resolveBooleanEvaluation(
+    flag: string,
+    _defaultValue?: boolean,
+    context?: EvaluationContext,
+  ): Promise<ResolutionDetails<boolean>> {
+    return this.#resolve(flag, 'boolean', context?.targetingKey);
   }
 
   async resolveStringEvaluation(flag: string): Promise<ResolutionDetails<string>> {
@@ -102,10 +107,10 @@ export class ConfigGuardianProvider implements Provider {
     return this.#resolve(flag, 'object');
   }
 
-  #resolve<Value>(flag: string, type: FlagType): ResolutionDetails<Value> {
+  #resolve<Value>(flag: string, type: FlagType, targetingKey?: string): ResolutionDetails<Value> {
     if (!this.#configs)
       throw new ProviderNotReadyError('The configs have not been loaded yet, or the provider is closed.');
-    return evaluate(this.#configs, flag, type, this.#resolvedTypes);
+    return evaluate(this.#configs, flag, type, this.#resolvedTypes, targetingKey);
   }
 
   async #connect(options: ConnectOptions, signal: AbortSignal): Promise<void> {

@@ -1,7 +1,7 @@
 import type { LiveConfigs } from '@config-guardian/client';
 import { FlagNotFoundError, ParseError, StandardResolutionReasons, TypeMismatchError } from '@openfeature/server-sdk';
 import type { ResolutionDetails } from '@openfeature/server-sdk';
-import { parseFlag, valueAt } from './flag-path';
+import { isContainer, parseFlag, valueAt } from './flag-path';
 
 export type FlagType = 'boolean' | 'string' | 'number' | 'object';
 
@@ -20,6 +20,7 @@ export function evaluate<Value>(
   flag: string,
   type: FlagType,
   resolvedTypes: Map<string, FlagType>,
+  targetingKey?: string,
 ): ResolutionDetails<Value> {
   const candidates = parseFlag(flag);
   if (candidates.length === 0)
@@ -27,8 +28,11 @@ export function evaluate<Value>(
       `Invalid flag ${flag}. Use a config key, such as checkout, or a path inside a config, such as checkout/port.`,
     );
   const path = candidates.find(({ key }) => configs.has(key) || configs.status.unavailable?.includes(key));
-  const value = path && valueAt(configs.get(path.key), path.tokens);
-  if (!path || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found or not permitted.`);
+  const stored = path && valueAt(configs.get(path.key), path.tokens);
+  if (!path || stored === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found or not permitted.`);
+  const isTargeted = type === 'boolean' && isContainer(stored) && Object.hasOwn(stored, '$flag');
+  // Clients before 0.9.0 lack the method, which results in a type mismatch.
+  const value = isTargeted ? configs.isEnabled?.(flag, targetingKey) : stored;
   const actualType = value === null ? 'null' : typeof value;
   if (actualType !== type) {
     // If the flag never had this type, the mistake is in the caller and not in a change. Clients before 0.7.0 lack

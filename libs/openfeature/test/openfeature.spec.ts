@@ -2,6 +2,7 @@ import type { LiveConfigs } from '@config-guardian/client';
 import { fromValues } from '@config-guardian/client';
 import { OpenFeature, ProviderEvents, ProviderStatus } from '@openfeature/server-sdk';
 import type { Client, JsonValue } from '@openfeature/server-sdk';
+import { findDisagreements, flagConfigs } from '../../../test/conformance/flag-vectors';
 import { eventually } from '../../../test/support/common/eventually';
 import { ScriptedNode } from '../../client/test/scripted-node';
 import { ConfigGuardianProvider } from '../src';
@@ -65,7 +66,19 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
     }
   });
 
-  it('ignores the evaluation context', async () => {
+  it('evaluates the shared flag vectors for the targeting key', async () => {
+    jest.spyOn(process, 'emitWarning').mockImplementation();
+    const client = await createClient(fromValues(flagConfigs));
+    expect(
+      await findDisagreements(({ path, id }) =>
+        client.getBooleanValue(path, false, id === undefined ? {} : { targetingKey: id }),
+      ),
+    ).toEqual([]);
+    const malformed = await client.getBooleanDetails('malformed#/misspelled', true, { targetingKey: 'acme' });
+    expect(malformed).toMatchObject({ value: false, reason: 'STATIC' });
+  });
+
+  it('ignores the evaluation context for plain values', async () => {
     const client = await createClient(fromValues(values));
     for (const targetingKey of ['ada', 'grace'])
       expect(await client.getNumberDetails('limit', 0, { targetingKey })).toMatchObject({

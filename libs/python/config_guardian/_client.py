@@ -10,6 +10,7 @@ from typing import Any, Generic, TypeVar
 from . import _settings as options
 from ._clock import Clock
 from ._errors import log
+from ._flags import Flags
 from ._integrations import CeleryTasks, track_calls
 from ._lifecycle import Lifecycle
 from ._middleware import AsgiApp, AsgiMiddleware, WsgiApp, wrap_wsgi
@@ -84,6 +85,7 @@ class Client:
         """Use `connect` in services and `from_values` in tests instead."""
         self._store = store
         self._lifecycle = Lifecycle(store, session)
+        self._flags = Flags(store)
 
     @property
     def status(self) -> Status:
@@ -101,6 +103,16 @@ class Client:
         if key not in view.noted_keys:
             self._store.note_read(view, key, None)
         return json.loads(self._store.require_text(view, key))
+
+    def is_enabled(self, path: str, id: str | int | None = None) -> bool:
+        """Returns whether a flag, such as `flags/new-checkout`, is on for a user or customer.
+
+        Without an ID, only a flag at 100% is on. A missing or malformed flag is off, and is logged once. It counts as a
+        read of the config.
+        """
+        if self._lifecycle.may_need_session:
+            self._lifecycle.ensure_running()
+        return self._flags.is_enabled(path, "" if id is None else str(id))
 
     def bind(self, key: str, parse: Callable[[Any], T]) -> Binding[T]:
         """Parses a config now and after each change. Call it once, at startup: a binding lasts as long as the client.

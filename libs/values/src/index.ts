@@ -108,6 +108,8 @@ export type { TemplateFilter, TemplatePart } from './json/templates';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
 export { metadataKeywords } from './json/metadata-keywords';
+export { describeAudience, flagOf, hasFlagMarker, isPercent, parseFlagPath, targetedFlagOf } from './json/flags';
+export type { Flag } from './json/flags';
 export { inferSchema } from './json/infer-schema';
 export { FileFormatError } from './formats/file-format-error';
 export { moveLines, textWriteOf } from './merge/inverse';
@@ -123,7 +125,13 @@ export type { MeasuredCounts } from './product/signal-counts';
 export { findContainedEdits } from './merge/change-in-content';
 export type { Edit } from './merge/change-in-content';
 export { findContentHints } from './warnings/content-hints';
-export { createExpiryRisk, findEmptying, findReplacedSecrets, findSecretRisks } from './warnings/content-risks';
+export {
+  createExpiryRisk,
+  findEmptying,
+  findNewFlags,
+  findReplacedSecrets,
+  findSecretRisks,
+} from './warnings/content-risks';
 export type { ContentWrite } from './warnings/content-risks';
 export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
 export type { HaltedConfig } from './warnings/halted-repeats';

@@ -61,6 +61,8 @@ function execute(request: Command): unknown {
     case 'get':
     case 'bound':
       return requireClient().text(request.key);
+    case 'flag':
+      return requireClient().isEnabled(request.key, request.user);
     case 'status':
       return { unavailable: [], ...requireClient().status };
     case 'bind':

@@ -69,6 +69,9 @@ class Driver:
     def get(self, key: str) -> str:
         return json.dumps(self._client.get(key))
 
+    def flag(self, key: str, user: str | None = None) -> bool:
+        return self._client.is_enabled(key, user)
+
     def status(self) -> dict[str, object]:
         status = self._client.status
         age_ms = None if math.isinf(status.age) else round(status.age * 1000)

@@ -31,6 +31,7 @@ const guides = [
     'docs/guides/undo-and-rollback.md',
     'docs/guides/secrets.md',
     'docs/guides/shared-configs.md',
+    'docs/guides/flags.md',
     'docs/guides/directories.md',
     'docs/guides/export-and-import.md',
     'docs/migrate/configmaps.md',

@@ -147,7 +147,8 @@ class Agent {
         this.#logStartupWarnings();
         // Open the port first, so that health probes get a response before the configs are loaded.
         const onSpringRead = (): void => void (this.#hasSpringClient = true);
-        const port = portSettings && (await openPort(portSettings, this.#served, onSpringRead));
+        const warn = (message: string): void => this.#log.warn(message);
+        const port = portSettings && (await openPort(portSettings, this.#served, { onSpringRead, warn }));
         if (port) this.#log.info(`Listening on ${port.address}.`);
         signal.addEventListener('abort', () => this.#wakeup.notify());
         void this.#service?.ended.then((exitCode) => {

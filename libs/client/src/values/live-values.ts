@@ -3,6 +3,7 @@ import { ConfigStore } from './config-store';
 import type { StoredChanges } from './config-store';
 import { ConfigValue } from '../common/config-value';
 import { Failures } from './failures';
+import { Flags } from './flags';
 import { Listeners } from './listeners';
 import type { Overrides } from '../options/overrides';
 import { ReadKeys } from './read-keys';
@@ -44,6 +45,7 @@ const replayWindowMs = 60_000;
 export class LiveValues {
   readonly #store: ConfigStore;
   readonly listeners: Listeners;
+  readonly flags: Flags;
   readonly failures: Failures = new Failures();
   readonly startupReads: StartupReads = new StartupReads({
     current: (key) => this.#candidates?.get(key)?.value ?? this.#store.get(key),
@@ -78,6 +80,7 @@ export class LiveValues {
     private readonly overrides?: Overrides,
   ) {
     this.#store = new ConfigStore(defaults);
+    this.flags = new Flags((key) => this.read(key), warn);
     this.listeners = new Listeners(
       {
         current: (key) => this.#current(key),

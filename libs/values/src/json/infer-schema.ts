@@ -1,3 +1,4 @@
+import { flagSchema, targetedFlagOf } from './flags';
 import type { JsonObject, JsonValue } from './json-value';
 import { isJsonArray, isJsonObject } from './json-value';
 import { isSecretOrTemplate } from './secret-references';
@@ -5,13 +6,15 @@ import { isSecretOrTemplate } from './secret-references';
 /**
  * Infers a JSON Schema that the value satisfies. It has only types: no field is required, and other fields are allowed.
  * Every number is a `number`, because a sample of 1 does not rule out 1.5. A null says nothing about the intended type,
- * so it allows any value. With `isPlainData`, `$template` is an ordinary field.
+ * so it allows any value. With `isPlainData`, `$template` is an ordinary field. Only flags get a strict schema,
+ * because a malformed one is off.
  */
 export const inferSchema = (value: JsonValue, { isPlainData = false } = {}): JsonObject =>
   schemaOf([value], isPlainData);
 
 /** Returns one schema for all values that appear in the same position, such as the items of an array. */
 function schemaOf(samples: readonly JsonValue[], isPlainData: boolean): JsonObject {
+  if (samples.every((sample) => targetedFlagOf(sample) !== undefined)) return flagSchema;
   const types = [...new Set(samples.map((sample) => typeOf(sample, isPlainData)))];
   if (types.every((type) => type === 'null')) return {};
   const samplesByField = new Map<string, JsonValue[]>();

@@ -1,4 +1,5 @@
 import { truncate } from '../text/excerpts';
+import { describeAudience, targetedFlagOf } from './flags';
 import { jsonText } from './json-text';
 import { isJsonArray, isJsonObject } from './json-value';
 import type { JsonValue } from './json-value';
@@ -23,15 +24,19 @@ export interface ValueSummary {
   /** The characters of a string or text, the name of a secret, and JSON for all other kinds. */
   readonly preview: string;
   readonly isTruncated?: boolean;
+  /** Set for a well-formed `$flag` object. */
+  readonly flag?: { readonly enabled: boolean; readonly audience: string };
 }
 
 export const maxPreviewLength = 200;
 
 export function summarizeValue(value: JsonValue | undefined): ValueSummary {
   const [kind, text] = classify(value);
+  const flag = targetedFlagOf(value);
+  const summary = { kind, ...(flag && { flag: { enabled: flag.enabled, audience: describeAudience(flag) } }) };
   return text.length > maxPreviewLength
-    ? { kind, preview: truncate(text, maxPreviewLength), isTruncated: true }
-    : { kind, preview: text };
+    ? { ...summary, preview: truncate(text, maxPreviewLength), isTruncated: true }
+    : { ...summary, preview: text };
 }
 
 function classify(value: JsonValue | undefined): readonly [ValueSummary['kind'], string] {

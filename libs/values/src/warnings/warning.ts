@@ -6,6 +6,7 @@ export const warningLevels = {
   'secret-replaced': 'risk',
   'secret-shared': 'risk',
   'reference-unresolved': 'risk',
+  'boolean-becomes-flag': 'risk',
   'halted-change-repeated': 'risk',
   'rotation-halted': 'risk',
   'rollout-interrupted': 'risk',

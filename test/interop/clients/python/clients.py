@@ -1,4 +1,4 @@
-"""Usage: clients.py spring|consul|ofrep URL [PASSWORD]. Each client prints what it reads as lines of JSON."""
+"""Usage: clients.py spring|consul|ofrep URL [PASSWORD], or vectors URL JSON. Each prints lines of JSON."""
 
 import json
 import sys
@@ -9,6 +9,7 @@ import consul
 from config import ConfigClient
 from openfeature import api
 from openfeature.contrib.provider.ofrep import OFREPProvider
+from openfeature.evaluation_context import EvaluationContext
 
 
 def poll_spring(url, password=None):
@@ -54,8 +55,16 @@ def poll_flags(url):
         time.sleep(0.25)
 
 
+def evaluate_vectors(url, vectors):
+    api.set_provider(OFREPProvider(base_url=url))
+    evaluate = api.get_client().get_boolean_value
+    answers = [evaluate(each["path"], False, EvaluationContext(each.get("id"))) for each in json.loads(vectors)]
+    report({"answers": answers})
+
+
 def report(value):
     print(json.dumps(value), flush=True)
 
 
-{"spring": poll_spring, "consul": watch_consul, "ofrep": poll_flags}[sys.argv[1]](*sys.argv[2:])
+clients = {"spring": poll_spring, "consul": watch_consul, "ofrep": poll_flags, "vectors": evaluate_vectors}
+clients[sys.argv[1]](*sys.argv[2:])

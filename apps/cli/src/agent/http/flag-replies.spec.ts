@@ -4,6 +4,12 @@ import type { EvaluationFailureResponse, EvaluationSuccessResponse } from '@open
 import { handleEvaluationError, OFREPApi, toResolutionDetails } from '@openfeature/ofrep-core';
 import type { Client, JsonValue, Provider, ResolutionDetails } from '@openfeature/server-sdk';
 import { OpenFeature } from '@openfeature/server-sdk';
+import {
+  type FlagVector,
+  findDisagreements,
+  flagConfigs,
+  malformedVectors,
+} from '../../../../../test/conformance/flag-vectors';
 import { FakeAgentValues } from '../../../../../test/support/cli/fake-agent-values';
 import { readResponse } from '../../../../../test/support/http/raw-http';
 import type { OpenPort } from './listener';
@@ -50,6 +56,45 @@ const requests: readonly (readonly [provider: string, path: string, headers: rea
   // openfeature-ofrep-provider 0.1.2 with Faraday.
   ['Ruby', 'checkout%2Fport', ['Connection: keep-alive', 'Keep-Alive: 30', 'Content-Length: 34'], context],
 ];
+
+describe('flags for some users at the OFREP endpoint', () => {
+  const texts = Object.entries(flagConfigs).map(([key, content]) => [key, JSON.stringify(content)] as const);
+  const warnings: string[] = [];
+  let port: OpenPort;
+  beforeAll(async () => {
+    const values = new FakeAgentValues(Object.fromEntries(texts));
+    const warn = (message: string): void => void warnings.push(message);
+    port = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, values, { warn });
+  });
+  afterAll(() => port.close());
+
+  const post = (path: string, targetingKey?: string, headers = {}): Promise<Response> =>
+    fetch(`http://${port.address}${flags}${path}`, {
+      method: 'POST',
+      headers,
+      body: JSON.stringify({ context: { targetingKey } }),
+    });
+
+  it('agree with the shared vectors, alone and in bulk, and a malformed one is logged once', async () => {
+    const evaluateOne = async ({ path, id }: FlagVector): Promise<unknown> =>
+      ((await (await post(`/${path}`, id)).json()) as EvaluationSuccessResponse).value;
+    const evaluateAll = async ({ path, id }: FlagVector): Promise<unknown> => {
+      const all = (await (await post('', id)).json()) as { readonly flags: readonly EvaluationSuccessResponse[] };
+      return all.flags.find(({ key }) => key === path)?.value;
+    };
+    // OFREP has no types, so the agent serves values without `$flag` as they are, and the provider rejects them.
+    const plainPaths = ['malformed/text', 'malformed/number', 'malformed/object'];
+    for (const evaluate of [evaluateOne, evaluateAll])
+      expect((await findDisagreements(evaluate)).map(({ path }) => path)).toEqual(plainPaths);
+    expect(warnings).toHaveLength(malformedVectors.length - plainPaths.length);
+  });
+
+  it('have a bulk ETag that depends on the targeting key', async () => {
+    const headers = { 'If-None-Match': (await post('', 'acme')).headers.get('etag') };
+    expect((await post('', 'acme', headers)).status).toBe(304);
+    expect((await post('', 'other', headers)).status).toBe(200);
+  });
+});
 
 describe('agent OFREP endpoint', () => {
   const values = new FakeAgentValues({ checkout, stopped: 'false' });

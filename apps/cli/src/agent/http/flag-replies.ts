@@ -1,13 +1,17 @@
 import type { JsonValue } from '@config-guardian/values';
 import {
   appendToken,
+  hasFlagMarker,
   isJsonArray,
   isJsonObject,
   jsonText,
   parseStored,
+  pointerOf,
+  targetedFlagOf,
   tokensOf,
   valueAt,
 } from '@config-guardian/values';
+import { isFlagOn } from '../../../../../libs/client/src/common/flag-rule';
 import type { AgentValues } from '../agent-values';
 import type { Reply } from './reply';
 import { etagOf } from './reply';
@@ -22,8 +26,14 @@ import { RequestError } from './request-error';
  * of only two reasons.
  */
 
+export interface FlagContext {
+  /** Empty if the request has none. */
+  readonly targetingKey: string;
+  readonly onMalformed: (flag: string) => void;
+}
+
 /** Evaluates one flag: a config (`checkout`) or a path inside it (`checkout/port`). */
-export function flagReply(values: AgentValues, flag: string): Reply {
+export function flagReply(values: AgentValues, flag: string, context: FlagContext): Reply {
   const slash = flag.indexOf('/');
   const [key, pointer] = slash === -1 ? [flag, ''] : [flag.slice(0, slash), flag.slice(slash)];
   if (key.includes('#'))
@@ -37,36 +47,52 @@ export function flagReply(values: AgentValues, flag: string): Reply {
   const config = requireConfig(values, key);
   const content = parseStored(config.text);
   // The Ruby provider encodes a space as a plus sign.
-  const value = valueAt(content, tokens) ?? valueAt(content, plusToSpace(tokens));
+  const storedTokens = valueAt(content, tokens) === undefined ? plusToSpace(tokens) : tokens;
+  const value = valueAt(content, storedTokens);
   if (value === undefined) fail(404, 'config-not-found', `${key} has no value at ${pointer}.`);
-  return { body: serializeFlag(flag, value, config, { index: values.status.index }) };
+  const result = evaluate(key + pointerOf(storedTokens), value, context);
+  return { body: serializeFlag(flag, result, config, { index: values.status.index }) };
+}
+
+/** Turns a `$flag` object into a boolean, and returns any other value unchanged. */
+function evaluate(name: string, value: JsonValue, { targetingKey, onMalformed }: FlagContext): JsonValue {
+  if (!hasFlagMarker(value)) return value;
+  const flag = targetedFlagOf(value);
+  if (flag) return isFlagOn(flag, name, targetingKey);
+  onMalformed(name);
+  return false;
 }
 
 const plusToSpace = (tokens: readonly string[]): readonly string[] => tokens.map((token) => token.replaceAll('+', ' '));
 
 /** Lists every config and every path inside it, for providers that fetch all flags in bulk and cache them. */
-export function flagsReply(values: AgentValues): Reply {
+export function flagsReply(values: AgentValues, context: FlagContext): Reply {
   const configs = allConfigs(values);
+  const dependsOnKey = configs.some(({ text }) => text.includes('"$flag"'));
   return {
-    etag: etagOf(configs.flatMap((config) => [config.key, config.text, variantOf(config)])),
-    body: serializeFlags(configs),
+    etag: etagOf([
+      dependsOnKey ? context.targetingKey : '',
+      ...configs.flatMap((config) => [config.key, config.text, variantOf(config)]),
+    ]),
+    body: serializeFlags(configs, context),
   };
 }
 
-function* serializeFlags(configs: readonly ServedConfig[]): Generator<string> {
+function* serializeFlags(configs: readonly ServedConfig[], context: FlagContext): Generator<string> {
   let separator = '{"flags":[';
   for (const config of configs)
-    for (const flag of flagsIn(config, config.key, parseStored(config.text))) {
+    for (const flag of flagsIn(config, config.key, parseStored(config.text), context)) {
       yield separator + flag;
       separator = ',';
     }
   yield separator === ',' ? ']}' : '{"flags":[]}';
 }
 
-function* flagsIn(config: ServedConfig, flag: string, value: JsonValue): Generator<string> {
+function* flagsIn(config: ServedConfig, flag: string, stored: JsonValue, context: FlagContext): Generator<string> {
+  const value = evaluate(flag, stored, context);
   yield serializeFlag(flag, value, config, {});
   const children = isJsonArray(value) || isJsonObject(value) ? Object.entries<JsonValue>(value) : [];
-  for (const [name, child] of children) yield* flagsIn(config, appendToken(flag, name), child);
+  for (const [name, child] of children) yield* flagsIn(config, appendToken(flag, name), child, context);
 }
 
 /**

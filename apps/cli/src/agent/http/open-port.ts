@@ -1,30 +1,52 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage } from 'node:http';
+import { type JsonValue, valueAt } from '@config-guardian/values';
 import type { AgentValues } from '../agent-values';
 import { type OpenPort, type PortSettings, openListener, readBody } from './listener';
-import { sendReply } from './reply';
+import { type Reply, sendReply } from './reply';
 import { RequestError } from './request-error';
 import { errorReply, findRoute } from './routes';
 
 const maxConnections = 1_000;
 const maxBodyBytes = 262_144;
+const maxFlagWarnings = 1_000;
+
+interface PortListeners {
+  readonly onSpringRead?: () => void;
+  readonly warn?: (message: string) => void;
+}
 
 /** Serves the configs over HTTP to local programs. */
-export const openPort = (settings: PortSettings, values: AgentValues, onSpringRead?: () => void): Promise<OpenPort> =>
-  openListener(settings, {
+export function openPort(
+  settings: PortSettings,
+  values: AgentValues,
+  { onSpringRead, warn }: PortListeners = {},
+): Promise<OpenPort> {
+  const warnedFlags = new Set<string>();
+  const onMalformed = (flag: string): void => {
+    if (warnedFlags.has(flag) || warnedFlags.size >= maxFlagWarnings) return;
+    warnedFlags.add(flag);
+    warn?.(`The flag ${JSON.stringify(flag)} is malformed, so it is off. Check it with cg flag check.`);
+  };
+  return openListener(settings, {
     maxConnections,
-    respond: (request, response) => {
+    respond: async (request, response) => {
       if (request.url?.startsWith('/spring/')) onSpringRead?.();
-      return respond(request, response, values);
+      await sendReply(request, response, await replyTo(request, values, onMalformed));
     },
     errorReply: ({ url = '' }, error) => errorReply(url.split('?')[0] ?? '', error),
   });
+}
 
-async function respond(request: IncomingMessage, response: ServerResponse, values: AgentValues): Promise<void> {
+async function replyTo(
+  request: IncomingMessage,
+  values: AgentValues,
+  onMalformed: (flag: string) => void,
+): Promise<Reply> {
   const [path = '', query] = (request.url ?? '').split('?');
   const { method, handle } = findRoute(path);
   if ((request.method === 'HEAD' ? 'GET' : request.method) !== method) rejectMethod(method);
-  if (method === 'POST') await requireJson(request);
-  await sendReply(request, response, await handle(values, new URLSearchParams(query), request.headers.accept));
+  if (method === 'GET') return handle(values, new URLSearchParams(query), request.headers.accept);
+  return handle(values, { targetingKey: targetingKeyOf(await readJson(request)), onMalformed });
 }
 
 function rejectMethod(method: 'GET' | 'POST'): never {
@@ -32,17 +54,21 @@ function rejectMethod(method: 'GET' | 'POST'): never {
   throw new RequestError(405, 'method-not-allowed', `This path only allows ${allowed}.`, { Allow: allowed });
 }
 
-/**
- * Reads the OFREP evaluation context from the body. The context does not affect the result, but invalid JSON is still
- * a client error.
- */
-async function requireJson(request: IncomingMessage): Promise<void> {
+function targetingKeyOf(body: JsonValue): string {
+  const key = valueAt(body, ['context', 'targetingKey']);
+  if (typeof key === 'string') return key;
+  // Providers in dynamic languages pass a numeric ID on as it is.
+  return typeof key === 'number' ? String(key) : '';
+}
+
+/** Returns null for an empty body. */
+async function readJson(request: IncomingMessage): Promise<JsonValue> {
   const body = await readBody(request, maxBodyBytes);
   // Respond with 400 rather than 413, because OpenFeature providers only show the error message for status 400.
   if (!body) throw new RequestError(400, 'payload-too-large', `The context is larger than ${maxBodyBytes} bytes.`);
-  if (body.length === 0) return;
+  if (body.length === 0) return null;
   try {
-    JSON.parse(body.toString());
+    return JSON.parse(body.toString()) as JsonValue;
   } catch (error) {
     throw new RequestError(400, 'malformed-json', `The request body is not valid JSON: ${(error as Error).message}`);
   }

@@ -1,14 +1,17 @@
 import type { AgentValues } from '../agent-values';
 import type { Reply } from './reply';
 import { configReply, configsReply, healthReply } from './config-replies';
+import type { FlagContext } from './flag-replies';
 import { flagReply, flagErrorReply, flagsReply } from './flag-replies';
 import { problemReply, RequestError } from './request-error';
 import { springReply } from './spring-replies';
 
-interface Route {
-  readonly method: 'GET' | 'POST';
-  readonly handle: (values: AgentValues, query: URLSearchParams, accept?: string) => Reply | Promise<Reply>;
-}
+type Route =
+  | {
+      readonly method: 'GET';
+      readonly handle: (values: AgentValues, query: URLSearchParams, accept?: string) => Reply | Promise<Reply>;
+    }
+  | { readonly method: 'POST'; readonly handle: (values: AgentValues, context: FlagContext) => Reply };
 
 const flagsPath = '/ofrep/v1/evaluate/flags';
 
@@ -21,7 +24,8 @@ export function findRoute(path: string): Route {
   if (key !== undefined)
     return { method: 'GET', handle: (values, query) => configReply(values, decodeSegment(key), query) };
   if (path === flagsPath) return { method: 'POST', handle: flagsReply };
-  if (flag !== undefined) return { method: 'POST', handle: (values) => flagReply(values, decodeSegment(flag)) };
+  if (flag !== undefined)
+    return { method: 'POST', handle: (values, context) => flagReply(values, decodeSegment(flag), context) };
   const spring = stripPrefix('/spring/', path);
   if (spring !== undefined)
     return { method: 'GET', handle: (values, query, accept) => springReply(values, spring, { query, accept }) };

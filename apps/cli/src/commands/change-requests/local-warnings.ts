@@ -5,6 +5,7 @@ import {
   createWarning,
   findContentHints,
   findEmptying,
+  findNewFlags,
   findReplacedSecrets,
   findSecretReferences,
   findSecretRisks,
@@ -40,6 +41,7 @@ function findInWrite(write: PlannedWrite, usedSecrets: ReadonlySet<string>): rea
     const contentWrite = { projectId, key, ...contents };
     return [
       ...findEmptying(contentWrite),
+      ...findNewFlags(contentWrite),
       ...(usedSecrets.size > 0 ? findSecretRisks(contentWrite, usedSecrets) : []),
       ...findContentHints(contentWrite),
       ...describeDuplicateProperties(key, contents.after).map(toSpringHint),

@@ -1,4 +1,5 @@
 import {
+  describeAudience,
   isAtOrBelow,
   formatCount,
   isJsonArray,
@@ -8,6 +9,7 @@ import {
   pointerOf,
   referencedSecretName,
   splitLines,
+  targetedFlagOf,
   templateText,
   tokensOf,
   truncate,
@@ -98,6 +100,8 @@ export function describeValue(value: MaybeJson, isPlainData: boolean): string {
   if (typeof value === 'string' && value.includes('\n')) return formatCount(splitLines(value).length, 'line');
   if (typeof value === 'string' && !needsQuotes(value)) return truncate(value, maxDescriptionLength);
   if (!isJsonObject(value)) return truncate(jsonText(value), maxDescriptionLength);
+  const flag = targetedFlagOf(value);
+  if (flag) return flag.enabled ? `on for ${describeAudience(flag)}` : 'off';
   const [secret, template] = [referencedSecretName(value), isPlainData ? undefined : templateText(value)];
   if (secret !== undefined) return `secret ${secret}`;
   return template === undefined

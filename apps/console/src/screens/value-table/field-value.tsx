@@ -31,25 +31,26 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
   const button = useRef<HTMLButtonElement>(null);
   const [value, version] = [edited ?? field.values[position], row.cells[position]?.version];
   if (!value || !version) return null;
-  const { kind, preview, isTruncated } = value;
+  const { kind, preview, isTruncated, flag } = value;
   const label = labelOf(cell);
   const canEdit = column.canEdit && !row.cells[position]?.source;
   const config = { projectId: column.id, key: row.key };
-  const save = (json: string): void =>
-    enqueue(async () => (await import('./field-edits')).editField(config, version, field.pointer, json));
-  if (kind === 'boolean')
+  const save = (json: string, pointer = field.pointer): void =>
+    enqueue(async () => (await import('./field-edits')).editField(config, version, pointer, json));
+  if (kind === 'boolean') return <CellSwitch label={label} isOn={preview === 'true'} canEdit={canEdit} onSave={save} />;
+  if (flag)
     return (
-      <button
-        type="button"
-        role="switch"
-        className="cell-switch"
-        aria-label={label}
-        aria-checked={preview === 'true'}
-        disabled={!canEdit}
-        onClick={() => save(String(preview !== 'true'))}
-      >
-        {preview === 'true' ? 'on' : 'off'}
-      </button>
+      <>
+        <CellSwitch
+          label={label}
+          isOn={flag.enabled}
+          canEdit={canEdit}
+          onSave={(json) => save(json, `${field.pointer}/$flag/enabled`)}
+        />
+        <Link to="/projects/$projectId/configs/$key" params={config} className="cell-value">
+          {flag.enabled ? 'for' : 'when on:'} {revealBidiControls(flag.audience)}
+        </Link>
+      </>
     );
   const difference = edited ? undefined : field.values[position]?.difference;
   const text = difference
@@ -92,6 +93,27 @@ export function FieldValue({ edited, ...cell }: FieldValueProps) {
   );
 }
 
+interface CellSwitchProps {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly canEdit: boolean;
+  readonly onSave: (json: string) => void;
+}
+
+const CellSwitch = ({ label, isOn, canEdit, onSave }: CellSwitchProps) => (
+  <button
+    type="button"
+    role="switch"
+    className="cell-switch"
+    aria-label={label}
+    aria-checked={isOn}
+    disabled={!canEdit}
+    onClick={() => onSave(String(!isOn))}
+  >
+    {isOn ? 'on' : 'off'}
+  </button>
+);
+
 /** Shows the published value that a draft would hide, if it has changed since the draft began. */
 export function DraftConflict({ row, column, position, field, edited }: FieldValueProps) {
   const [published, version] = [field.values[position], row.cells[position]?.version];
@@ -133,7 +155,8 @@ function enqueue(edit: () => Promise<void>): void {
   lastEdit = lastEdit.then(edit).catch(notifyError);
 }
 
-function displayTextOf({ kind, preview }: ValueSummary): string {
+function displayTextOf({ kind, preview, flag }: ValueSummary): string {
+  if (flag) return flag.enabled ? revealBidiControls(`on for ${flag.audience}`) : 'off';
   if (kind === 'unset') return 'not set';
   const isAmbiguous = kind === 'string' && needsQuotes(preview);
   return revealBidiControls(isAmbiguous ? JSON.stringify(preview) : preview.replaceAll(/\s*\n\s*/g, ' ↵ '));

@@ -10,6 +10,7 @@ import {
   referencedSecretName,
   StructuralIds,
   summarizeValue,
+  targetedFlagOf,
   templateText,
   textOf,
 } from '@config-guardian/values';
@@ -114,7 +115,7 @@ interface Field {
 }
 
 const isPlainObject = (value: MaybeJson): value is JsonObject =>
-  isJsonObject(value) && (referencedSecretName(value) ?? templateText(value)) === undefined;
+  isJsonObject(value) && (referencedSecretName(value) ?? templateText(value) ?? targetedFlagOf(value)) === undefined;
 
 /** Descends only where all columns have an object or nothing, so that no value is hidden. */
 function* splitFields(values: readonly MaybeJson[], pointer: string): Generator<Field> {

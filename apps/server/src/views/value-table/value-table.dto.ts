@@ -150,6 +150,14 @@ export class DifferingLineDto {
   readonly text: string;
 }
 
+export class FlagSummaryDto {
+  @ApiProperty({ example: true })
+  readonly enabled: boolean;
+
+  @ApiProperty({ example: 'acme and 10% of users', description: 'Who gets the feature while the flag is enabled.' })
+  readonly audience: string;
+}
+
 export class FieldValueDto implements ValueSummary {
   @ApiProperty({ enum: valueKinds, example: 'number', description: '`text` is a template or a multi-line string.' })
   readonly kind: ValueSummary['kind'];
@@ -163,6 +171,9 @@ export class FieldValueDto implements ValueSummary {
 
   @ApiPropertyOptional({ example: false, description: 'True if `preview` is only the start of the value.' })
   readonly isTruncated?: boolean;
+
+  @ApiPropertyOptional({ type: FlagSummaryDto, description: 'Set for a well-formed `$flag` object.' })
+  readonly flag?: FlagSummaryDto;
 
   @ApiPropertyOptional({
     type: DifferingLineDto,

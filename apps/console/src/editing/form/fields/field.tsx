@@ -9,6 +9,7 @@ import { useIsPlainData } from '../../../ui/plain-data-context';
 import { useProjectSecrets } from '../../secret-inputs/secrets-context';
 import { CodeField } from './code-field';
 import type { FieldProps } from './field-props';
+import { editableFlagIn, FlagField } from './flag-field';
 import { useForm, useIncompleteInput } from '../form-context';
 import { inferableKinds } from '../../schema/inferred-type';
 import { ListFields } from './list-fields';
@@ -104,6 +105,8 @@ export const Field = memo(function Field(props: FieldProps) {
     );
   if (control === 'choice')
     return <ChoiceField {...props} subschema={followReference(subschema)} choices={choicesIn(subschema) ?? []} />;
+  const flag = control === 'object' ? editableFlagIn(json) : undefined;
+  if (flag) return <FlagField {...props} flag={flag} />;
   const fieldProps = {
     ...props,
     subschema: subschemaForValue(subschema, valueOf(json)),

@@ -1,4 +1,11 @@
-import { capWarnings, findEmptying, findSecretRisks, isRepeat, parseContent } from '@config-guardian/values';
+import {
+  capWarnings,
+  findEmptying,
+  findNewFlags,
+  findSecretRisks,
+  isRepeat,
+  parseContent,
+} from '@config-guardian/values';
 import type { HaltedConfig } from '@config-guardian/values';
 import { defineJobs } from '../../../common/threads/jobs';
 import { parseWrite } from './write-texts';
@@ -18,6 +25,7 @@ export const riskJobs = defineJobs(
   __filename,
   {
     findEmptying: (write: WriteTexts) => findEmptying(parseWrite(write)),
+    findNewFlags: (write: WriteTexts) => findNewFlags(parseWrite(write)),
     findSecretRisks: (write: WriteTexts & { readonly usedSecrets: readonly string[] }) =>
       capWarnings(findSecretRisks(parseWrite(write), new Set(write.usedSecrets))),
     isRepeat: (configs: readonly HaltedTexts[]) => isRepeat(configs.map(parseHalted)),

@@ -23,12 +23,14 @@ import org.jspecify.annotations.Nullable;
 public sealed class Guardian permits TestGuardian {
   final Store store;
   private final Meter meter;
+  private final Flags flags;
   private final Integration integration;
   private final Optional<Connection> connection;
 
   Guardian(Store store, Meter meter, Optional<Connection> connection) {
     this.store = store;
     this.meter = meter;
+    this.flags = new Flags(store, store.log);
     this.integration = new Integration(store, connection);
     this.connection = connection;
   }
@@ -88,6 +90,17 @@ public sealed class Guardian permits TestGuardian {
    */
   public String text(String key) {
     return store.read(Objects.requireNonNull(key));
+  }
+
+  /**
+   * Returns whether a flag is on for a user or customer. A missing or malformed flag is off, and is
+   * logged once. It counts as a read of the config.
+   *
+   * @param path a config key and a JSON Pointer, such as {@code flags/new-checkout}
+   * @param id if it is null or empty, only a flag at 100% is on
+   */
+  public boolean isEnabled(String path, @Nullable String id) {
+    return flags.isEnabled(Objects.requireNonNull(path), id == null ? "" : id);
   }
 
   /** Returns the source and age of the values. */

@@ -47,11 +47,11 @@ final class Store {
   final Usages usages = new Usages();
   final Applied applied = new Applied();
   final Dispatcher dispatcher;
+  final Log log;
 
   private final Map<String, Config> defaults = new HashMap<>();
   private final Overrides overrides;
   private final Clock clock;
-  private final Log log;
   private volatile State state;
   private volatile boolean isClosed;
 
@@ -109,11 +109,20 @@ final class Store {
 
   String read(String key) {
     State current = state;
-    String text = current.values.text(key);
-    usages.noteRead(key, new Reading(null, text, current.values.trial(key), current.generation));
+    String text = readFrom(current, key);
     if (text == null) {
       throw current.values.missing(key);
     }
+    return text;
+  }
+
+  String readOrNull(String key) {
+    return readFrom(state, key);
+  }
+
+  private String readFrom(State current, String key) {
+    String text = current.values.text(key);
+    usages.noteRead(key, new Reading(null, text, current.values.trial(key), current.generation));
     return text;
   }
 

@@ -122,6 +122,7 @@ final class ConformanceDriver {
     return switch (name) {
       case "get" -> client.text(command.get("key").asString());
       case "bound" -> bindOnce(command).get();
+      case "flag" -> isEnabled(command.get("key").asString(), command.get("user"));
       case "status" -> describe(client.status());
       case "calls" -> calls;
       case "warnings" -> logger.messages();
@@ -130,6 +131,10 @@ final class ConformanceDriver {
         yield null;
       }
     };
+  }
+
+  private boolean isEnabled(String path, Json user) {
+    return client.isEnabled(path, user.isNull() ? null : user.asString());
   }
 
   private void perform(String name, Json command) {

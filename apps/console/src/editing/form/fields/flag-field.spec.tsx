@@ -1,0 +1,34 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { cleanup, fireEvent, screen } from '@testing-library/react';
+import { tokensOf, valueAt } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
+import { findDisagreements, flagConfigs, wellFormedVectors } from '../../../../../../test/conformance/flag-vectors';
+import type { FlagVector } from '../../../../../../test/conformance/flag-vectors';
+import { renderPage } from '../../../../test/render-page';
+import { Subject } from '../../../api/subject';
+import type { JsonNode } from '../../../json/json-tree';
+import { EditedDocument } from '../../document/edited-document';
+import { ConfigForm } from '../config-form';
+import type { ErrorsByPointer } from '../form-context';
+
+/** Renders a config that has only the vector's flag, and types the ID into its tester. */
+function testId({ path, id }: FlagVector): boolean {
+  const [key = '', ...tokens] = tokensOf(`/${path}`) ?? [];
+  const flag = valueAt(flagConfigs[key] as JsonValue, tokens);
+  const content = tokens.reduceRight<unknown>((value, token) => ({ [token]: value }), flag);
+  const document = new EditedDocument(JSON.stringify(content));
+  const root = document.view.get().parsed.root as JsonNode;
+  const errors = new Subject<ErrorsByPointer>(new Map());
+  cleanup();
+  renderPage(
+    <ConfigForm document={document} root={root} schema={undefined} errors={errors} isReadOnly configKey={key} />,
+  );
+  fireEvent.change(screen.getByLabelText('Test an ID'), { target: { value: id } });
+  return screen.getByText(/^(On|Off) for this ID$/).textContent === 'On for this ID';
+}
+
+it('tests IDs as the shared vectors say', async () => {
+  // A plain boolean has only a switch.
+  const vectors = wellFormedVectors.filter(({ path, id }) => id && path !== 'flags/off');
+  expect(await findDisagreements(testId, vectors)).toEqual([]);
+});
