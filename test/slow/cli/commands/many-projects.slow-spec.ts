@@ -59,6 +59,13 @@ it('previews the differences, and changes linked projects in the order that they
   });
 });
 
+it('names the productions that a pattern misses because of their names', async () => {
+  for (const name of ['production', 'prod-eu', 'staging']) await shell.cg('env', 'create', name, '-p', owner.name);
+  const protect = async (environment: string) => (await shell.cg('protect', `${pattern}/${environment}`, '--yes')).err;
+  expect(await protect('production')).toMatch(new RegExp(`Not matched.* ${owner.name}/prod-eu`));
+  expect(await protect('staging')).not.toContain('Not matched');
+});
+
 it('names the projects that are left', async () => {
   const admin = await world.aMember(owner, 'admin');
   await shell.cg('role', 'give', admin.email, 'viewer', '-p', consumer.name);

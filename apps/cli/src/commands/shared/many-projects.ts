@@ -1,5 +1,5 @@
 // Shows and changes one kind of settings, such as protection, in all projects that match a pattern.
-import { formatCount } from '@config-guardian/values';
+import { formatCount, isProductionName } from '@config-guardian/values';
 import { Option } from 'commander';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
@@ -81,6 +81,7 @@ export async function changeSettings<Settings extends object>(
     ...(isAdmin ? [] : ['The pattern covers only the projects in which you have a role. Others may match it too.']),
     ...describeGroups(differences),
     ...(unchangedCount > 0 ? [`Already as requested: ${formatCount(unchangedCount, 'project')}.`] : []),
+    ...describeMissedProductions(projects, await listVisibleProjects(api)),
   ];
   if (yes || differences.size === 0) out.message(preview);
   else await requireConfirmation(`Change ${formatCount(differences.size, 'project')}?`, preview);
@@ -97,6 +98,16 @@ export async function changeSettings<Settings extends object>(
       ...describeGroups(refusals),
       `Incomplete: ${formatCount(refusals.size, 'project')} did not change.`,
     ]);
+}
+
+/** A pattern that selects only productions is meant to cover them all, but can miss a sibling such as `prod-eu`. */
+function describeMissedProductions(matches: readonly Project[], visible: readonly Project[]): readonly string[] {
+  const isProduction = ({ parentId, name }: Project): boolean => Boolean(parentId) && isProductionName(name);
+  if (!matches.every(isProduction)) return [];
+  const matchedNames = new Set(matches.map(({ name }) => name));
+  const missed = sortByLabel(visible.filter((project) => isProduction(project) && !matchedNames.has(project.name)));
+  if (missed.length === 0) return [];
+  return [`Not matched, although they count as production: ${missed.map(labelOf).join(', ')}.`];
 }
 
 /** Returns an empty string if nothing would change. */
