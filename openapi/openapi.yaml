@@ -12819,6 +12819,9 @@ components:
           type: string
           example: checkout/production
           description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        isProjectDeleted:
+          type: boolean
+          description: True if the project is deleted. Its API keys and webhooks work again if it is restored.
         name:
           type: string
           example: default
@@ -12848,6 +12851,9 @@ components:
           type: string
           example: checkout/production
           description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        isProjectDeleted:
+          type: boolean
+          description: True if the project is deleted. Its API keys and webhooks work again if it is restored.
         id:
           type: string
           example: 9b1f6c1e-3c55-4a0b-8d0e-2f4a7c9d1e33
@@ -12870,6 +12876,9 @@ components:
           type: string
           example: checkout/production
           description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        isProjectDeleted:
+          type: boolean
+          description: True if the project is deleted. Its API keys and webhooks work again if it is restored.
         approvals:
           type: integer
           example: 1

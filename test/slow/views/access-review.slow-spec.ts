@@ -129,6 +129,30 @@ describe('a leaver', () => {
     expect((await shell.cg('access', '-p', label)).out).toMatch(new RegExp(`laptop .* ${leaver.email} \\(deleted\\)`));
   });
 
+  it('leaves keys and webhooks in a deleted project, which can be restored', async () => {
+    const project = await world.aProject();
+    const leaver = await world.aMember(project, 'admin');
+    await aProduction(project, leaver);
+    await cgWith(leaver.accessToken, 'api-key', 'create', 'laptop', '-p', project.name);
+    const addWebhook = (port: number) =>
+      world
+        .as(leaver, 'post', `/v1/projects/${project.id}/webhooks`)
+        .send({ url: `http://127.0.0.1:${port}/`, events: ['rollout.halted'] })
+        .expect(201);
+    await addWebhook(9);
+    await shell.cg('webhook', 'delete', (await addWebhook(7)).body.id, '-p', project.name, '--yes');
+    await shell.cg('project', 'delete', project.name, '--yes');
+    const leftovers = ['user', 'leftovers', leaver.email];
+    expect(JSON.parse((await shell.cg(...leftovers, '-o', 'json')).out)).toMatchObject({
+      apiKeys: [
+        { project: project.name, name: 'laptop', isProjectDeleted: true },
+        { project: `${project.name}/production`, name: 'default', isProjectDeleted: true },
+      ],
+      webhooks: [{ host: '127.0.0.1:9', isProjectDeleted: true }],
+    });
+    expect((await shell.cg(...leftovers)).out).toMatch(/laptop .* works again if this deleted project is restored/);
+  });
+
   it("is reported when they leave a team, which the members of the team's projects can look up", async () => {
     const [project, leaver, team] = [await world.aProject(), await world.aUser(), unique('team')];
     await shell.cg('team', 'create', team);

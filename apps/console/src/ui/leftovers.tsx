@@ -12,15 +12,23 @@ const Section = ({ heading, children }: { readonly heading: string; readonly chi
     </div>
   );
 
+const DeletedProject = ({ project }: { readonly project: string }) => (
+  <UserText>{project} (if this deleted project is restored)</UserText>
+);
+
 /** Lists what outlives a user's access. Nothing is revoked with it, because services may depend on it. */
 export const Leftovers = ({ apiKeys, webhooks, approverLists }: ApiSchemas['LeftoversDto']) => (
   <>
     <Section heading="These API keys, which they created, keep working. Replace them:">
-      {apiKeys.map(({ projectId, project, name, hint, expiresAt }) => (
+      {apiKeys.map(({ projectId, project, name, hint, expiresAt, isProjectDeleted }) => (
         <li key={`${projectId} ${name} ${hint}`}>
-          <InlineLink to="/projects/$projectId/api-key" params={{ projectId }} target="_blank">
-            <UserText>{project}</UserText>
-          </InlineLink>{' '}
+          {isProjectDeleted ? (
+            <DeletedProject project={project} />
+          ) : (
+            <InlineLink to="/projects/$projectId/api-key" params={{ projectId }} target="_blank">
+              <UserText>{project}</UserText>
+            </InlineLink>
+          )}{' '}
           <span className="hint">
             {name} …{hint}
             {expiresAt && ', replaced, but still in its grace period'}
@@ -29,15 +37,19 @@ export const Leftovers = ({ apiKeys, webhooks, approverLists }: ApiSchemas['Left
       ))}
     </Section>
     <Section heading="These webhooks, which they created, keep sending events:">
-      {webhooks.map(({ projectId, project, id, host }) => (
+      {webhooks.map(({ projectId, project, id, host, isProjectDeleted }) => (
         <li key={id}>
-          <InlineLink
-            to="/projects/$projectId/webhooks/$webhookId"
-            params={{ projectId, webhookId: id }}
-            target="_blank"
-          >
-            <UserText>{project}</UserText>
-          </InlineLink>{' '}
+          {isProjectDeleted ? (
+            <DeletedProject project={project} />
+          ) : (
+            <InlineLink
+              to="/projects/$projectId/webhooks/$webhookId"
+              params={{ projectId, webhookId: id }}
+              target="_blank"
+            >
+              <UserText>{project}</UserText>
+            </InlineLink>
+          )}{' '}
           <span className="hint">to {host}</span>
         </li>
       ))}

@@ -9,8 +9,11 @@ export type Leftovers = ApiSchemas['LeftoversDto'];
 const section = (heading: string, rows: readonly (readonly string[])[]): readonly string[] =>
   rows.length === 0 ? [] : [heading, ...formatTable(rows).map((line) => `  ${line}`)];
 
-function adviseOnKey({ project, name, expiresAt }: Leftovers['apiKeys'][number]): string {
+const deletedProjectAdvice = 'works again if this deleted project is restored';
+
+function adviseOnKey({ project, name, expiresAt, isProjectDeleted }: Leftovers['apiKeys'][number]): string {
   if (expiresAt !== null) return `replaced, and valid until ${expiresAt}`;
+  if (isProjectDeleted) return deletedProjectAdvice;
   if (name === 'default') return `cg project new-key ${quoteForShell(project)} --grace 24h`;
   return `cg api-key revoke ${quoteForShell(name)} -p ${quoteForShell(project)}`;
 }
@@ -25,7 +28,11 @@ export function describeLeftovers(email: string, leftovers: Leftovers | undefine
     ),
     ...section(
       `These webhooks, which ${email} created, keep sending events. Check their receivers:`,
-      webhooks.map(({ project, host, id }) => [project, host, `cg webhook delete ${id} -p ${quoteForShell(project)}`]),
+      webhooks.map(({ project, host, id, isProjectDeleted }) => [
+        project,
+        host,
+        isProjectDeleted ? deletedProjectAdvice : `cg webhook delete ${id} -p ${quoteForShell(project)}`,
+      ]),
     ),
     ...section(
       `Without ${email}, these projects have too few approvers. A system administrator can list others with cg protect --approvers:`,

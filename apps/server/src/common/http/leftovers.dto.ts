@@ -1,4 +1,4 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 
 export class LeftoverLocationDto {
   @ApiProperty({ example: '5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41' })
@@ -6,6 +6,11 @@ export class LeftoverLocationDto {
 
   @ApiProperty({ example: 'checkout/production', description: '`PROJECT` or `PROJECT/ENVIRONMENT`.' })
   readonly project: string;
+
+  @ApiPropertyOptional({
+    description: 'True if the project is deleted. Its API keys and webhooks work again if it is restored.',
+  })
+  readonly isProjectDeleted?: boolean;
 }
 
 export class LeftoverApiKeyDto extends LeftoverLocationDto {

@@ -1,8 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { defaultKeyName } from '../../access/projects/api-key-grant';
-import { environmentOf } from '../../access/projects/environment.rules';
-import { namedApiKeysOf } from '../../access/projects/project.rules';
-import { apiKeys } from '../../access/projects/projects.table';
+import { apiKeys, environments, namedApiKeys } from '../../access/projects/projects.table';
 import type { StateView } from '../../storage/consensus/state/state';
 
 export interface ValidApiKey {
@@ -19,22 +17,26 @@ export interface ValidApiKey {
 /** Locates the audit record of a key's creation. Replacing a key overwrites its index, so only its time remains. */
 type KeyOrigin = { readonly index: number } | { readonly at: string; readonly projectIds: readonly string[] };
 
+/** For a deleted project, returns the keys that a restore would make valid again. */
 export function validApiKeysOf(state: StateView, projectId: string): readonly ValidApiKey[] {
   // The creation of an environment is recorded in its base project.
-  const projectIds = [projectId, environmentOf(state, projectId)?.parentId ?? projectId];
-  const defaultKeys = Array.from(state.of(apiKeys).list('byProject', [projectId]), (key) => {
+  const projectIds = [projectId, state.withDeleted(environments).get(projectId)?.parentId ?? projectId];
+  const defaultKeys = Array.from(state.withDeleted(apiKeys).list('byProject', [projectId]), (key) => {
     const { hint, expiresAt, createdAt, modIndex } = key;
     const origin = expiresAt === null ? { index: modIndex } : { at: createdAt, projectIds };
     return { projectId, name: defaultKeyName, hint, configs: null, expiresAt, origin };
   });
-  const namedKeys = namedApiKeysOf(state, projectId).map(({ name, hint, configs, modIndex }) => ({
-    projectId,
-    name,
-    hint,
-    configs: configs?.split(',') ?? null,
-    expiresAt: null,
-    origin: { index: modIndex },
-  }));
+  const namedRows = [...state.withDeleted(namedApiKeys).list('byProject', [projectId])];
+  const namedKeys = namedRows
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, hint, configs, modIndex }) => ({
+      projectId,
+      name,
+      hint,
+      configs: configs?.split(',') ?? null,
+      expiresAt: null,
+      origin: { index: modIndex },
+    }));
   return [...defaultKeys, ...namedKeys];
 }
 

@@ -13,8 +13,10 @@ import type { LeftoverLocationDto, LeftoversDto, ShortApproverListDto } from '..
 import type { RequestContext } from '../../common/http/request-context';
 import { mapInSlices } from '../../common/time-slicer';
 import { describeProject } from '../../content/configs/copies/copy.rules';
+import { labelDeletedProject } from '../../content/shares/share.rules';
 import { webhooks } from '../../delivery/webhooks/webhooks.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { findDeleted } from '../../storage/consensus/deletions/deletion.rules';
 import { History } from '../../storage/consensus/history';
 import type { StateView } from '../../storage/consensus/state/state';
 import { findKeyCreators, validApiKeysOf } from './api-key-creators';
@@ -31,7 +33,8 @@ export class Leftovers {
   ofUser(userId: string, context: RequestContext): Promise<LeftoversDto> {
     const { state } = this.consensus;
     if (formerEmailOf(state, userId) === undefined) requireUser(state, userId);
-    const projectIds = Array.from(state.of(projects).all(), ({ id }) => id);
+    // Restoring a deleted project also restores its keys and webhooks.
+    const projectIds = Array.from(state.withDeleted(projects).all(), ({ id }) => id);
     return this.#find(userId, projectIds, context);
   }
 
@@ -50,8 +53,8 @@ export class Leftovers {
       .filter((key) => creators.get(key) === userId)
       .map(({ projectId, name, hint, expiresAt }) => ({ ...locate(state, projectId), name, hint, expiresAt }));
     const ownWebhooks = projectIds
-      .flatMap((projectId) => [...state.of(webhooks).list('byProject', [projectId])])
-      .filter(({ createdBy }) => createdBy === userId)
+      .flatMap((projectId) => [...state.withDeleted(webhooks).list('byProject', [projectId])])
+      .filter(({ id, createdBy }) => createdBy === userId && !findDeleted(state, webhooks, id))
       .map(({ projectId, id, url }) => ({ ...locate(state, projectId), id, host: new URL(url).host }));
     const administratorIds = listAdministratorIds(state);
     const lists = await mapInSlices(projectIds, (id) => findShortApproverList(state, id, userId, administratorIds));
@@ -63,10 +66,12 @@ export class Leftovers {
   }
 }
 
-const locate = (state: StateView, projectId: string): LeftoverLocationDto => ({
-  projectId,
-  project: describeProject(state, projectId),
-});
+function locate(state: StateView, projectId: string): LeftoverLocationDto {
+  const deleted = labelDeletedProject(state, projectId);
+  if (!deleted) return { projectId, project: describeProject(state, projectId) };
+  const project = [deleted.projectName, deleted.environment].filter((name) => name !== null).join('/');
+  return { projectId, project, isProjectDeleted: true };
+}
 
 const byProject = (a: LeftoverLocationDto, b: LeftoverLocationDto): number => a.project.localeCompare(b.project);
 
