@@ -18320,6 +18320,11 @@ components:
           type: array
           items:
             type: string
+        until:
+          type: string
+          format: date-time
+          example: 2026-01-31T14:00:00.000Z
+          description: When the next temporary value of a linked config expires. Unlinking with `keep` makes it permanent.
       required:
         - key
         - isLinked

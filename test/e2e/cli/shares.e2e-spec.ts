@@ -68,6 +68,18 @@ it('warns before a protected owner shares with an unprotected consumer, and refu
   expect(await shell.cg(...share, '--yes')).toMatchObject({ code: 0, out: like(/ linked\n$/), err });
 });
 
+it("warns that keeping a copy makes the owner's temporary value permanent", async () => {
+  await world.aConfig(owner, await world.aSchema({}), 'kafka', { broker: 'main' });
+  const linkAndKeep = async (): Promise<CommandOutput> => {
+    await shell.cg('link', 'add', 'kafka', owner.name);
+    return shell.cg('link', 'remove', 'kafka', '--keep');
+  };
+  expect(await linkAndKeep()).toMatchObject({ code: 0, err: like(/^.* now has its own kafka.*\n$/) });
+  await shell.cg('delete', 'kafka', '--yes');
+  await inOwner('set', 'kafka#/broker', 'standby', '--until', '+1h');
+  expect(await linkAndKeep()).toMatchObject({ code: 0, err: like(/Warning: .* temporary value .* now permanent/) });
+});
+
 it('pairs environments after a confirmation, and reports those without a source', async () => {
   await world.aConfig(owner, await world.aSchema(), 'kafka');
   await inOwner('env', 'create', 'live');

@@ -2,6 +2,8 @@ import type { Command } from 'commander';
 import { isId } from '../../api/api';
 import { requireKey } from '../../api/config-path';
 import { findByPattern } from '../../api/project-pattern';
+import { quoteForShell } from '../../terminal/shell-quoting';
+import { formatTime } from '../../terminal/time-arguments';
 import { type Context, defineCommand, defineGroup, withContext } from '../shared/command';
 import { ownerOf } from '../shared/linked-configs';
 import { type Connection, connectPairs } from './connect-pairs';
@@ -117,6 +119,13 @@ const removeCommand = (): Command =>
               ? `${consumer.label} now has its own ${key}, with the same value. Changes and rotations in ${owner.label} no longer reach it.`
               : `Deleted ${key} from ${consumer.label}. ${owner.label} still shares it.`,
           );
+        const keptIds = new Set(options.keep ? removed.map(({ consumer }) => consumer.id) : []);
+        for (const { consumer, until } of listing.items)
+          if (until && keptIds.has(consumer.id))
+            out.message(
+              `Warning: ${key} held a temporary value that was to expire on ${formatTime(until)}. ` +
+                `It is now permanent in ${consumer.label}. To find the previous value, run: cg history ${key} -p ${quoteForShell(consumer.label)}`,
+            );
         finishRemoval(context, removed, [...failures, ...describeHidden(listing)]);
       }),
     );

@@ -22,7 +22,7 @@ const choices = [
 ] as const;
 
 /** Keeping is the default, because deleting a copy breaks the services that read it. */
-export function UnlinkDialog({ projectId, link: { key, source }, onClose }: UnlinkDialogProps) {
+export function UnlinkDialog({ projectId, link: { key, source, until }, onClose }: UnlinkDialogProps) {
   const readers = useCopyReaders(projectId, projectId, key);
   const isProtected = useProtection(projectId).approvals > 0;
   const [choice, setChoice] = useState<'keep' | 'delete'>('keep');
@@ -59,6 +59,7 @@ export function UnlinkDialog({ projectId, link: { key, source }, onClose }: Unli
       ) : (
         <CopyReaders {...readers} />
       )}
+      {keeps && until && <p className="error">It holds a temporary value, which will no longer expire here.</p>}
       {isProtected && (
         <TextInput
           label="Emergency reason"

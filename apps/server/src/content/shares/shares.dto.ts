@@ -95,4 +95,11 @@ export class LinkDto extends ShareMetadataDto {
     description: 'The names of the teams that can change the config in its own project. Absent if there are none.',
   })
   readonly ownerTeams?: readonly string[];
+
+  @ApiPropertyOptional({
+    format: 'date-time',
+    example: '2026-01-31T14:00:00.000Z',
+    description: 'When the next temporary value of a linked config expires. Unlinking with `keep` makes it permanent.',
+  })
+  readonly until?: string;
 }

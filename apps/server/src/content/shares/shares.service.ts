@@ -20,6 +20,7 @@ import { configs, configShares } from '../configs/tables/configs.table';
 import { SecretValues } from '../secret-values/secret-values';
 import { changeRequestsOf } from '../write-gate/change-request.rules';
 import { rolloutOfConfig } from '../write-gate/rollout.rules';
+import { expiryOf } from '../write-gate/temporary-values.rules';
 import { linkConfig } from './commands/link-config.command';
 import type { LinkConfig } from './commands/link-config.command';
 import { shareConfig } from './commands/share-config.command';
@@ -121,10 +122,13 @@ export class SharesService {
     const { version } = requireConfig(state, share.projectId, share.key);
     const source = { ...labelProject(state, share.projectId), version };
     const ownerTeams = nameEditingTeams(state, share.projectId);
+    const metadata = this.#toMetadata(share, share.consumerId, context);
+    const { until } = expiryOf(state, share);
     return {
-      ...this.#toMetadata(share, share.consumerId, context),
+      ...metadata,
       source,
       ...(ownerTeams.length > 0 && { ownerTeams }),
+      ...(metadata.isLinked && until !== undefined && { until }),
     };
   }
 
