@@ -289,8 +289,8 @@ class Session implements ConfigSession {
     const { values } = this;
     values.onChange(() => {
       this.#cache?.save(values);
-      // A finished rollout calls no listener, so the service will not confirm it.
-      if (!this.#applied.isManual || this.trials.all.length > 0) this.#reports.scheduleReport();
+      // A resync without changes and a finished rollout call no listener, so the service will not confirm them.
+      if (this.#applied.value === values.index || this.trials.all.length > 0) this.#reports.scheduleReport();
     });
     void this.#connection.run(this.#shutdown.signal);
     if (this.settings.rollouts) this.#countSignals();

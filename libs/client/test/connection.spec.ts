@@ -226,6 +226,23 @@ describe('applied-index reports', () => {
     expect(node.openRequestCount).toBe(0);
   });
 
+  it('are repeated after a resync that changes no value, because the node then forgets the index', async () => {
+    const node = await fixture.startNode({ a: 1 });
+    const config = await fixture.connect({ reportsApplied: true });
+    await waitForStream(node);
+    const waitForReport = (index: number): Promise<true> =>
+      eventually(`index ${index} was reported`, async () => {
+        await advance(second);
+        return node.requestsTo('/v1/watch/applied').some(({ body }) => JSON.parse(body).index === index);
+      });
+    config.reportApplied(10);
+    await waitForReport(10);
+    node.index = 15;
+    node.resync();
+    await waitForReport(15);
+    expect(config.status.index).toBe(15);
+  });
+
   it('follow reportApplied if reportsApplied is set', async () => {
     const node = await fixture.startNode({ a: 1 });
     const config = await fixture.connect({ reportsApplied: true });
