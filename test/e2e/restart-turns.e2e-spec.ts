@@ -1,5 +1,7 @@
 import type { AppRestartsDto } from '../../apps/server/src/delivery/instances/app-restarts.dto';
 import { maxWaitMs } from '../../apps/server/src/delivery/turns/api/turns.service';
+import { replace, ValueChanges } from '../support/changes/value-changes';
+import { inMinutes, skipMinutes } from '../support/common/frozen-clock';
 import { HealthSuite } from '../support/delivery/health-suite';
 import { TurnTakers } from '../support/delivery/turn-takers';
 
@@ -63,4 +65,16 @@ it('does not hold the ask of an instance whose values have been replaced', async
   await suite.undo(bad);
   const response = await app.instances[0]?.askForTurn({ index: bad }, AbortSignal.timeout(maxWaitMs));
   expect(response).toEqual({ status: 'waiting' });
+});
+
+it('drains one instance first when a temporary change expires', async () => {
+  const { world, fixture } = suite;
+  await suite.publish({ discount: 0 });
+  const menu = new ValueChanges(world, fixture.project);
+  const id = await menu.open([replace('/discount', 10)], { until: inMinutes(1), publishOnApproval: true });
+  await menu.waitForState(id, 'published');
+  skipMinutes(2);
+  await menu.waitForState(id, 'ended');
+  await app.ask((await world.asAdmin('get', menu.path).expect(200)).body.modIndex);
+  expect(await app.takeGrants(1)).toMatchObject([{ drain: true }]);
 });

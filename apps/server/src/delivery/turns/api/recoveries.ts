@@ -15,10 +15,14 @@ const maxCachedIndexes = 1_000;
 
 /**
  * The log index is the same in the owner of a shared config and in its consumers. A rollback is an undo only if it
- * returns to the previous version, because an older one may no longer start.
+ * returns to the previous version, because an older one may no longer start. The expiry of a temporary change is stored
+ * as an undo without an author, but is planned and needs no hurry.
  */
 const undoSql = `SELECT
-  EXISTS (SELECT FROM changesets WHERE index = $1 AND (reverts IS NOT NULL OR undoes_index IS NOT NULL))
+  EXISTS (
+    SELECT FROM changesets
+    WHERE index = $1 AND created_by IS NOT NULL AND (reverts IS NOT NULL OR undoes_index IS NOT NULL)
+  )
   OR EXISTS (SELECT FROM audit_records WHERE index = $1 AND split_part(command, '@', 1) = 'secret.undo')
   OR EXISTS (
     SELECT FROM config_revisions AS own JOIN config_revisions AS source
