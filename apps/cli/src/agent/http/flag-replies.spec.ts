@@ -58,7 +58,8 @@ const requests: readonly (readonly [provider: string, path: string, headers: rea
 ];
 
 describe('flags for some users at the OFREP endpoint', () => {
-  const texts = Object.entries(flagConfigs).map(([key, content]) => [key, JSON.stringify(content)] as const);
+  const configs = { ...flagConfigs, numeric: { $flag: { enabled: true, allow: ['42', '9007199254740993'] } } };
+  const texts = Object.entries(configs).map(([key, content]) => [key, JSON.stringify(content)] as const);
   const warnings: string[] = [];
   let port: OpenPort;
   beforeAll(async () => {
@@ -87,6 +88,16 @@ describe('flags for some users at the OFREP endpoint', () => {
     for (const evaluate of [evaluateOne, evaluateAll])
       expect((await findDisagreements(evaluate)).map(({ path }) => path)).toEqual(plainPaths);
     expect(warnings).toHaveLength(malformedVectors.length - plainPaths.length);
+  });
+
+  it.each([
+    ['42', true],
+    ['9007199254740993', true],
+    ['9007199254740992', false],
+  ])('treat the numeric targeting key %s as its exact digits', async (digits, value) => {
+    const body = `{"context":{"targetingKey":${digits}}}`;
+    const response = await fetch(`http://${port.address}${flags}/numeric`, { method: 'POST', body });
+    expect(await response.json()).toMatchObject({ value });
   });
 
   it('have a bulk ETag that depends on the targeting key', async () => {

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { type JsonValue, valueAt } from '@config-guardian/values';
+import { type JsonValue, jsonText, parseStored, RawNumber, valueAt } from '@config-guardian/values';
 import type { AgentValues } from '../agent-values';
 import { type OpenPort, type PortSettings, openListener, readBody } from './listener';
 import { type Reply, sendReply } from './reply';
@@ -58,17 +58,17 @@ function targetingKeyOf(body: JsonValue): string {
   const key = valueAt(body, ['context', 'targetingKey']);
   if (typeof key === 'string') return key;
   // Providers in dynamic languages pass a numeric ID on as it is.
-  return typeof key === 'number' ? String(key) : '';
+  return typeof key === 'number' || key instanceof RawNumber ? jsonText(key) : '';
 }
 
-/** Returns null for an empty body. */
+/** Returns null for an empty body. Numbers keep their digits, because `JSON.parse` would round a 64-bit ID. */
 async function readJson(request: IncomingMessage): Promise<JsonValue> {
   const body = await readBody(request, maxBodyBytes);
   // Respond with 400 rather than 413, because OpenFeature providers only show the error message for status 400.
   if (!body) throw new RequestError(400, 'payload-too-large', `The context is larger than ${maxBodyBytes} bytes.`);
   if (body.length === 0) return null;
   try {
-    return JSON.parse(body.toString()) as JsonValue;
+    return parseStored(body.toString());
   } catch (error) {
     throw new RequestError(400, 'malformed-json', `The request body is not valid JSON: ${(error as Error).message}`);
   }
