@@ -35,9 +35,12 @@ final class Flags {
     this.log = log;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   boolean isEnabled(String path, String id) {
     CachedFlag cached = byPath.get(path);
-    if (cached == null || !Objects.equals(cached.text(), store.readOrNull(cached.key()))) {
+    // A reconnect or a finished rollout replaces the text with an equal one. With `equals`, every
+    // later call would compare the whole config.
+    if (cached == null || cached.text() != store.readOrNull(cached.key())) {
       Matcher match = PATH.matcher(path);
       if (!match.matches() || INVALID_ESCAPE.matcher(path).find()) {
         warn(path);
