@@ -1,12 +1,15 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { formatApp } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls } from '../../terminal/terminal-text';
 import type { Context } from '../shared/command';
-import type { Instances } from './pending-restarts';
+import { fetchInstances, type Instances } from './pending-restarts';
 import { type AwaitedVersion, describeUndo } from './wait-for-health';
 
 type AppRestarts = ApiSchemas['AppRestartsDto'];
+
+const reportDelayMs = 2_500;
 
 /** Leaves out the apps whose turns only try a rollout's candidates. Older servers do not send `restarts`. */
 export const selectRestarts = ({ restarts = [] }: Pick<Instances, 'restarts'>): readonly AppRestarts[] =>
@@ -19,12 +22,12 @@ export const describeTurns = (restarts: AppRestarts): string =>
 export const isProgressing = ({ state, instances }: AppRestarts): boolean =>
   state === 'restarting' && instances.length > 0;
 
-export async function requireNotStopped(
-  context: Context,
-  target: AwaitedVersion,
-  restarts: readonly AppRestarts[],
-): Promise<void> {
-  const stopped = restarts.filter(({ state }) => state === 'stopped');
+export const isStopped = ({ state }: AppRestarts): boolean => state === 'stopped';
+
+/** A start can fail before the other instances have reported that they wait, so this counts them a moment later. */
+export async function requireNotStopped(context: Context, target: AwaitedVersion): Promise<void> {
+  await wait(reportDelayMs);
+  const stopped = selectRestarts(await fetchInstances(context.api, target.project.id, target.key)).filter(isStopped);
   const [first] = stopped;
   if (first) abortCommand('differs', [...stopped.map(describeTurns), await describeWayOut(context, target, first)]);
 }

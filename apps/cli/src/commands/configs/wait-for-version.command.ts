@@ -9,7 +9,7 @@ import { warnAboutFailedCheck, ignoreUnsupported } from '../change-requests/fail
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
 import { describeRestarts, fetchInstances, type Instances } from './pending-restarts';
-import { describeTurns, isProgressing, requireNotStopped, selectRestarts } from './restart-turns';
+import { describeTurns, isProgressing, isStopped, requireNotStopped, selectRestarts } from './restart-turns';
 import { type AwaitedVersion, parseHealthyFor, requireNotWorse, waitForHealth } from './wait-for-health';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
@@ -143,7 +143,7 @@ async function waitForDelivery(
   const { project, key, modIndex, label } = target;
   const poll = async (): Promise<Instances> => {
     const instances = await fetchInstances(context.api, project.id, key);
-    await requireNotStopped(context, target, selectRestarts(instances));
+    if (selectRestarts(instances).some(isStopped)) await requireNotStopped(context, target);
     // An instance that crashes on the version never reports it as applied.
     if (healthyFor !== undefined) await requireNotWorse(context, target);
     return instances;
