@@ -108,7 +108,15 @@ export type { TemplateFilter, TemplatePart } from './json/templates';
 export { formatNames, formatOfFileName, isFormatName } from './formats/file-names';
 export type { FormatName } from './formats/file-names';
 export { metadataKeywords } from './json/metadata-keywords';
-export { describeAudience, flagOf, hasFlagMarker, isPercent, parseFlagPath, targetedFlagOf } from './json/flags';
+export {
+  describeAudience,
+  flagFormatAdvice,
+  flagOf,
+  hasFlagMarker,
+  isPercent,
+  parseFlagPath,
+  targetedFlagOf,
+} from './json/flags';
 export type { Flag } from './json/flags';
 export { inferSchema } from './json/infer-schema';
 export { FileFormatError } from './formats/file-format-error';
@@ -125,14 +133,9 @@ export type { MeasuredCounts } from './product/signal-counts';
 export { findContainedEdits } from './merge/change-in-content';
 export type { Edit } from './merge/change-in-content';
 export { findContentHints } from './warnings/content-hints';
-export {
-  createExpiryRisk,
-  findEmptying,
-  findNewFlags,
-  findReplacedSecrets,
-  findSecretRisks,
-} from './warnings/content-risks';
+export { createExpiryRisk, findEmptying, findReplacedSecrets, findSecretRisks } from './warnings/content-risks';
 export type { ContentWrite } from './warnings/content-risks';
+export { findFlagRisks } from './warnings/flag-risks';
 export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
 export type { HaltedConfig } from './warnings/halted-repeats';
 export { looksLikePassword } from './warnings/password-patterns';

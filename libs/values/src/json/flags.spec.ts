@@ -1,4 +1,5 @@
-import { findNewFlags } from '../warnings/content-risks';
+import { findFlagRisks } from '../warnings/flag-risks';
+import { inferSchema } from './infer-schema';
 import { parseStored } from './parse-json';
 import { summarizeValue } from './value-summary';
 
@@ -17,8 +18,32 @@ it('warns only about booleans that become flags', () => {
   const flag = { $flag: { enabled: false } };
   const before = { off: false, list: [true], kept: flag, reverted: flag };
   const after = { off: flag, list: [flag], kept: flag, reverted: true, added: flag };
-  expect(findNewFlags({ projectId: 'p', key: 'flags', before, after })).toMatchObject([
+  expect(findFlagRisks({ projectId: 'p', key: 'flags', before, after })).toMatchObject([
     { code: 'boolean-becomes-flag', level: 'risk', pointer: '/off' },
     { pointer: '/list/0' },
   ]);
+});
+
+it('warns about the malformed flags that a write adds or changes', () => {
+  const flag = { $flag: { enabled: true } };
+  const misspelled = { $flag: { enabled: true, percentage: 10 } };
+  const before = { untouched: misspelled, repaired: misspelled, extended: flag };
+  const after = {
+    untouched: misspelled,
+    repaired: flag,
+    extended: { ...flag, percent: 10 },
+    added: [{ $flag: { enabled: true, allow: [42] } }],
+    secret: { $flag: { enabled: true, allow: [{ $secret: 'customer' }] } },
+  };
+  expect(findFlagRisks({ projectId: 'p', key: 'flags', before, after })).toMatchObject([
+    { code: 'flag-malformed', level: 'risk', pointer: '/extended' },
+    { code: 'flag-malformed', pointer: '/added/0' },
+  ]);
+  expect(findFlagRisks({ projectId: 'p', key: 'beta', before: undefined, after: misspelled })).toMatchObject([
+    { code: 'flag-malformed', pointer: '' },
+  ]);
+});
+
+it('infers a schema that allows the repair of a malformed flag', () => {
+  expect(inferSchema({ $flag: { enabled: true, percent: '10%' } })).toEqual({ type: 'object' });
 });

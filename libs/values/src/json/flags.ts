@@ -21,6 +21,11 @@ export const targetedFlagOf = (value: JsonValue | undefined): Flag | undefined =
 export const flagOf = (value: JsonValue | undefined): Flag | undefined =>
   typeof value === 'boolean' ? parseFlag(value) : targetedFlagOf(value);
 
+/** Tells the author of a malformed flag how to repair it. */
+export const flagFormatAdvice =
+  'Write true, false or {"$flag": {"enabled": true, "allow": ["acme"], "deny": [], "percent": 10}}, ' +
+  'with no other fields, IDs in quotes, and a percentage from 0 to 100 with at most two decimals';
+
 /** Says who gets the feature while the flag is enabled, such as "acme and 10% of users". */
 export function describeAudience({ allow, deny, percent }: Flag): string {
   const allowed = [...allow].filter((id) => !deny.has(id));

@@ -1,4 +1,4 @@
-import { flagSchema, targetedFlagOf } from './flags';
+import { flagSchema, hasFlagMarker, targetedFlagOf } from './flags';
 import type { JsonObject, JsonValue } from './json-value';
 import { isJsonArray, isJsonObject } from './json-value';
 import { isSecretOrTemplate } from './secret-references';
@@ -15,6 +15,8 @@ export const inferSchema = (value: JsonValue, { isPlainData = false } = {}): Jso
 /** Returns one schema for all values that appear in the same position, such as the items of an array. */
 function schemaOf(samples: readonly JsonValue[], isPlainData: boolean): JsonObject {
   if (samples.every((sample) => targetedFlagOf(sample) !== undefined)) return flagSchema;
+  // The types of a malformed flag would reject its repair.
+  if (samples.every(hasFlagMarker)) return { type: 'object' };
   const types = [...new Set(samples.map((sample) => typeOf(sample, isPlainData)))];
   if (types.every((type) => type === 'null')) return {};
   const samplesByField = new Map<string, JsonValue[]>();

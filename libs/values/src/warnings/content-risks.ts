@@ -1,6 +1,5 @@
 // The risks that follow from a config's content before and after a write.
-import { hasFlagMarker } from '../json/flags';
-import { appendToken, valueAt } from '../json/json-pointer';
+import { appendToken } from '../json/json-pointer';
 import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
 import { textOf, templateText } from '../json/templates';
@@ -28,28 +27,6 @@ export function findEmptying(write: ContentWrite): readonly Warning[] {
   const { key, before, after } = write;
   if (before === undefined || isEmpty(before) || !isEmpty(after)) return [];
   return [createWarning('config-emptied', { ...write, pointer: '' }, `This change empties ${key}.`)];
-}
-
-/** Finds the booleans that become `$flag` objects. Code that still reads the field gets an object, which is truthy. */
-export function findNewFlags(write: ContentWrite): readonly Warning[] {
-  const pointers: string[] = [];
-  const visit = (before: MaybeJson, after: JsonValue, pointer: string): void => {
-    if (typeof before === 'boolean' && hasFlagMarker(after)) pointers.push(pointer);
-    if (typeof before !== 'object' || !(isJsonArray(after) || isJsonObject(after))) return;
-    for (const [token, child] of Object.entries<JsonValue>(after))
-      if (typeof child === 'object') visit(valueAt(before, [token]), child, appendToken(pointer, token));
-  };
-  visit(write.before, write.after, '');
-  return pointers
-    .slice(0, maxWarningsPerCode)
-    .map((pointer) =>
-      createWarning(
-        'boolean-becomes-flag',
-        { ...write, pointer },
-        `This change turns the boolean ${formatConfigPath(write.key, pointer)} into a flag. Code that still reads the ` +
-          'field directly gets an object, and may turn the feature on for everyone. Deploy code that calls isEnabled first.',
-      ),
-    );
 }
 
 /** Describes a value that loses its expiry although the write does not set it. A temporary write moves the expiry. */

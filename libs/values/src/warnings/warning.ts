@@ -7,6 +7,7 @@ export const warningLevels = {
   'secret-shared': 'risk',
   'reference-unresolved': 'risk',
   'boolean-becomes-flag': 'risk',
+  'flag-malformed': 'risk',
   'halted-change-repeated': 'risk',
   'rotation-halted': 'risk',
   'rollout-interrupted': 'risk',

@@ -5,7 +5,7 @@ import {
   createWarning,
   findContentHints,
   findEmptying,
-  findNewFlags,
+  findFlagRisks,
   findReplacedSecrets,
   findSecretReferences,
   findSecretRisks,
@@ -41,7 +41,7 @@ function findInWrite(write: PlannedWrite, usedSecrets: ReadonlySet<string>): rea
     const contentWrite = { projectId, key, ...contents };
     return [
       ...findEmptying(contentWrite),
-      ...findNewFlags(contentWrite),
+      ...findFlagRisks(contentWrite),
       ...(usedSecrets.size > 0 ? findSecretRisks(contentWrite, usedSecrets) : []),
       ...findContentHints(contentWrite),
       ...describeDuplicateProperties(key, contents.after).map(toSpringHint),

@@ -1,5 +1,11 @@
 import type { Command } from 'commander';
-import { describeAudience, findSecretReferences, flagOf, parseFlagPath } from '@config-guardian/values';
+import {
+  describeAudience,
+  findSecretReferences,
+  flagFormatAdvice,
+  flagOf,
+  parseFlagPath,
+} from '@config-guardian/values';
 import type { Flag } from '@config-guardian/values';
 import { bucketOf, isFlagOn } from '../../../../../libs/client/src/common/flag-rule';
 import { requireKey, requireValueAt } from '../../api/config-path';
@@ -35,10 +41,6 @@ const checkCommand = (): Command =>
     );
 
 function describeFlag(flag: Flag | undefined): string {
-  if (!flag)
-    return (
-      'is malformed. Write true, false or {"$flag": {"enabled": true, "allow": ["acme"], "deny": [], "percent": 10}}, ' +
-      'with no other fields, and a percentage from 0 to 100 with at most two decimals'
-    );
+  if (!flag) return `is malformed. ${flagFormatAdvice}`;
   return flag.enabled ? `is on for ${describeAudience(flag)}` : 'is off for everyone';
 }

@@ -27,9 +27,9 @@ export class ContentWarnings implements OnModuleInit {
       findInConfig: (write, { context }) => riskJobs.findEmptying(write, context.deadline),
     });
     this.warnings.register({
-      riskSubject: 'booleans that become flags',
-      appliesTo: ({ before, after }) => before !== null && after !== null && after.includes('"$flag":'),
-      findInConfig: (write, { context }) => riskJobs.findNewFlags(write, context.deadline),
+      riskSubject: 'flags',
+      appliesTo: ({ after }) => after !== null && after.includes('"$flag":'),
+      findInConfig: (write, { context }) => riskJobs.findFlagRisks(write, context.deadline),
     });
     this.warnings.register({
       riskSubject: 'replaced secrets',

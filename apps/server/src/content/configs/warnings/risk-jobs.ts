@@ -1,7 +1,7 @@
 import {
   capWarnings,
   findEmptying,
-  findNewFlags,
+  findFlagRisks,
   findSecretRisks,
   isRepeat,
   parseContent,
@@ -25,7 +25,7 @@ export const riskJobs = defineJobs(
   __filename,
   {
     findEmptying: (write: WriteTexts) => findEmptying(parseWrite(write)),
-    findNewFlags: (write: WriteTexts) => findNewFlags(parseWrite(write)),
+    findFlagRisks: (write: WriteTexts) => findFlagRisks(parseWrite(write)),
     findSecretRisks: (write: WriteTexts & { readonly usedSecrets: readonly string[] }) =>
       capWarnings(findSecretRisks(parseWrite(write), new Set(write.usedSecrets))),
     isRepeat: (configs: readonly HaltedTexts[]) => isRepeat(configs.map(parseHalted)),

@@ -1,0 +1,61 @@
+// The risks of a write that adds or changes `$flag` objects.
+import { flagFormatAdvice, hasFlagMarker, targetedFlagOf } from '../json/flags';
+import { appendToken, valueAt } from '../json/json-pointer';
+import { jsonText } from '../json/json-text';
+import { isJsonArray, isJsonObject } from '../json/json-value';
+import type { JsonValue } from '../json/json-value';
+import { findSecretReferences } from '../json/secret-references';
+import type { MaybeJson } from '../merge/merge-documents';
+import type { ContentWrite } from './content-risks';
+import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
+import type { Warning } from './warning';
+
+/** A `$flag` object, and the value that its path had before the write. */
+interface WrittenFlag {
+  readonly pointer: string;
+  readonly before: MaybeJson;
+  readonly after: JsonValue;
+}
+
+export function findFlagRisks(write: ContentWrite): readonly Warning[] {
+  const flags = findWrittenFlags(write);
+  const formerBooleans = flags.filter(({ before }) => typeof before === 'boolean').slice(0, maxWarningsPerCode);
+  const malformedFlags = flags.filter(isNewlyMalformed).slice(0, maxWarningsPerCode);
+  return [
+    ...formerBooleans.map(({ pointer }) =>
+      createWarning(
+        'boolean-becomes-flag',
+        { ...write, pointer },
+        `This change turns the boolean ${formatConfigPath(write.key, pointer)} into a flag. Code that still reads the ` +
+          'field directly gets an object, and may turn the feature on for everyone. Deploy code that calls isEnabled first.',
+      ),
+    ),
+    ...malformedFlags.map(({ pointer }) =>
+      createWarning(
+        'flag-malformed',
+        { ...write, pointer },
+        `The flag ${formatConfigPath(write.key, pointer)} is malformed, so it is off for everyone. ${flagFormatAdvice}.`,
+      ),
+    ),
+  ];
+}
+
+function findWrittenFlags(write: ContentWrite): readonly WrittenFlag[] {
+  const flags: WrittenFlag[] = [];
+  const visit = (before: MaybeJson, after: JsonValue, pointer: string): void => {
+    if (hasFlagMarker(after)) flags.push({ pointer, before, after });
+    else if (isJsonArray(after) || isJsonObject(after))
+      for (const [token, child] of Object.entries<JsonValue>(after))
+        if (typeof child === 'object')
+          visit(before === undefined ? undefined : valueAt(before, [token]), child, appendToken(pointer, token));
+  };
+  visit(write.before, write.after, '');
+  return flags;
+}
+
+function isNewlyMalformed({ before, after }: WrittenFlag): boolean {
+  if (targetedFlagOf(after) !== undefined) return false;
+  // Services get strings in place of secrets, so such a flag may be valid for them.
+  if (!findSecretReferences(after).next().done) return false;
+  return before === undefined || jsonText(before) !== jsonText(after);
+}
