@@ -9,7 +9,7 @@ import { useIsPlainData } from '../../../ui/plain-data-context';
 import { useProjectSecrets } from '../../secret-inputs/secrets-context';
 import { CodeField } from './code-field';
 import type { FieldProps } from './field-props';
-import { editableFlagIn, FlagField } from './flag-field';
+import { editableFlagIn, FlagField, MalformedFlagWarning } from './flag-field';
 import { useForm, useIncompleteInput } from '../form-context';
 import { inferableKinds } from '../../schema/inferred-type';
 import { ListFields } from './list-fields';
@@ -120,7 +120,12 @@ export const Field = memo(function Field(props: FieldProps) {
     case 'json':
       return <RawJsonField {...fieldProps} />;
     case 'object':
-      return <ObjectFields {...fieldProps} kinds={kinds} />;
+      return (
+        <>
+          <MalformedFlagWarning json={json} label={props.label} />
+          <ObjectFields {...fieldProps} kinds={kinds} />
+        </>
+      );
     case 'array':
       return <ListFields {...fieldProps} kinds={kinds} />;
     case 'string':

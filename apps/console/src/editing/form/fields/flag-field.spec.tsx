@@ -11,17 +11,23 @@ import { EditedDocument } from '../../document/edited-document';
 import { ConfigForm } from '../config-form';
 import type { ErrorsByPointer } from '../form-context';
 
-/** Renders a config that has only the vector's flag, and types the ID into its tester. */
-function testId({ path, id }: FlagVector): boolean {
-  const [key = '', ...tokens] = tokensOf(`/${path}`) ?? [];
-  const flag = valueAt(flagConfigs[key] as JsonValue, tokens);
-  const content = tokens.reduceRight<unknown>((value, token) => ({ [token]: value }), flag);
+function renderConfig(key: string, content: unknown): void {
   const document = new EditedDocument(JSON.stringify(content));
   const root = document.view.get().parsed.root as JsonNode;
   const errors = new Subject<ErrorsByPointer>(new Map());
   cleanup();
   renderPage(
     <ConfigForm document={document} root={root} schema={undefined} errors={errors} isReadOnly configKey={key} />,
+  );
+}
+
+/** Renders a config that has only the vector's flag, and types the ID into its tester. */
+function testId({ path, id }: FlagVector): boolean {
+  const [key = '', ...tokens] = tokensOf(`/${path}`) ?? [];
+  const flag = valueAt(flagConfigs[key] as JsonValue, tokens);
+  renderConfig(
+    key,
+    tokens.reduceRight<unknown>((value, token) => ({ [token]: value }), flag),
   );
   fireEvent.change(screen.getByLabelText('Test an ID'), { target: { value: id } });
   return screen.getByText(/^(On|Off) for this ID$/).textContent === 'On for this ID';
@@ -31,4 +37,9 @@ it('tests IDs as the shared vectors say', async () => {
   // A plain boolean has only a switch.
   const vectors = wellFormedVectors.filter(({ path, id }) => id && path !== 'flags/off');
   expect(await findDisagreements(testId, vectors)).toEqual([]);
+});
+
+it('says that a malformed flag is off', () => {
+  renderConfig('flags', { second: { $flag: { enabled: true, percentage: 10 } } });
+  expect(screen.getByRole('alert').textContent).toMatch(/^second is malformed, so it is off for everyone/);
 });

@@ -19,6 +19,18 @@ export function editableFlagIn(json: JsonNode): Flag | undefined {
   return flag && [...flag.allow, ...flag.deny].every(fitsOnLine) ? flag : undefined;
 }
 
+/** The form shows such a flag as plain fields, whose `enabled` would look as if it were on. */
+export function MalformedFlagWarning({ json, label }: Pick<FieldProps, 'json' | 'label'>) {
+  const hasFlagField = fieldsOf(json).some(({ name }) => name === '$flag');
+  if (!hasFlagField || targetedFlagOf(parseStored(textOf(json)))) return null;
+  return (
+    <p role="alert" className="flag-malformed">
+      <UserText isCode>{label}</UserText> is malformed, so it is off for everyone. A flag needs enabled, and may have
+      allow, deny and percent.
+    </p>
+  );
+}
+
 function parseIds(text: string): readonly string[] {
   const lines = text.split(/[\r\n]/).map((line) => line.trim());
   return [...new Set(lines.filter((line) => line !== ''))];
