@@ -33,6 +33,7 @@ describe('npm run build', () => {
       'apps/server/src',
       'apps/cli/src',
       'apps/console/src',
+      'libs/client/src/common',
       'libs/values/src',
       'migrations',
       'scripts',
