@@ -25,7 +25,7 @@ export interface LimitedWatchers {
   readonly identityKeys: readonly string[];
 }
 
-/** What a stream's headers say about its process. */
+/** The properties of a process that its stream's headers report. */
 interface ProcessTraits {
   readonly pool?: string | undefined;
   readonly takesTurns?: boolean;

@@ -59,7 +59,7 @@ record PropertiesClass(Class<?> type, String prefix, boolean isConstructorBound)
         && methods().noneMatch(PropertiesClass::involvesContainer);
   }
 
-  /** Of several constructors, Spring calls the default one unless another is annotated. */
+  /** Spring calls the default constructor unless another one is annotated. */
   private boolean usesDefaultConstructor() {
     List<Constructor<?>> constructors = List.of(type.getDeclaredConstructors());
     return constructors.stream().anyMatch(constructor -> constructor.getParameterCount() == 0)
