@@ -17,7 +17,7 @@ export const deletionPreviewQuery = (path: string) =>
       requestJson<DeletionPreview>(`${path}?dryRun=true`, { method: 'DELETE', headers: { 'If-Match': '"0"' }, signal }),
   });
 
-/** Lists the credentials and approver lists that would outlive a member's role in a project and its environments. Never cached. */
+/** Lists the leftovers of a member's role in a project and its environments. Never cached. */
 export const memberLeftoversQuery = (projectId: string, userId: string) =>
   queryOptions({
     queryKey: ['deletion', 'leftovers', projectId, userId],
