@@ -3033,7 +3033,7 @@ metadata:
     helm.sh/chart: "config-guardian-0.9.0"
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "be8c503f617a62977a7ca4b4fe0dce176d7f0d9bfd6fa4dce4741d8b5dc58227"
+    checksum/pods: "99f8de3a1e595236642656db55f51a43de2951d93da1ae252f93e7d3046ddd52"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
