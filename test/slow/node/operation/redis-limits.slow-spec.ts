@@ -222,7 +222,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     });
     expect(rejected).toMatchObject(Array(2).fill({ status: 'rejected', reason: { code: 'rate-limited' } }));
     await expect(other.requireNotExhausted('bob@example.com')).resolves.toBeUndefined();
-    expect((await redis.client.keys('*')).filter((key) => key.includes('ada'))).toEqual([]);
+    expect((await redis.client.keys('*')).filter((key) => key.includes(ada))).toEqual([]);
     await one.clear(ada);
     await redis.kill();
     await expect(one.count(ada)).resolves.toBeUndefined();
@@ -252,7 +252,7 @@ describeUnless(withoutRedis, 'a node with Redis', () => {
       expect(Number(first.headers['ratelimit-reset'])).toBeGreaterThan(50);
       await eventually(async () => (await redis.client.keys('limit:key:*')).length === 1);
       await eventually(async () => (await redis.client.keys('limit:address:*')).length === 1);
-      expect(await redis.client.keys('limit:*127*')).toEqual([]);
+      expect(await redis.client.keys('limit:*127.0.0.1*')).toEqual([]);
       await redis.kill();
       await eventually(() => isReadyWith('unavailable'));
       for (let n = 0; n < 4; n += 1) await read().expect(200);
