@@ -20,6 +20,8 @@ jobs:
             simulators,
             fleets,
             clusters,
+            upgrades,
+            restarts,
             cases,
             slow,
             nightly,
