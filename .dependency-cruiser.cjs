@@ -14,7 +14,7 @@ const serverGroups = {
     'replace',
     'retention',
   ],
-  delivery: ['read', 'instances', 'turns', 'rollouts', 'change-health', 'mirror', 'webhooks'],
+  delivery: ['read', 'instances', 'judging', 'turns', 'rollouts', 'change-health', 'mirror', 'webhooks'],
   views: ['comparison', 'activity', 'overview', 'value-table', 'access-review'],
   node: ['project-creation', 'deletions', 'cluster', 'backup', 'health', 'telemetry', 'app', 'demo', 'operator'],
 };
@@ -75,6 +75,13 @@ module.exports = {
     ...layerRules('apps/server/src/changes/change-requests', changeRequestFolders),
     ...layerRules('apps/cli/src', cliGroups),
     ...Object.entries(orderedFolders).flatMap(([parent, folders]) => layerRules(parent, folders)),
+    {
+      name: 'change-health-judges-without-rollouts',
+      comment: 'Both use the rules in delivery/judging. Only the code that collects reports is shared directly.',
+      severity: 'error',
+      from: { path: '^apps/server/src/delivery/change-health/(rule|log)/' },
+      to: { path: '^apps/server/src/delivery/rollouts/' },
+    },
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
     {
       name: 'raft-imports-nothing',

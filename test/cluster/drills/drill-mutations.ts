@@ -9,7 +9,7 @@ export interface DrillMutation extends BuildMutation {
 }
 
 const verdictRules = 'apps/server/src/delivery/rollouts/rule/verdict.rules.js';
-const lossRules = 'apps/server/src/delivery/rollouts/rule/losses.rules.js';
+const lossRules = 'apps/server/src/delivery/judging/loss-comparison.rules.js';
 
 export const drillMutations: readonly DrillMutation[] = [
   {

@@ -1,11 +1,15 @@
 // Plays a scenario on a simulated clock, and records its processes as the nodes would see them.
-import { youthMs } from '../../../apps/server/src/delivery/rollouts/rule/comparison.rules';
+import { lossMemoryMs } from '../../../apps/server/src/delivery/judging/losses.rules';
+import { splitByEnd } from '../../../apps/server/src/delivery/judging/pools.rules';
+import {
+  holdsChange,
+  instanceKeyOf,
+  reportsHealth,
+  youthMs,
+} from '../../../apps/server/src/delivery/judging/process.rules';
+import type { ObservedProcess } from '../../../apps/server/src/delivery/judging/process.rules';
 import { rankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import type { Audience, RoleLookup } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import { holds, keyOf, reports } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
-import type { ObservedProcess } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
-import { lossMemoryMs } from '../../../apps/server/src/delivery/rollouts/rule/losses.rules';
-import { splitByEnd } from '../../../apps/server/src/delivery/rollouts/rule/pools.rules';
 import { startupMs } from '../../../apps/server/src/delivery/rollouts/rule/restarts.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';
@@ -116,7 +120,7 @@ export class Fleet {
         isConnected || (lastSeenAt - startedAt < youthMs && this.now - lastSeenAt < youthMs),
     );
     const { running, ended } = splitByEnd(known);
-    const connected = new Map(running.map((seen) => [keyOf(seen), seen]));
+    const connected = new Map(running.map((seen) => [instanceKeyOf(seen), seen]));
     return { participants: [...connected.values()], bystanders: [], ended };
   }
 
@@ -124,7 +128,8 @@ export class Fleet {
     return this.#pods
       .map(({ seen }) => seen)
       .filter(
-        ({ role, startedAt, lastSeenAt }) => (reports(role) || startedAt > 0) && this.now - lastSeenAt < lossMemoryMs,
+        ({ role, startedAt, lastSeenAt }) =>
+          (reportsHealth(role) || startedAt > 0) && this.now - lastSeenAt < lossMemoryMs,
       );
   }
 
@@ -307,7 +312,7 @@ export class Fleet {
     if (role === pod.seen.role) return;
     pod.seen.role = role;
     pod.seen.roleSince = this.now;
-    if (!holds(role) || pod.tookAt <= this.now) return;
+    if (!holdsChange(role) || pod.tookAt <= this.now) return;
     if (pod.slot.plan.readsAtStartup && pod.seen.startedAt < this.now) pod.isPending = true;
     else if (pod.slot.plan.readPeriodMs) this.#takeAtNextRead(pod, pod.slot.plan.readPeriodMs);
     else this.#take(pod);
@@ -362,7 +367,7 @@ export class Fleet {
 
   #report({ seen, slot: { plan }, traffic, tookAt, isPending }: Pod, at: number): void {
     const { role, roleSince } = seen;
-    if (!reports(role)) return;
+    if (!reportsHealth(role)) return;
     const { counters, signals } = traffic.report(roleSince, plan, this.#isHalted ? 0 : undefined);
     const hidesRead = isPending && plan.mixedUse === 'unreported';
     seen.report = {

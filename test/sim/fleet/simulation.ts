@@ -1,11 +1,11 @@
 // Runs one rollout with the default stages over a simulated fleet, through the server's picking and judging rules.
 import { defaultStages } from '../../../apps/server/src/content/write-gate/stages.rules';
+import { holdsChange, silentAfterMs } from '../../../apps/server/src/delivery/judging/process.rules';
+import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/conductor/unreachable-nodes';
 import { cutStage, rolesOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import { holds, silentAfterMs } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import type { Evidence } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import { openLedger, stepLedger } from '../../../apps/server/src/delivery/rollouts/rule/ledger.rules';
 import type { AppProgress, Progress } from '../../../apps/server/src/delivery/rollouts/rule/progress.rules';
-import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/conductor/unreachable-nodes';
 import { describeUntried } from '../../../apps/server/src/delivery/rollouts/rule/untried.rules';
 import { judge } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
 import type { Outcome } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
@@ -85,7 +85,7 @@ export function simulate(scenario: Scenario): Result {
     else if (outcome.kind === 'pass' && stage < defaultStages.length) {
       const instances = stage === 1 ? firstApp() : [];
       if (instances.length >= Math.max(10, 3 * size))
-        grownShare = instances.filter((name) => holds(roleOf(name))).length / instances.length;
+        grownShare = instances.filter((name) => holdsChange(roleOf(name))).length / instances.length;
       rollout = startStage(fleet, rolloutId, stage + 1, apps);
     } else {
       const reason = outcome.kind === 'halt' ? outcome.reason : '';

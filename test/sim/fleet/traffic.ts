@@ -4,10 +4,7 @@ import type {
   Measurements,
   SignalCounts,
 } from '../../../apps/server/src/delivery/instances/counters.rules';
-import {
-  counterPeriodsOf,
-  legacyWindowsOf,
-} from '../../../apps/server/src/delivery/rollouts/rule/report-periods.rules';
+import { counterPeriodsOf, legacyWindowsOf } from '../../../apps/server/src/delivery/judging/report-periods.rules';
 import type { Random } from '../random';
 import type { AppPlan } from './scenario';
 

@@ -1,7 +1,7 @@
 // Plays the changes of a scenario to an app that restarts in turns. A rollout uses the server's rule and default stages.
 import { defaultStages } from '../../../../apps/server/src/content/write-gate/stages.rules';
+import type { Role } from '../../../../apps/server/src/delivery/judging/process.rules';
 import { cutStage, rolesOf } from '../../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import type { Role } from '../../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import type { AppProgress, Progress } from '../../../../apps/server/src/delivery/rollouts/rule/progress.rules';
 import { toStageTurns } from '../../../../apps/server/src/delivery/rollouts/rule/turns.rules';
 import { judge } from '../../../../apps/server/src/delivery/rollouts/rule/verdict.rules';

@@ -2,9 +2,9 @@ import { Injectable } from '@nestjs/common';
 import type { InstanceIdentity } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
+import { instanceKeyOf } from '../../judging/process.rules';
 import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
 import { toProcess } from '../../rollouts/conductor/process-records';
-import { keyOf } from '../../rollouts/rule/evidence.rules';
 import { followedUntil } from '../rule/evidence.rules';
 import type { WindowReport } from '../rule/evidence.rules';
 import type { ProcessView } from './process-views.rules';
@@ -58,10 +58,11 @@ export class WatchedProcesses {
     const ended = watched.filter((process) => process.presence !== 'streaming' && !isRecycledLongAgo(process, now));
     // Earlier workers show whether their instance waited for a restart. They come first, so they are dropped first.
     const pendingSupervisors = new Set(
-      ended.filter(({ unreadKeys, follower }) => unreadKeys && !follower?.pool).map(keyOf),
+      ended.filter(({ unreadKeys, follower }) => unreadKeys && !follower?.pool).map(instanceKeyOf),
     );
     const earlierWorkers = watched.filter(
-      (process) => isRecycledLongAgo(process, now) && (process.unreadKeys ?? pendingSupervisors.has(keyOf(process))),
+      (process) =>
+        isRecycledLongAgo(process, now) && (process.unreadKeys ?? pendingSupervisors.has(instanceKeyOf(process))),
     );
     const absent = [...earlierWorkers, ...ended].slice(-maxAbsent);
     return [...streaming, ...absent].map((process) => this.#toView(process, keys, now));

@@ -1,7 +1,7 @@
 // Assesses one app over the ten minutes of a watch.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
-import { minSampleSize } from '../../rollouts/rule/baseline.rules';
+import { minSampleSize } from '../../judging/baseline.rules';
 import { findReplacement, maxLiveAgeMs, watchedKeysOf } from './change-watch.rules';
 import type { Doubt, Watch } from './change-watch.rules';
 import { sumCountedWork } from './counted-work.rules';

@@ -1,11 +1,11 @@
 // Describes how an app behaved before a window. An outage in that time must not become its normal level.
-import { baselineOf, minSampleSize } from '../../rollouts/rule/baseline.rules';
-import { youthMs } from '../../rollouts/rule/comparison.rules';
 import type { Counters } from '../../instances/counters.rules';
-import { summarizePast } from '../../rollouts/rule/cuts.rules';
-import { splitByEnd } from '../../rollouts/rule/pools.rules';
-import { isFailureSignal } from '../../rollouts/rule/signals.rules';
-import { signalsIn, sumWork } from '../../rollouts/rule/work.rules';
+import { baselineOf, minSampleSize } from '../../judging/baseline.rules';
+import { summarizeEarlierEnds } from '../../judging/earlier-ends.rules';
+import { splitByEnd } from '../../judging/pools.rules';
+import { youthMs } from '../../judging/process.rules';
+import { isFailureSignal } from '../../judging/signals.rules';
+import { signalsIn, sumWork } from '../../judging/work.rules';
 import { clockToleranceMs, followedUntil } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { hasLeftCleanly, isInRollout } from './stage.rules';
@@ -31,7 +31,7 @@ export function openApp(app: string, processes: readonly WatchedProcess[], { sta
   const earlier = processes.filter((process) => process.startedAt < startedAt);
   const { running, ended } = splitByEnd(earlier.filter(isUsual).map((process) => rewindTo(startedAt, process)));
   const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
-  const { earlierLossRate, isShortLived } = summarizePast(endedYoung, running, startedAt);
+  const { earlierLossRate, isShortLived } = summarizeEarlierEnds(endedYoung, running, startedAt);
   const isBetweenWorkers = running.length === 0 && earlier.some((process) => followedUntil(process) >= startedAt);
   return { app, earlierLossRate, isShortLived: isShortLived && !isBetweenWorkers, work: [], failures: [] };
 }

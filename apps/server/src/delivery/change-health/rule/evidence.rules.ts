@@ -1,7 +1,7 @@
 // Describes the nodes' observations of the processes in a project. Times are on the same clock as those of changes.
 import type { Counters } from '../../instances/counters.rules';
-import { mergeProcess, silentAfterMs } from '../../rollouts/rule/evidence.rules';
-import type { Process } from '../../rollouts/rule/evidence.rules';
+import { mergeProcess, silentAfterMs } from '../../judging/process.rules';
+import type { Process } from '../../judging/process.rules';
 
 export interface WindowReport {
   readonly at: number;

@@ -1,12 +1,13 @@
 // Finds the failures that no counter shows: processes that crash, hang or exit, and values that they could not apply.
 import { groupBy } from '../../../common/group-by';
-import { restartedGroup } from '../../rollouts/rule/comparison.rules';
-import type { Finding } from '../../rollouts/rule/comparison.rules';
-import { heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../rollouts/rule/evidence.rules';
-import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
-import { judgeExits } from '../../rollouts/rule/exits.rules';
-import { earlyMs, findLosses, judgeLosses, mayBeSigterm, replacementMs } from '../../rollouts/rule/losses.rules';
-import type { AppView, Loss } from '../../rollouts/rule/losses.rules';
+import { judgeExits } from '../../judging/exits.rules';
+import { restartedGroup } from '../../judging/groups.rules';
+import { judgeLosses } from '../../judging/loss-comparison.rules';
+import { earlyLossMs, findLosses, mayBeSigterm, replacementMs } from '../../judging/losses.rules';
+import type { Loss } from '../../judging/losses.rules';
+import { heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import type { AppView, Finding } from '../../judging/trial.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { ReportedFailure, WatchedProcess } from './evidence.rules';
 import { isInRollout, withRestartChanges, workedUntil } from './stage.rules';
@@ -98,7 +99,7 @@ function isMassLoss(view: AppView, losses: readonly Loss[]): boolean {
 
 /** In this view no loss is sudden, and every process has been at risk for the whole window. */
 function withoutChangeTimes(view: AppView): AppView {
-  const longAgo = view.rollout.startedAt - 2 * earlyMs;
+  const longAgo = view.trial.startedAt - 2 * earlyLossMs;
   return { ...view, processes: view.processes.map((it) => ({ ...it, roleSince: Math.max(it.startedAt, longAgo) })) };
 }
 
@@ -114,9 +115,9 @@ function excuseFirstRestarted(view: AppView, losses: readonly Loss[]): readonly 
   );
   return losses.map((loss) => {
     const process = firstGeneration.find((holder) => isLossOf(loss, holder));
-    const isSudden = process !== undefined && loss.at - process.roleSince < earlyMs;
+    const isSudden = process !== undefined && loss.at - process.roleSince < earlyLossMs;
     const isPermanent = !loss.isReplaced && view.now - loss.at >= replacementMs;
-    return process && !isSudden && !isPermanent ? { ...loss, counts: false } : loss;
+    return process && !isSudden && !isPermanent ? { ...loss, isCounted: false } : loss;
   });
 }
 

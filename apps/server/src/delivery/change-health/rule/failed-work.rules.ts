@@ -1,16 +1,16 @@
-// Steps the rollouts' scorecards for an app, and finds when each signal began to fail. That onset separates the changes
+// Steps the scorecards of an app, and finds when each signal began to fail. That onset separates the changes
 // that may have caused a failure from those that were made during it. A scorecard's episode cannot serve as the onset,
 // because a debt takes minutes to repay.
-import { minSampleSize } from '../../rollouts/rule/baseline.rules';
-import { restartedGroup, wholeApp } from '../../rollouts/rule/comparison.rules';
 import type { Count } from '../../instances/counters.rules';
-import { scoreSamples } from '../../rollouts/rule/debt.rules';
-import { isSuspicious, judgeFailedWork, newLeaderWatchMs } from '../../rollouts/rule/failures.rules';
-import { stepApp } from '../../rollouts/rule/ledger.rules';
-import type { AppView } from '../../rollouts/rule/losses.rules';
-import type { Scorecard } from '../../rollouts/rule/scorecard.rules';
-import { isFailureSignal } from '../../rollouts/rule/signals.rules';
-import { signalsIn, sumWork } from '../../rollouts/rule/work.rules';
+import { stepAppScorecards } from '../../judging/app-scorecards.rules';
+import { minSampleSize } from '../../judging/baseline.rules';
+import { scoreSamples } from '../../judging/debt.rules';
+import { isSuspicious, judgeFailure, newLeaderWatchMs } from '../../judging/failures.rules';
+import { restartedGroup, wholeApp } from '../../judging/groups.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import { isFailureSignal } from '../../judging/signals.rules';
+import type { AppView } from '../../judging/trial.rules';
+import { signalsIn, sumWork } from '../../judging/work.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
 import { isInRollout, withRestartChanges } from './stage.rules';
@@ -114,7 +114,7 @@ export function stepTracks(
   const { window, readChanges, watchedSince, now } = context;
   const tracks = previous.map((track) => forgetEndedRun(track, context));
   const known = tracks.map(({ scorecard }) => scorecard);
-  const scorecards = stepApp(view.app, known, step.samples, {
+  const scorecards = stepAppScorecards(view.app, known, step.samples, {
     now,
     seconds: Math.min(now - window.observedUntil, 2 * reportMs) / 1_000,
     isWidened: step.hasNewChange,
@@ -185,8 +185,8 @@ export function findFailedWork(
     const prior = priorFailures.find((it) => it.signal === signal);
     if (prior && changes.every(({ at }) => at > onsetAt))
       return { failure: { ...failure, after: prior.count }, isConclusive: true, changes };
-    if (!isSuspicious(scorecard, view.rollout)) return [];
-    const isConclusive = judgeFailedWork(view, [scorecard]).some((finding) => finding.isConclusive);
+    if (!isSuspicious(scorecard, view)) return [];
+    const { isConclusive } = judgeFailure(view, scorecard);
     return { failure: { ...failure, after: scorecard.episode.with }, isConclusive, changes };
   });
 }

@@ -1,8 +1,8 @@
 // The log has only codes and numbers. These sentences say "after", because timing does not prove a cause.
-import { describeScope, restartedGroup, wholeApp } from '../../rollouts/rule/comparison.rules';
 import { noCount } from '../../instances/counters.rules';
-import { goodbyeAdvice } from '../../rollouts/rule/losses.rules';
-import { describeCounts, kindOf } from '../../rollouts/rule/signals.rules';
+import { describeScope, restartedGroup, wholeApp } from '../../judging/groups.rules';
+import { goodbyeAdvice } from '../../judging/losses.rules';
+import { describeCounts, kindOf } from '../../judging/signals.rules';
 import type { Failure } from './window.rules';
 
 /** Services choose the names of their outcomes, so those must not leave the cluster in a webhook. */

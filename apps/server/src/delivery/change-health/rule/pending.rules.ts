@@ -2,7 +2,7 @@
 // process says nothing about the config's changes.
 import { groupBy } from '../../../common/group-by';
 import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
-import { earlyMs, replacementMs } from '../../rollouts/rule/losses.rules';
+import { earlyLossMs, replacementMs } from '../../judging/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import type { AppContext } from './stage.rules';
@@ -63,7 +63,7 @@ export function withoutRestartedAway({ processes, changes, window, now }: AppCon
     const hasStayedAway = lastStartAt <= Math.max(startedAt, window.startedAt) && now - lastSeenAt >= replacementMs;
     if (isConnected || unreadKeys.length === 0 || (hasStayedAway && !takesTurns)) return true;
     return changes
-      .filter(({ at }) => lastSeenAt - earlyMs < at && at <= lastSeenAt + clockToleranceMs)
+      .filter(({ at }) => lastSeenAt - earlyLossMs < at && at <= lastSeenAt + clockToleranceMs)
       .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !unreadKeys.includes(key)));
   });
 }

@@ -1,12 +1,13 @@
 // Decides whether a failing app works again. Any of its instances can show that, since the failed ones may be replaced.
-import { extendStreak, newStreak } from '../../rollouts/evidence/streak.rules';
 import { noCounters } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
-import { heardAtOf, isLive, silentAfterMs } from '../../rollouts/rule/evidence.rules';
-import { findLosses } from '../../rollouts/rule/losses.rules';
-import type { AppView } from '../../rollouts/rule/losses.rules';
-import { isFailureSignal } from '../../rollouts/rule/signals.rules';
-import { noWork, sumWork } from '../../rollouts/rule/work.rules';
+import { baselineOf } from '../../judging/baseline.rules';
+import { findLosses } from '../../judging/losses.rules';
+import { heardAtOf, isLive, silentAfterMs } from '../../judging/process.rules';
+import { isFailureSignal } from '../../judging/signals.rules';
+import { extendStreak, newStreak } from '../../judging/streak.rules';
+import type { AppView } from '../../judging/trial.rules';
+import { noWork, sumWork } from '../../judging/work.rules';
 import { lowerBaseline } from './baseline.rules';
 import {
   failureReportsOf,
@@ -64,8 +65,8 @@ function stepStreak(
   if (all === 0 || isStillFailing) return undefined;
 
   const total = { seconds, counts: { [signal]: { all, bad } } };
-  const row = { app: app.app, signal, with: { ...noWork, ...after }, without: noWork, before: noWork };
-  const streak = extendStreak(newStreak, total, { app, rows: [{ ...row, finding: 'worse' }], now });
+  const harm = { signal, withChange: after, isHarmed: true, baseline: baselineOf(signal, noWork, app) };
+  const streak = extendStreak(newStreak, total, { app, signals: [harm], now });
   if (streak.failedReports > 0) return undefined;
   const since = previous?.since ?? until;
   return { since, total, isProven: streak.isProven && until - since >= minStreakMs };

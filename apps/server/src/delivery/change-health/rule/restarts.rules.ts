@@ -1,8 +1,8 @@
 // An app that reads its configs at startup first uses a change when it restarts, which can be days later. Such a start is
 // noted in the window, and watched as if the change had been published then.
 import { groupBy } from '../../../common/group-by';
-import { minSampleSize } from '../../rollouts/rule/baseline.rules';
-import { restartedGroup } from '../../rollouts/rule/comparison.rules';
+import { minSampleSize } from '../../judging/baseline.rules';
+import { restartedGroup } from '../../judging/groups.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';

@@ -1,8 +1,8 @@
 // Turns an app's cumulative reports into the work of one step.
 import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
-import type { Sample } from '../../rollouts/rule/debt.rules';
-import { isResponsesOrOutcomes } from '../../rollouts/rule/signals.rules';
+import type { Sample } from '../../judging/debt.rules';
+import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { WatchedProcess, WindowReport } from './evidence.rules';
 import { pendingByInstance } from './pending.rules';
 import { isInRollout } from './stage.rules';

@@ -1,10 +1,8 @@
-// Presents an app to the rollouts' rule. A published change is a single stage at 100%: every reporter is a holder, and
-// there are no controls.
-import { newApp } from '../../rollouts/rule/cuts.rules';
-import type { ObservedProcess } from '../../rollouts/rule/evidence.rules';
-import type { AppView } from '../../rollouts/rule/losses.rules';
-import { joinWorkers } from '../../rollouts/rule/pools.rules';
-import type { Progress } from '../../rollouts/rule/progress.rules';
+// Presents an app to the rules in ../../judging. A published change has a trial of one stage: every reporter is a
+// holder, and there are no controls.
+import { joinWorkers } from '../../judging/pools.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import type { AppView, Trial } from '../../judging/trial.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { FailedRestart, WatchedProcess, WindowEvidence } from './evidence.rules';
 import { reportMs, watchMs } from './window.rules';
@@ -126,21 +124,6 @@ function toObserved(process: WatchedProcess, { window, changes, readChanges }: A
   };
 }
 
-const toStage = (startedAt: number, apps: Progress['apps']): Progress => ({
-  rolloutId: '',
-  startedAt,
-  stage: 1,
-  percent: 100,
-  stageMs: watchMs,
-  stageEndsAt: startedAt + watchMs,
-  isPaused: false,
-  stateChangedAt: startedAt,
-  checks: [],
-  ignore: [],
-  apps,
-  isUnstaged: true,
-});
-
 /** When the first known worker of each pool started. Nodes forget a recycled worker after a minute. */
 export type PoolStarts = ReadonlyMap<string, number>;
 
@@ -170,12 +153,12 @@ function followedChangesOf({ changes, processes }: AppContext): readonly NotedCh
 
 /** The stage begins again after a recovery from losses, so that they do not count towards the next failure. */
 export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView {
-  const { window, now } = context;
-  const startedAt = Math.max(window.startedAt, context.app.lossesClearedAt ?? -Infinity);
-  const app = { ...newApp(context.app.app), ...context.app };
+  const { window, app, now } = context;
+  const startedAt = Math.max(window.startedAt, app.lossesClearedAt ?? -Infinity);
+  const trial: Trial = { startedAt, stageMs: watchMs, ignore: [], isPublished: true };
   const followed = { ...context, changes: followedChangesOf(context) };
   const processes = context.processes
     .filter((process) => workedUntil(process, window) >= startedAt)
     .map((process) => toObserved(process, followed));
-  return { rollout: toStage(startedAt, [app]), app, processes: withPoolAges(joinWorkers(processes), poolStarts), now };
+  return { trial, app, processes: withPoolAges(joinWorkers(processes), poolStarts), now };
 }

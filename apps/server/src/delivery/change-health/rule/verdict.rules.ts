@@ -1,7 +1,7 @@
 // Judges one app in one step: it ends the failures that are over, turns conclusive symptoms into new failures with
 // their suspects, and records the work of an app that has neither.
-import { isSuspicious } from '../../rollouts/rule/failures.rules';
-import { findOutlier } from '../../rollouts/rule/outlier.rules';
+import { isSuspicious } from '../../judging/failures.rules';
+import { findOutlier } from '../../judging/outlier.rules';
 import { withBaseline } from './baseline.rules';
 import { recordWork } from './counted-work.rules';
 import { affectsWholeApp, findEndedProcesses, findReportedFailures, hasEndedProcesses } from './failed-processes.rules';
@@ -71,7 +71,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
   const suspicions = symptoms.filter((symptom) => !isExplained(symptom, app));
   const isFailing = app.failures.filter(isOngoing).some(affectsWholeApp);
   const worksWell = !isFailing && !tracks.some(isDeteriorating);
-  const suspicious = tracks.map(({ scorecard }) => scorecard).filter((it) => isSuspicious(it, view.rollout));
+  const suspicious = tracks.map(({ scorecard }) => scorecard).filter((it) => isSuspicious(it, view));
   return {
     app: {
       ...app,

@@ -1,7 +1,7 @@
 // Opens, steps, rolls over and closes the window of one project or environment. The leader keeps the current state in
 // its ledger, and writes it to the log only at an opening, a verdict, a closing and a coarse checkpoint.
 import { groupBy } from '../../../common/group-by';
-import { newLeaderWatchMs } from '../../rollouts/rule/failures.rules';
+import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOver, openApp } from './baseline.rules';
 import { clockToleranceMs, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';

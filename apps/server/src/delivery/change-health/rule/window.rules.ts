@@ -2,9 +2,9 @@
 // It describes the apps over time instead of each change, so its size does not depend on the number of changes.
 // Times are in milliseconds since the epoch.
 import type { Count } from '../../instances/counters.rules';
-import { minSampleSize } from '../../rollouts/rule/baseline.rules';
-import type { AppProgress } from '../../rollouts/rule/progress.rules';
-import { counterPeriodsOf, reportIntervalOf } from '../../rollouts/rule/report-periods.rules';
+import { minSampleSize } from '../../judging/baseline.rules';
+import { counterPeriodsOf, reportIntervalOf } from '../../judging/report-periods.rules';
+import type { AppFacts } from '../../judging/trial.rules';
 
 /** Each change is watched for this long. */
 export const watchMs = 600_000;
@@ -87,7 +87,7 @@ export interface Failure {
   readonly recoveredAfter?: number | undefined;
 }
 
-type Past = Pick<AppProgress, 'earlierShares' | 'earlierRates' | 'earlierLossRate' | 'isShortLived' | 'outlier'>;
+type Past = Pick<AppFacts, 'earlierShares' | 'earlierRates' | 'earlierLossRate' | 'isShortLived' | 'outlier'>;
 
 export interface WatchedApp extends Past {
   readonly app: string;

@@ -1,10 +1,10 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Max, MaxLength, Min, ValidateBy } from 'class-validator';
+import { CountProperty, findCountersProblem, ReportedCountersDto } from '../../instances/counters.dto';
 import { maxNameLength } from '../../instances/instance';
 import { AppliedDto, ReportedKeysProperty } from '../../instances/instances.dto';
-import { healthStatuses } from '../rule/evidence.rules';
-import type { HealthStatus } from '../rule/evidence.rules';
-import { CountProperty, findCountersProblem, ReportedCountersDto } from '../../instances/counters.dto';
+import { healthStatuses } from '../../judging/process.rules';
+import type { HealthStatus } from '../../judging/process.rules';
 
 const maxReasonLength = 2_000;
 const milliseconds = { type: 'integer', minimum: 0, default: 0 } as const;

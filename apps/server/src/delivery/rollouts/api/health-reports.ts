@@ -1,28 +1,28 @@
 import { Injectable } from '@nestjs/common';
-import type { ContextRequest } from '../../../common/http/request-context';
-import { reject } from '../../../common/problems/rejected';
-import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { permitsAny } from '../../../access/projects/api-key-grant';
 import { ApiKeys } from '../../../access/projects/api-keys';
-import { controlAttemptOf } from '../conductor/candidate-frames';
-import { haltOnEvidence } from '../commands/conduct-rollout.command';
+import type { ContextRequest } from '../../../common/http/request-context';
+import { reject } from '../../../common/problems/rejected';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { withheldFromOwner } from '../../instances/consumer-instances.rules';
 import { toReportedCounters } from '../../instances/counters.dto';
-import type { HealthReportDto } from './health-report.dto';
-import { HolderTracker } from '../conductor/holder-tracker';
 import { toPlainText } from '../../instances/reason.rules';
 import { ReportTexts, withheldText } from '../../instances/report-texts';
+import type { HealthReport, InstanceName, Role } from '../../judging/process.rules';
+import { haltOnEvidence } from '../commands/conduct-rollout.command';
+import { controlAttemptOf } from '../conductor/candidate-frames';
+import { HolderTracker } from '../conductor/holder-tracker';
 import { isStaleRolloutError } from '../conductor/rollout-conductor';
 import { findPart, qualifyName } from '../conductor/rollout-parts';
 import type { RolloutPart } from '../conductor/rollout-parts';
 import { maxNodeAgeMs } from '../conductor/rollout-survey';
-import type { HealthReport, InstanceName, Role } from '../rule/evidence.rules';
 import { hideOutcomeName } from '../rule/hidden-outcomes.rules';
 import { summarizeRejection } from '../rule/rejections.rules';
 import { describeRejection } from '../rule/verdict.rules';
+import type { HealthReportDto } from './health-report.dto';
 
 /**
  * Accepts the health reports of holders and controls. They stay on this node until the leader asks for them, except for

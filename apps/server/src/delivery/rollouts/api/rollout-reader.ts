@@ -1,40 +1,41 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { groupBy } from '../../../common/group-by';
-import { hasRequiredRoles } from '../../../content/write-gate/change-request.rules';
-import { projectsVisibleTo, requireVisibleFamily } from '../../../changes/changesets/visible-projects';
-import { decodeCursor, rejectCursor, toPage } from '../../../common/http/pagination/page';
-import type { Page } from '../../../common/http/pagination/page';
-import type { RequestContext } from '../../../common/http/request-context';
-import { SETTINGS } from '../../../common/settings/settings';
-import type { Settings } from '../../../common/settings/settings';
-import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import { History } from '../../../storage/consensus/history';
 import { projects } from '../../../access/projects/projects.table';
 import { actorName } from '../../../access/roles/actor-name.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
+import { projectsVisibleTo, requireVisibleFamily } from '../../../changes/changesets/visible-projects';
+import { groupBy } from '../../../common/group-by';
+import { decodeCursor, rejectCursor, toPage } from '../../../common/http/pagination/page';
+import type { Page } from '../../../common/http/pagination/page';
+import type { RequestContext } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
+import { SETTINGS } from '../../../common/settings/settings';
+import type { Settings } from '../../../common/settings/settings';
+import { hasRequiredRoles } from '../../../content/write-gate/change-request.rules';
+import { activeRolloutOf, isActive, publicStateOf } from '../../../content/write-gate/rollout.rules';
+import { checksOf, ignoreOf, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
 import { RolloutEventEntity } from '../../../content/write-gate/tables/rollout.entity';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import { activeRolloutOf, isActive, publicStateOf } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { checksOf, ignoreOf, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { History } from '../../../storage/consensus/history';
 import { locateApp } from '../../instances/consumers.rules';
+import { holdsChange, instanceKeyOf, isLive, reportOf } from '../../judging/process.rules';
+import type { InstanceName, ObservedProcess } from '../../judging/process.rules';
 import { isVisible } from '../commands/rollout-access.rules';
+import { configsOf, RolloutSurvey } from '../conductor/rollout-survey';
 import { rolesOf } from '../rule/cuts.rules';
-import { holds, isLive, keyOf, reportOf } from '../rule/evidence.rules';
-import type { Evidence, InstanceName, ObservedProcess } from '../rule/evidence.rules';
-import { isSuspicious } from '../rule/failures.rules';
+import type { Evidence } from '../rule/evidence.rules';
+import { findSuspicious } from '../rule/failed-work.rules';
 import { appsOf, progressOf, stageEndOf } from '../rule/progress.rules';
 import type { PickedInstance, Progress } from '../rule/progress.rules';
-import { configsOf, RolloutSurvey } from '../conductor/rollout-survey';
-import { EvidenceReader } from './evidence-reader';
-import { instanceStates } from './rollouts.dto';
-import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
 import { describeUntested, describeUntried } from '../rule/untried.rules';
 import { judge } from '../rule/verdict.rules';
+import { EvidenceReader } from './evidence-reader';
 import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from './linked-rollouts';
 import { findView, showReason, showTitle, viewOf } from './rollout-view.rules';
 import type { RolloutView } from './rollout-view.rules';
+import { instanceStates } from './rollouts.dto';
+import type { InstanceState, ListRolloutsQuery, RolloutAppDto, RolloutDto, RolloutSummaryDto } from './rollouts.dto';
 
 type Details = Pick<
   RolloutDto,
@@ -194,9 +195,7 @@ export class RolloutReader {
     const progress = progressOf(rollout);
     const { outcome } = judge(progress, survey, survey.scorecards);
     const obstacle = outcome.kind === 'wait' ? outcome : undefined;
-    const failingApps = survey.scorecards
-      .filter((scorecard) => isSuspicious(scorecard, progress))
-      .map(({ app }) => app);
+    const failingApps = findSuspicious(survey.scorecards, progress).map(({ app }) => app);
     const instances = listInstances(progress, survey, audience.participants, new Set(failingApps));
     const bystanders = audience.bystanders.filter(({ app }) => view.showsApp(app));
     const namesNoApp = obstacle?.cause === 'time' || obstacle?.cause === 'pause';
@@ -228,20 +227,20 @@ function listInstances(
   participants: readonly InstanceName[],
   failingApps: ReadonlySet<string>,
 ): readonly StatedInstance[] {
-  const byInstance = groupBy(processes, keyOf);
+  const byInstance = groupBy(processes, instanceKeyOf);
   const holders = rollout.apps.flatMap(({ app, picked }) =>
     picked
       .filter(({ leftAt }) => leftAt === undefined)
       .map((entry): StatedInstance => {
         const name = { app, instance: entry.instance };
-        const state = stateOf(entry, byInstance.get(keyOf(name)) ?? [], now);
+        const state = stateOf(entry, byInstance.get(instanceKeyOf(name)) ?? [], now);
         return { ...name, state: state === 'healthy' && failingApps.has(app) ? 'candidate' : state };
       }),
   );
-  const [roleOf, picked] = [rolesOf(rollout), new Set(holders.map(keyOf))];
+  const [roleOf, picked] = [rolesOf(rollout), new Set(holders.map(instanceKeyOf))];
   const others = participants
-    .filter((name) => !picked.has(keyOf(name)))
-    .map((name): StatedInstance => ({ ...name, state: holds(roleOf(name)) ? 'candidate' : 'value' }));
+    .filter((name) => !picked.has(instanceKeyOf(name)))
+    .map((name): StatedInstance => ({ ...name, state: holdsChange(roleOf(name)) ? 'candidate' : 'value' }));
   return [...holders, ...others];
 }
 

@@ -1,18 +1,25 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import { ChangeRequestPublisher } from '../../../changes/change-requests/publishing/change-request-publisher';
-import { RotationWriter } from '../../../changes/change-requests/publishing/rotation-writer';
-import {
-  requirePublishableRotation,
-  requireStageableConfigs,
-} from '../../../changes/change-requests/rules/rotation.rules';
 import {
   parseRequireWork,
   serializeChecks,
   serializeIgnore,
   serializeStages,
 } from '../../../changes/change-requests/input/stages.dto';
+import { ChangeRequestPublisher } from '../../../changes/change-requests/publishing/change-request-publisher';
+import { RotationWriter } from '../../../changes/change-requests/publishing/rotation-writer';
+import {
+  requirePublishableRotation,
+  requireStageableConfigs,
+} from '../../../changes/change-requests/rules/rotation.rules';
+import { ChangesetWriter } from '../../../changes/changesets/changeset-writer';
+import type { RequestContext } from '../../../common/http/request-context';
+import { listNames } from '../../../common/problems/list-names';
+import { reject, Rejected, rejectionWithAdvice } from '../../../common/problems/rejected';
+import { enforceIntentLimits } from '../../../content/write-gate/change-intent';
+import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
+import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
 import {
   allowsStages,
   findIgnoredReadsRejection,
@@ -20,34 +27,26 @@ import {
   stagesRequiredError,
 } from '../../../content/write-gate/safeguards.rules';
 import { defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
-import { enforceIntentLimits } from '../../../content/write-gate/change-intent';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
-import { ChangesetWriter } from '../../../changes/changesets/changeset-writer';
-import type { RequestContext } from '../../../common/http/request-context';
-import { listNames } from '../../../common/problems/list-names';
-import { reject, Rejected, rejectionWithAdvice } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
+import { findConsumers } from '../../instances/consumers.rules';
+import { InstancesService } from '../../instances/instances.service';
+import { nameOf } from '../../judging/process.rules';
 import { controlRollout } from '../commands/control-rollout.command';
 import type { RolloutAction } from '../commands/control-rollout.command';
-import type { StartRotation } from '../commands/roll-out-rotation.command';
 import { startRotation } from '../commands/roll-out-rotation.command';
+import type { StartRotation } from '../commands/roll-out-rotation.command';
 import { checksFor, startRollout } from '../commands/start-rollout.command';
-import { activeRolloutOf } from '../../../content/write-gate/rollout.rules';
-import { findConsumers } from '../../instances/consumers.rules';
-import { comparingRollouts } from '../rule/comparison.rules';
-import { cutStage } from '../rule/cuts.rules';
-import { nameOf } from '../rule/evidence.rules';
-import { stageOf } from '../rule/progress.rules';
-import type { AppProgress } from '../rule/progress.rules';
 import { RolloutChecks } from '../conductor/rollout-checks';
 import { RolloutConductor } from '../conductor/rollout-conductor';
-import { DueChanges } from './due-changes';
-import { RolloutReader } from './rollout-reader';
-import { InstancesService } from '../../instances/instances.service';
 import { qualifyName } from '../conductor/rollout-parts';
 import { RolloutSurvey } from '../conductor/rollout-survey';
+import { cutStage } from '../rule/cuts.rules';
+import { comparingRollouts, stageOf } from '../rule/progress.rules';
+import type { AppProgress } from '../rule/progress.rules';
+import { DueChanges } from './due-changes';
+import { RolloutReader } from './rollout-reader';
 import type {
   FinishRolloutDto,
   PreviewRolloutDto,

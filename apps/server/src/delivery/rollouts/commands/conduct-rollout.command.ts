@@ -1,5 +1,4 @@
 // The commands with which the nodes move a rollout along.
-import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import type { AppliedChangeset, ApplyChangeset } from '../../../changes/changesets/changeset-payload';
 import {
   applyAll,
@@ -8,11 +7,12 @@ import {
 } from '../../../changes/changesets/commands/apply-changeset.command';
 import { closeIfUndone, recordPublished } from '../../../changes/changesets/publication.rules';
 import { reject } from '../../../common/problems/rejected';
-import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import { activeRolloutOf, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { stagedRollouts } from '../../../content/write-gate/stages.rules';
+import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import { defineCommand, theSystem } from '../../../storage/consensus/command';
+import type { InstanceName } from '../../judging/process.rules';
 import { withoutLostLinks } from '../rule/consumers.rules';
-import type { InstanceName } from '../rule/evidence.rules';
 import { appsOf, isLastStage } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { requireUnchanged, resultOf, rolloutAuditNote } from './rollout-access.rules';

@@ -1,17 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import type { WatchedKeys } from '../../read/watch/event-frames';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
-import { comparingRollouts } from '../rule/comparison.rules';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { rolloutCountersFeature } from '../../instances/counters.rules';
+import type { InstanceName, Role } from '../../judging/process.rules';
+import { counterPeriodsOf, legacyWindowsOf, reportIntervalOf } from '../../judging/report-periods.rules';
+import type { WatchedKeys } from '../../read/watch/event-frames';
 import { expectsReports } from '../evidence/recovery-window.rules';
 import { maxRank } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import type { InstanceName, Role } from '../rule/evidence.rules';
+import { comparingRollouts } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
-import { counterPeriodsOf, reportIntervalOf, legacyWindowsOf } from '../rule/report-periods.rules';
 import { listParts } from './rollout-parts';
 
 interface Offer {

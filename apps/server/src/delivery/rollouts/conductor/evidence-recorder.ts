@@ -8,7 +8,9 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
+import { rolloutCountersFeature } from '../../instances/counters.rules';
 import { InstancesService } from '../../instances/instances.service';
+import type { Scorecard } from '../../judging/scorecard.rules';
 import { storeEvidence } from '../commands/store-evidence.command';
 import {
   hasSettled,
@@ -18,11 +20,9 @@ import {
   withLastSamplesOnly,
 } from '../evidence/recording.rules';
 import type { Recording } from '../evidence/recording.rules';
-import { isInRecoveryWindow, expectsReports, recoveryMs } from '../evidence/recovery-window.rules';
+import { expectsReports, isInRecoveryWindow, recoveryMs } from '../evidence/recovery-window.rules';
 import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
 import type { EvidenceSummary } from '../evidence/summary.rules';
-import type { Scorecard } from '../rule/scorecard.rules';
-import { rolloutCountersFeature } from '../../instances/counters.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import { RolloutSurvey } from './rollout-survey';

@@ -2,23 +2,22 @@ import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { configDeleted, copyDetached } from '../../../content/configs/config.events';
 import { isCopy } from '../../../content/configs/copies/copy.rules';
+import { rolloutChanged } from '../../../content/write-gate/rollout.events';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
+import { findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
 import type { InstanceIdentity } from '../../instances/instance';
 import { InstancesService } from '../../instances/instances.service';
 import type { AppliedReport } from '../../instances/instances.service';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
+import { holdsChange, reportsHealth, youthMs } from '../../judging/process.rules';
+import type { HealthReport, InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
 import type { WatchStream } from '../../read/watch/watch-stream';
 import { Watchers } from '../../read/watch/watchers';
-import { CandidateFrames } from './candidate-frames';
-import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import { rolloutChanged } from '../../../content/write-gate/rollout.events';
-import { findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
 import { expectsReports, nextRecoveryChangeMs } from '../evidence/recovery-window.rules';
-import { youthMs } from '../rule/comparison.rules';
-import { holds, reports } from '../rule/evidence.rules';
-import type { HealthReport, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
+import { CandidateFrames } from './candidate-frames';
 import { ProcessRecords, toProcess } from './process-records';
 import { listParts } from './rollout-parts';
 import type { RolloutPart } from './rollout-parts';
@@ -140,7 +139,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   /** Every node records the goodbye of a reporter, in case the node with its stream fails. */
   #recordGoodbye(report: AppliedReport): void {
     for (const records of this.#trackedIn(report.projectId))
-      if (reports(records.roleOf(report))) records.leave(this.registry.noteGoodbye(report));
+      if (reportsHealth(records.roleOf(report))) records.leave(this.registry.noteGoodbye(report));
   }
 
   #trackedIn(projectId: string): readonly ProcessRecords[] {
@@ -190,7 +189,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       const isAffected = follows(follower, records.keys) && this.#takesPart(follower, records);
       const role = isAffected ? records.attach(follower, process) : 'none';
       if (holdsCandidate) records.noteOtherChange(follower);
-      holdsCandidate ||= holds(role);
+      holdsCandidate ||= holdsChange(role);
     }
     if (holdsCandidate) participation.holding = { state: 'holding' };
     else if (participation.holding.state === 'holding') participation.holding = { state: 'released', at: this.now };

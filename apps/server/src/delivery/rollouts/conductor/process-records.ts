@@ -1,12 +1,12 @@
 import { permitsAny } from '../../../access/projects/api-key-grant';
 import type { InstanceIdentity } from '../../instances/instance';
 import type { Follower, KnownProcess, ProcessRegistry } from '../../instances/process-registry';
+import { lossMemoryMs } from '../../judging/losses.rules';
+import { findFirstHolders } from '../../judging/pools.rules';
+import { holdsChange, processKeyOf, reportsHealth } from '../../judging/process.rules';
+import type { HealthReport, ObservedProcess, Process, Role } from '../../judging/process.rules';
 import { maxReporters } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import { holds, processKeyOf, reports } from '../rule/evidence.rules';
-import type { HealthReport, ObservedProcess, Process, Role } from '../rule/evidence.rules';
-import { lossMemoryMs } from '../rule/losses.rules';
-import { findFirstHolders } from '../rule/pools.rules';
 import { startupMs } from '../rule/restarts.rules';
 import type { RolloutPart } from './rollout-parts';
 
@@ -71,7 +71,7 @@ export class ProcessRecords {
     const role = this.roleOf(follower);
     // A new process may replace a lost one, even if it does not report.
     const isNewcomer = follower.openedAt > this.#createdAt && this.#records.size < maxRecords / 4;
-    if (reports(role) || isNewcomer || this.#records.has(processKeyOf(process))) this.#assign(process, role);
+    if (reportsHealth(role) || isNewcomer || this.#records.has(processKeyOf(process))) this.#assign(process, role);
     return role;
   }
 
@@ -95,7 +95,7 @@ export class ProcessRecords {
   /** Returns the holders that got the candidates while they were starting. */
   listStartedAsHolders(): readonly KnownProcess[] {
     return [...this.#records.values()]
-      .filter(({ process, role, roleSince }) => holds(role) && roleSince - process.startedAt < startupMs)
+      .filter(({ process, role, roleSince }) => holdsChange(role) && roleSince - process.startedAt < startupMs)
       .map(({ process }) => process);
   }
 
@@ -124,7 +124,7 @@ export class ProcessRecords {
     const record = this.#records.get(key);
     if (!record) return undefined;
     if (record.role !== role) record.roleSince = now;
-    if (!reports(role)) record.report = null;
+    if (!reportsHealth(role)) record.report = null;
     return Object.assign(record, { process, role });
   }
 }

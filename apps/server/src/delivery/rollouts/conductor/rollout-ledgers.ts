@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import type { Scorecard } from '../rule/scorecard.rules';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
+import { wholeApp } from '../../judging/groups.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { Ledger } from '../rule/ledger.rules';
 import { progressOf } from '../rule/progress.rules';
-import { wholeApp } from '../rule/comparison.rules';
 
 /** Holds the leader's ledger for each attempt of a rollout. */
 @Injectable()

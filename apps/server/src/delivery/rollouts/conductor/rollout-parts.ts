@@ -1,15 +1,15 @@
+import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
 import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { qualifyApp } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
+import type { InstanceName } from '../../judging/process.rules';
 import { recoveryRolesOf } from '../evidence/recovery-window.rules';
 import { consumersOf, hasAllLinks } from '../rule/consumers.rules';
 import { rolesOf, selectionOf } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import type { InstanceName } from '../rule/evidence.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
 

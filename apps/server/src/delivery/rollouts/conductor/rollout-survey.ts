@@ -1,27 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { projects } from '../../../access/projects/projects.table';
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { Readiness } from '../../../common/readiness';
+import { keysOf } from '../../../content/write-gate/rollout.rules';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
-import { warmUpMs } from '../../instances/instance-registry';
-import { InstancesService } from '../../instances/instances.service';
-import { projects } from '../../../access/projects/projects.table';
-import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import { keysOf } from '../../../content/write-gate/rollout.rules';
-import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { qualifyApp } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
+import { warmUpMs } from '../../instances/instance-registry';
+import { InstancesService } from '../../instances/instances.service';
+import { splitByEnd } from '../../judging/pools.rules';
+import { instanceKeyOf, mergeObserved, mergeProcess, processKeyOf } from '../../judging/process.rules';
+import type { InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { findWarnings } from '../evidence/warnings.rules';
 import type { RolloutWarning } from '../evidence/warnings.rules';
-import type { Scorecard } from '../rule/scorecard.rules';
-import { comparingRollouts } from '../rule/comparison.rules';
 import { consumersOf } from '../rule/consumers.rules';
 import type { Audience } from '../rule/cuts.rules';
-import { keyOf, mergeObserved, mergeProcess, processKeyOf } from '../rule/evidence.rules';
-import type { Evidence, InstanceName, ObservedProcess, Process, StageTurns } from '../rule/evidence.rules';
-import { splitByEnd } from '../rule/pools.rules';
+import type { Evidence, StageTurns } from '../rule/evidence.rules';
+import { comparingRollouts } from '../rule/progress.rules';
 import { toStageTurns, withPendingServices } from '../rule/turns.rules';
 import { HolderTracker } from './holder-tracker';
 import type { Followers } from './holder-tracker';
@@ -131,11 +132,11 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const views = nodes.flatMap(({ clock, processes }) => processes.map((process) => shift(process, now - clock)));
     const { running, ended } = splitByEnd(mergeViews(views, mergeProcess));
     const participants = distinct(running);
-    const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(keyOf));
+    const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(instanceKeyOf));
     const listed = withPolling ? (await this.instances.listAcross(query)).items : [];
     const polling = listed
       .map((item) => qualifyName(item.consumer, item))
-      .filter((item) => !item.lost && !streaming.has(keyOf(item)));
+      .filter((item) => !item.lost && !streaming.has(instanceKeyOf(item)));
     const bystanders = distinct([...nodes.flatMap((node) => node.bystanders), ...polling]);
     return {
       participants,
@@ -299,7 +300,7 @@ const projectsOf = ({ projectId, keys, consumers = [] }: ConfigsQuery): readonly
 ];
 
 const distinct = <Name extends InstanceName>(names: readonly Name[]): readonly Name[] => [
-  ...new Map(names.map((name) => [keyOf(name), name])).values(),
+  ...new Map(names.map((name) => [instanceKeyOf(name), name])).values(),
 ];
 
 export const mergeViews = <View extends Process>(

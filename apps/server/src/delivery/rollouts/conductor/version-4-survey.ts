@@ -1,7 +1,7 @@
 // Below cluster version 5, nodes describe their instances to each other as release 0.4.0 does. That format has no
 // controls, groups or ages, so the rules then pick by rank alone, which is all that a node of 0.4.0 can pass on.
-import { reportOf } from '../rule/evidence.rules';
-import type { HealthReport, InstanceName, ObservedProcess, Process } from '../rule/evidence.rules';
+import { reportOf } from '../../judging/process.rules';
+import type { HealthReport, InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
 
 export const version4Methods = { holders: 'rollouts/holders', followers: 'rollouts/followers' } as const;
 

@@ -1,10 +1,10 @@
 // States in one sentence what is known about each app of a rollout.
 import { listNames } from '../../../common/problems/list-names';
+import { instancesOf } from '../../judging/process.rules';
+import { describeCounts, isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { describeUnusableMetrics, minCounts } from '../rule/coverage.rules';
-import { instancesOf } from '../rule/evidence.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { describeRestartingHolders } from '../rule/restarts.rules';
-import { isResponsesOrOutcomes, describeCounts } from '../rule/signals.rules';
 import type { Row } from './findings.rules';
 import { hasRejectedOrCrashed } from './recovery.rules';
 

@@ -2,15 +2,16 @@
 // inform the user. The halting rule, in ../rule, decides whether a stage waits or halts.
 // Its state comes in as scorecards: one for each signal of an app, or of a part of it such as a zone.
 import { groupBy } from '../../../common/group-by';
-import type { Scorecard } from '../rule/scorecard.rules';
-import { baselineOf, hasBaseline, minSampleSize } from '../rule/baseline.rules';
-import { signalsIn, sumWork } from '../rule/work.rules';
 import type { Count } from '../../instances/counters.rules';
+import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
+import { isSuspicious } from '../../judging/failures.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import { isFailureSignal, kindOf, signalRules } from '../../judging/signals.rules';
+import type { SignalBaseline, SignalKind, Work } from '../../judging/signals.rules';
+import type { SignalAtFailure } from '../../judging/streak.rules';
+import { signalsIn, sumWork } from '../../judging/work.rules';
 import { findBlindSpots } from '../rule/coverage.rules';
-import { isSuspicious } from '../rule/failures.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
-import { isFailureSignal, kindOf, signalRules } from '../rule/signals.rules';
-import type { SignalKind, SignalBaseline, Work } from '../rule/signals.rules';
 import type { AppTally, Tally } from './tally.rules';
 
 /**
@@ -127,7 +128,7 @@ function findingOf(
   if (rollout.ignore.some((ignored) => ignored === kindOf(signal))) return 'ignored';
   const signalScorecards = scorecards.filter((scorecard) => scorecard.signal === signal);
   // The episode has the counts since the suspected failure began.
-  const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, rollout));
+  const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, { trial: rollout, app }));
   if (suspicious) return labelRegression(suspicious.episode);
   // Only the halting rule can suspect an app that has reported no read, through the failures of its pending holders.
   if (!app.isRead) return undefined;
@@ -165,8 +166,15 @@ const lacksBaseline = ({ signal, before }: Row, app: AppProgress): boolean =>
   needsBaseline(signal) && !hasBaseline(signal, before, app);
 
 /** The controls stand in for a missing baseline. */
-export const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
+const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
   baselineOf(row.signal, lacksBaseline(row, app) ? row.without : row.before, app);
+
+export const toSignalAtFailure = (row: Row<Work>, app: AppProgress): SignalAtFailure => ({
+  signal: row.signal,
+  withChange: row.with,
+  isHarmed: isHarmed(row),
+  baseline: baselineOfRow(row, app),
+});
 
 /** Returns whether the holders' totals show a failure that need not wait for the halting rule to confirm it. */
 function isClearlyFailing(row: Row<Work>, app: AppProgress): boolean {

@@ -1,15 +1,15 @@
 import type { Counters } from '../../instances/counters.rules';
-import type { ObservedProcess, Role } from '../rule/evidence.rules';
+import type { ObservedProcess, Role } from '../../judging/process.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 import { assessApps } from './assessment.rules';
 import { openRecording, recordRecovery, recordStep, withLastSamplesOnly } from './recording.rules';
 import type { Recording } from './recording.rules';
 import { describeRecovery } from './recovery.rules';
+import { countSpared } from './spared.rules';
 import { finalize, serializeSummary, summarize } from './summary.rules';
 import type { EvidenceSummary } from './summary.rules';
 import { findWarnings } from './warnings.rules';
-import { countSpared } from './spared.rules';
 
 const web: AppProgress = {
   app: 'web',

@@ -1,12 +1,12 @@
 // Records the evidence that users see for one attempt of a rollout. The leader calls `recordStep` while the rollout is
 // active. After a halt, it calls `recordRecovery` instead, to show whether the former holders work well again.
-import type { Scorecard } from '../rule/scorecard.rules';
 import { addCounts, noCount } from '../../instances/counters.rules';
+import { reportIntervalOf } from '../../judging/report-periods.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import type { Work } from '../../judging/signals.rules';
 import type { Evidence } from '../rule/evidence.rules';
-import { isSuspicious } from '../rule/failures.rules';
+import { findSuspicious } from '../rule/failed-work.rules';
 import type { Progress } from '../rule/progress.rules';
-import { reportIntervalOf } from '../rule/report-periods.rules';
-import type { Work } from '../rule/signals.rules';
 import { toRows } from './findings.rules';
 import type { Row } from './findings.rules';
 import { formerHolderTest } from './recovery-window.rules';
@@ -62,7 +62,7 @@ export function recordStep(
   scorecards: readonly Scorecard[],
 ): Recording {
   const previousTally = recording.tally;
-  const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
+  const suspicious = findSuspicious(scorecards, rollout);
   const tally = countWork(previousTally, rollout, reports, { suspicious });
   // A new row needs a starting sample. Its first report arrived after the previous step (`previousTally.at`) and covers
   // one report interval, so its work began at most that long before the previous step.

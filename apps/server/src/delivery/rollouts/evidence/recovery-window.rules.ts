@@ -4,8 +4,8 @@ import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { rolloutCountersFeature } from '../../instances/counters.rules';
+import type { InstanceName } from '../../judging/process.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import type { InstanceName } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
 
 export const recoveryMs = 120_000;

@@ -3,15 +3,16 @@
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
-import { scaleToStage } from '../rule/comparison.rules';
-import { isPending, isSilent, keyOf, nameOf, processKeyOf } from '../rule/evidence.rules';
-import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
+import { instanceKeyOf, isPending, isSilent, nameOf, processKeyOf } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import type { Work } from '../../judging/signals.rules';
+import { extendStreak, newStreak } from '../../judging/streak.rules';
+import type { Streak } from '../../judging/streak.rules';
+import { scaleToStage } from '../../judging/trial.rules';
+import type { Evidence } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
-import type { Work } from '../rule/signals.rules';
-import { isHarmed } from './findings.rules';
+import { isHarmed, toSignalAtFailure } from './findings.rules';
 import type { Row } from './findings.rules';
-import { extendStreak, newStreak } from './streak.rules';
-import type { Streak } from './streak.rules';
 import { totalOfProcess } from './tally.rules';
 import type { Tally } from './tally.rules';
 
@@ -75,7 +76,7 @@ interface FormerHolder {
 
 export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observations: Observations): RecoveryWatch {
   const connected = observations.processes.filter(({ isConnected, hasLeft }) => isConnected && !hasLeft);
-  const processesByInstance = groupBy(connected, keyOf);
+  const processesByInstance = groupBy(connected, instanceKeyOf);
   const holders = rollout.apps
     .filter((app) => mayBeAffected(app, observations.rows))
     .flatMap((app) => formerHoldersOf(app, processesByInstance));
@@ -117,7 +118,7 @@ function formerHoldersOf(
       app,
       name: nameOf(id),
       hasCrashed: lostAt !== undefined,
-      processes: processesByInstance.get(keyOf(id)) ?? [],
+      processes: processesByInstance.get(instanceKeyOf(id)) ?? [],
     };
   });
 }
@@ -132,7 +133,8 @@ function extendStreaks(
 ): Streaks {
   const streaks = { ...previous };
   for (const { app, processes } of holders) {
-    const context = { app, rows: rows.filter((row) => row.app === app.app), now };
+    const signals = rows.filter((row) => row.app === app.app).map((row) => toSignalAtFailure(row, app));
+    const context = { app, signals, now };
     for (const process of processes) {
       const workSinceHalt = totalOfProcess(tally, 'after', process) ?? noCounters;
       streaks[processKeyOf(process)] = extendStreak(streakOf(previous, process), workSinceHalt, context);

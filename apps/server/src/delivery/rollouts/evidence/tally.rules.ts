@@ -1,13 +1,14 @@
 // Adds up the counters that the processes of a rollout report, into the totals that users see for each app. The tally is
 // plain JSON, so that a leader can hand it over. The halting rule keeps its own counts, in ledger.rules.ts.
-import { wasPresentAtStart } from '../rule/baseline.rules';
-import { scoreSamples } from '../rule/debt.rules';
-import type { Scorecard } from '../rule/scorecard.rules';
-import { signalsIn, sumWork } from '../rule/work.rules';
 import { countersOf, isLegacyReport, noCounters, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
-import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from '../rule/evidence.rules';
-import type { Evidence, ObservedProcess } from '../rule/evidence.rules';
+import { scoreSamples } from '../../judging/debt.rules';
+import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import { signalsIn, sumWork } from '../../judging/work.rules';
+import { wasPresentAtStart } from '../rule/app-baseline.rules';
+import type { Evidence } from '../rule/evidence.rules';
 import type { Progress } from '../rule/progress.rules';
 
 /** The work with the change, without it, before the rollout, and of the former holders after a halt. */

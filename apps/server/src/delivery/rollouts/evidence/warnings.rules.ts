@@ -1,9 +1,9 @@
 // Finds the reasons why a rollout that can start would protect less than its stages suggest.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
+import { instancesOf } from '../../judging/process.rules';
+import type { Process } from '../../judging/process.rules';
 import { describeUnusableMetrics } from '../rule/coverage.rules';
-import { instancesOf } from '../rule/evidence.rules';
-import type { Process } from '../rule/evidence.rules';
 
 export const warningCodes = ['shared-name', 'no-request-metric', 'expiry-due', 'schedule-due'] as const;
 

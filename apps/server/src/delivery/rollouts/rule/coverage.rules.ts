@@ -1,16 +1,16 @@
 // Finds out what a rollout could and could not measure in an app. A finished rollout lists the gaps as caveats.
 // It reads scorecards, each of which has the running statistics of one signal in the app or in one of its groups.
 import { listNames } from '../../../common/problems/list-names';
-import type { Scorecard } from './scorecard.rules';
-import { baselineOf, hasBaseline, minSampleSize } from './baseline.rules';
-import type { AppBaseline } from './baseline.rules';
-import { wholeApp } from './comparison.rules';
 import { countersOf } from '../../instances/counters.rules';
-import { isPending, reportOf } from './evidence.rules';
-import type { AppView } from './losses.rules';
-import type { AppProgress, Progress, ExpectedSignal } from './progress.rules';
-import { isFailureSignal, isResponsesOrOutcomes } from './signals.rules';
-import { countSuccesses, sumWork } from './work.rules';
+import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
+import { wholeApp } from '../../judging/groups.rules';
+import { isPending, reportOf } from '../../judging/process.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import { isFailureSignal, isResponsesOrOutcomes } from '../../judging/signals.rules';
+import type { AppBaseline } from '../../judging/trial.rules';
+import { countSuccesses, sumWork } from '../../judging/work.rules';
+import type { RolloutAppView } from './evidence.rules';
+import type { AppProgress, ExpectedSignal, Progress } from './progress.rules';
 
 /** Too little data is a caveat only for these two, because many healthy services have none for the other signals. */
 const expectedSignals: readonly ExpectedSignal[] = ['responses', 'stalls'];
@@ -29,7 +29,7 @@ export const describeUnusableMetrics = (apps: readonly string[]): string =>
 export function findMeasured({
   app,
   processes,
-}: AppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked'> {
+}: RolloutAppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked'> {
   const holders = processes.filter((process) => reportOf(process)?.role === 'holder');
   // `since` has the counters since the process became a holder.
   const countersWithChange = holders
@@ -52,7 +52,7 @@ export function findMeasured({
  * Finds three conditions that can hide a bad change: stopped traffic, a missing baseline, and failures that predate it.
  */
 export function findBlindSpots(
-  { rollout, app }: Pick<AppView, 'rollout' | 'app'>,
+  { rollout, app }: Pick<RolloutAppView, 'rollout' | 'app'>,
   scorecards: readonly Scorecard[],
 ): Pick<AppProgress, 'hasStoppedWorking' | 'wasFailingBefore' | 'lacksBaseline'> {
   // An app that never read the change gets a caveat for that instead.

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
+import { holdsChange } from '../../judging/process.rules';
+import type { Process } from '../../judging/process.rules';
 import { cutStage, maxRank, rolesOf } from './cuts.rules';
-import { holds } from './evidence.rules';
-import type { Process } from './evidence.rules';
 import type { AppProgress } from './progress.rules';
 
 const fleet = (app: string, count: number, fields: (n: number) => Partial<Process> = () => ({})): Process[] =>
@@ -22,7 +22,11 @@ function cut(previous: readonly AppProgress[], percent: number, processes: reado
   const ended = processes.filter(({ isConnected }) => !isConnected);
   const apps = cutStage(previous, { rolloutId, percent, participants, ended, bystanders: [], now: 0 });
   const roleOf = rolesOf({ rolloutId, percent, apps });
-  return { apps, roles: participants.map((it) => roleOf(it)), holders: participants.filter((it) => holds(roleOf(it))) };
+  return {
+    apps,
+    roles: participants.map((it) => roleOf(it)),
+    holders: participants.filter((it) => holdsChange(roleOf(it))),
+  };
 }
 
 describe('the cuts of a stage', () => {
@@ -63,7 +67,7 @@ describe('the cuts of a stage', () => {
     const roleOf = rolesOf({ rolloutId: 'r', percent: 10, apps });
     const roles = fleet('shop', 1_000).map((name) => roleOf(name));
     expect(roles[0]).toBe('holder');
-    expect(roles.filter(holds).length / 1_000).toBeCloseTo(0.1, 1);
+    expect(roles.filter(holdsChange).length / 1_000).toBeCloseTo(0.1, 1);
   });
 
   it('have controls in a rollout that release 0.4.0 started, unless the app is too large for all to report', () => {

@@ -4,8 +4,10 @@ import { groupBy } from '../../../common/group-by';
 import { interleave } from '../../../common/interleave';
 import { findConsumerOf } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
-import { groupsOf, youthMs } from './comparison.rules';
-import type { InstanceName, Process, Role } from './evidence.rules';
+import { summarizeEarlierEnds } from '../../judging/earlier-ends.rules';
+import { groupsOf } from '../../judging/groups.rules';
+import { youthMs } from '../../judging/process.rules';
+import type { InstanceName, Process, Role } from '../../judging/process.rules';
 import type { AppProgress, Progress } from './progress.rules';
 
 export const maxRank = 2 ** 48 - 1;
@@ -105,7 +107,10 @@ export function cutStage(previous: readonly AppProgress[], input: CutInput): rea
   const names = new Set([...known.keys(), ...interleave(byProject.values()), ...bystanders.keys(), ...ended.keys()]);
   const apps = [...names].slice(0, maxApps).map((name) => {
     const running = participants.get(name) ?? [];
-    const app = known.get(name) ?? { ...newApp(name), ...summarizePast(ended.get(name) ?? [], running, input.now) };
+    const app = known.get(name) ?? {
+      ...newApp(name),
+      ...summarizeEarlierEnds(ended.get(name) ?? [], running, input.now),
+    };
     return { ...app, size: running.length, bystanders: bystanders.get(name)?.length ?? 0 };
   });
   const rankedOf = ({ app }: AppProgress): readonly RankedInstance[] => rank(participants.get(app) ?? [], input);
@@ -117,22 +122,6 @@ export function cutStage(previous: readonly AppProgress[], input: CutInput): rea
     if (first) tried.push(first.app);
   }
   return apps.map((app) => (tried.includes(app) ? cutApp(app, rankedOf(app), reporterLimitOf(apps), input) : app));
-}
-
-export function summarizePast(
-  ended: readonly Process[],
-  running: readonly Process[],
-  now: number,
-): Partial<AppProgress> {
-  if (ended.length === 0) return {};
-  const lifeOf = ({ startedAt, lastSeenAt }: Process): number => lastSeenAt - Math.max(startedAt, now - youthMs);
-  const totalMs = [...ended, ...running].reduce((sum, process) => sum + lifeOf(process), 1);
-  const maxLifeMs = ended.reduce((max, process) => Math.max(max, lifeOf(process)), 0);
-  return {
-    earlierLossRate: (ended.filter(({ hasLeft }) => !hasLeft).length * 3_600_000) / totalMs,
-    // One redeployment ends as many processes as there are, and those that it starts keep running.
-    isShortLived: ended.length > running.length && running.every(({ startedAt }) => now - startedAt < 2 * maxLifeMs),
-  };
 }
 
 const rank = (processes: readonly Process[], { rolloutId, now }: CutInput): readonly RankedInstance[] =>

@@ -1,13 +1,13 @@
 // Plays steady traffic through the ledger and the verdict. The fleet simulator tests the same rule under noise.
 import type { Count, Counters } from '../../instances/counters.rules';
-import type { ObservedProcess } from './evidence.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import { countSuccesses } from '../../judging/work.rules';
 import { hideOutcomeName } from './hidden-outcomes.rules';
 import { openLedger, stepLedger } from './ledger.rules';
 import type { Ledger } from './ledger.rules';
 import type { Progress } from './progress.rules';
 import { describeUntested, describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
-import { countSuccesses } from './work.rules';
 
 interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSince'>> {
   /** The bad share, or the mean latency, in the five seconds up to a time. Null means that there was no work. */

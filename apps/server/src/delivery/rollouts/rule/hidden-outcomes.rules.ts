@@ -2,9 +2,9 @@
 // by a hash of its name. That could be guessed, so users see only its position in the app, as in "job 2".
 import { hash } from 'node:crypto';
 import { outcomePrefix } from '../../instances/counters.rules';
-import type { ObservedProcess } from './evidence.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import { signalsIn } from '../../judging/work.rules';
 import type { AppProgress } from './progress.rules';
-import { signalsIn } from './work.rules';
 
 /** Outcomes must stay apart, because a busy one would dilute the failures of a rare one. */
 export const hideOutcomeName = (name: string): string => `#${hash('sha256', name, 'hex').slice(0, 6)}`;

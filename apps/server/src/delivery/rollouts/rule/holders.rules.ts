@@ -1,11 +1,21 @@
 // Keeps an app's picked instances up to date during a stage, while processes come and go.
 import { groupBy } from '../../../common/group-by';
-import { groupsOf, scaleToStage } from './comparison.rules';
-import { rankOf, reporterLimitOf, holderCountAt } from './cuts.rules';
-import { heardAtOf, holds, instancesOf, isLive, isPending, reportOf, silentAfterMs } from './evidence.rules';
-import type { ObservedProcess } from './evidence.rules';
-import { replacementMs } from './losses.rules';
-import type { AppView, Loss } from './losses.rules';
+import { groupsOf } from '../../judging/groups.rules';
+import { replacementMs } from '../../judging/losses.rules';
+import type { Loss } from '../../judging/losses.rules';
+import {
+  heardAtOf,
+  holdsChange,
+  instancesOf,
+  isLive,
+  isPending,
+  reportOf,
+  silentAfterMs,
+} from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import { scaleToStage } from '../../judging/trial.rules';
+import { holderCountAt, rankOf, reporterLimitOf } from './cuts.rules';
+import type { RolloutAppView } from './evidence.rules';
 import type { AppProgress, PickedInstance } from './progress.rules';
 
 /** An instance that shuts down often returns under the same name, so no older one takes its place while it restarts. */
@@ -41,7 +51,10 @@ export function withMissingHolders(
 }
 
 /** Records losses and goodbyes, and adds the instances that hold the candidates because of their rank. */
-export function updatePicked({ rollout, app, processes, now }: AppView, losses: readonly Loss[]): PickedInstance[] {
+export function updatePicked(
+  { rollout, app, processes, now }: RolloutAppView,
+  losses: readonly Loss[],
+): PickedInstance[] {
   const holders = processes.filter(({ role }) => role === 'holder');
   const unlisted = groupBy(holders, ({ instance }) => instance);
   const lossesByInstance = groupBy(losses, ({ instance }) => instance);
@@ -93,15 +106,15 @@ function updateEntry(
 }
 
 /** Returns the next of the apps that wait for the last stage, once the previous one has had time to read the change. */
-export function nextWaitingApp(views: readonly AppView[]): AppView | undefined {
-  const hasJustJoined = ({ rollout, app: { size = 0, picked }, now }: AppView): boolean =>
+export function nextWaitingApp(views: readonly RolloutAppView[]): RolloutAppView | undefined {
+  const hasJustJoined = ({ rollout, app: { size = 0, picked }, now }: RolloutAppView): boolean =>
     size <= 1 && picked.some(({ pickedAt }) => now - pickedAt < scaleToStage(firstReadMs, rollout));
   if (views.some((view) => !view.app.isShortLived && hasJustJoined(view))) return undefined;
   return views.find(({ app, processes, now }) => app.cut === null && processes.some((it) => isLive(it, now)));
 }
 
 /** Raises the cut of the controls if the app has grown too much for all of them to report. */
-export function limitControls({ rollout, app, processes }: AppView): AppProgress['controlCut'] {
+export function limitControls({ rollout, app, processes }: RolloutAppView): AppProgress['controlCut'] {
   const controls = processes.filter(({ role, isConnected }) => role === 'control' && isConnected);
   const limit = reporterLimitOf(rollout.apps);
   if (controls.length <= limit) return app.controlCut;
@@ -112,12 +125,12 @@ export function limitControls({ rollout, app, processes }: AppView): AppProgress
  * Gives the places of departed holders to new processes, which shows whether a loss repeats. An app or group without
  * holders gets an older instance, but only once in a stage: a bad change must not take them down one by one.
  */
-export function pickSuccessors({ rollout, app, processes, turns, now }: AppView): AppProgress {
+export function pickSuccessors({ rollout, app, processes, turns, now }: RolloutAppView): AppProgress {
   if (app.cut === null || rollout.percent === 100) return app;
   const live = processes.filter((process) => isLive(process, now));
   const picked = new Set(app.picked.map(({ instance }) => instance));
   const added: PickedInstance[] = [];
-  const isHolder = ({ role, instance }: ObservedProcess): boolean => holds(role) || picked.has(instance);
+  const isHolder = ({ role, instance }: ObservedProcess): boolean => holdsChange(role) || picked.has(instance);
   const pick = ({ instance }: ObservedProcess): void => {
     picked.add(instance);
     added.push({ instance, pickedAt: now });

@@ -8,28 +8,32 @@
 // A failure that begins right after a stage adds holders is probably caused by the change, so it halts after a shorter
 // wait. The scorecards therefore also need to know when a stage begins.
 import { groupBy } from '../../../common/group-by';
-import { inheritScorecard, openScorecard, stepScorecard } from './scorecard.rules';
-import type { Scorecard, ScorecardStep } from './scorecard.rules';
-import { countSuccesses, signalsIn } from './work.rules';
-import { groupsOf, wholeApp } from './comparison.rules';
 import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
-import type { Sample } from './debt.rules';
-import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from './evidence.rules';
-import type { Evidence, HealthReport, ObservedProcess } from './evidence.rules';
-import type { AppProgress, Progress } from './progress.rules';
-import { reportIntervalOf } from './report-periods.rules';
+import { stepAppScorecards } from '../../judging/app-scorecards.rules';
+import type { Sample } from '../../judging/debt.rules';
+import { wholeApp } from '../../judging/groups.rules';
+import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
+import type { HealthReport, ObservedProcess } from '../../judging/process.rules';
+import { reportIntervalOf } from '../../judging/report-periods.rules';
+import { inheritScorecard } from '../../judging/scorecard.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import { countSuccesses } from '../../judging/work.rules';
+import type { Evidence } from './evidence.rules';
+import type { Progress } from './progress.rules';
+
+export interface StageScorecard extends Scorecard {
+  /** The successful requests and jobs of the whole app with the change in this stage. Equal in all its scorecards. */
+  readonly stageWorkCount?: number;
+}
 
 export interface Ledger {
   readonly steppedAt: number;
   readonly stage: number;
-  readonly scorecards: readonly Scorecard[];
+  readonly scorecards: readonly StageScorecard[];
   /** The last counted report of each process. Counters are cumulative, so the next step subtracts it. */
   readonly lastReports: ReadonlyMap<string, HealthReport>;
 }
-
-/** The part of a step that is the same for all scorecards of an app. */
-type AppStep = Omit<ScorecardStep, 'baseline' | 'holders' | 'controls'>;
 
 /**
  * The two reports of a process that a step compares. Each has two sets of counters: those from `before` the process
@@ -87,13 +91,13 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
     const previous = scorecardsByApp.get(app.app) ?? [];
     // The first step after the start of a stage still has work from the stage before.
     const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
-    return stepApp(app, previous, samples, step).map((scorecard) => ({ ...scorecard, stageWorkCount }));
+    return stepAppScorecards(app, previous, samples, step).map((scorecard) => ({ ...scorecard, stageWorkCount }));
   });
   const lastReports = collectLastReports(appReports.flatMap(({ pairs }) => pairs));
   return { steppedAt: now, stage: rollout.stage, scorecards, lastReports };
 }
 
-function addStageWork([scorecard]: readonly Scorecard[], samples: readonly Sample[]): number {
+function addStageWork([scorecard]: readonly StageScorecard[], samples: readonly Sample[]): number {
   const workWithChange = samples.filter((sample) => sample.isHolder && !sample.isPending).map(({ work }) => work);
   return (scorecard?.stageWorkCount ?? 0) + countSuccesses(workWithChange);
 }
@@ -153,51 +157,4 @@ function findNewWork(
   const work = subtract(totals, previous?.counters?.since ?? initialTotals);
   // The last report of a process that has gone still counts, once.
   return isProcessLive || work.seconds > 0 ? work : undefined;
-}
-
-/** Steps the scorecards of the whole app, and of each of its groups. */
-export function stepApp(
-  app: AppProgress,
-  scorecards: readonly Scorecard[],
-  allSamples: readonly Sample[],
-  { now, seconds, isWidened, hasMissedStart, mayUseChange }: AppStep,
-): readonly Scorecard[] {
-  // The outlier is the one instance of an app that was found to fail for its own reasons.
-  const samples = allSamples.filter(({ instance }) => instance !== app.outlier);
-  const signals = signalsIn(
-    samples.map(({ work }) => work),
-    scorecards.map(({ signal }) => signal),
-  );
-  // The app's failure share and throughput before the rollout. They supplement each process's own earlier counts.
-  const baseline = { earlierShares: app.earlierShares, earlierRates: app.earlierRates };
-  const next: Scorecard[] = [];
-  for (const group of groupsToTrack(samples, scorecards)) {
-    const groupSamples = group === wholeApp ? samples : samples.filter((sample) => sample.group === group);
-    const holders = groupSamples.filter(({ isHolder }) => isHolder);
-    const controls = groupSamples.filter(({ isHolder }) => !isHolder);
-    const step = { now, seconds, isWidened, hasMissedStart, mayUseChange, baseline, holders, controls };
-    for (const signal of signals) {
-      const known = scorecards.find((scorecard) => scorecard.group === group && scorecard.signal === signal);
-      const scorecard = known ? withoutOutlier(known, app) : openScorecard({ app: app.app, group, signal });
-      next.push(stepScorecard(scorecard, step));
-    }
-  }
-  return next;
-}
-
-function groupsToTrack(samples: readonly Sample[], scorecards: readonly Scorecard[]): ReadonlySet<string> {
-  const sampled = groupsOf(samples).map(([group]) => group);
-  // A group with a debt keeps its scorecards even without samples, because the change may have crashed its holders.
-  const indebted = scorecards.filter(({ holders }) => holders.debt > 0).map(({ group }) => group);
-  return new Set([wholeApp, ...sampled, ...indebted]);
-}
-
-/**
- * Removes the debt that the outlier caused. An episode lasts while the holders have a debt. It tracks the worst holder as
- * the `suspect`, and the debt of all others as `peers`. If the suspect is the outlier, only the peers' debt remains.
- */
-function withoutOutlier(scorecard: Scorecard, { outlier }: AppProgress): Scorecard {
-  const suspect = scorecard.episode?.suspect;
-  if (!suspect || suspect.instance !== outlier) return scorecard;
-  return { ...scorecard, holders: { ...scorecard.holders, debt: suspect.peers.debt }, episode: undefined };
 }

@@ -5,13 +5,8 @@
 // - live: a holder or control that is connected and reports. A holder must also still have the candidate.
 // - healthy: connected, and its last report has that status.
 import { listNames } from '../../../common/problems/list-names';
-import type { Scorecard } from './scorecard.rules';
-import { requiredResults } from './check-results.rules';
-import { scaleToStage } from './comparison.rules';
-import type { Finding } from './comparison.rules';
 import { countersOf } from '../../instances/counters.rules';
-import { minWorkCount } from './coverage.rules';
-import { waitsForLastStage } from './cuts.rules';
+import { newLeaderWatchMs } from '../../judging/failures.rules';
 import {
   heardAtOf,
   instancesOf,
@@ -22,13 +17,18 @@ import {
   nameOf,
   reportOf,
   wasHealthyFor,
-} from './evidence.rules';
-import type { Evidence, ObservedProcess } from './evidence.rules';
-import { newLeaderWatchMs } from './failures.rules';
+} from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import { reportIntervalOf } from '../../judging/report-periods.rules';
+import { scaleToStage } from '../../judging/trial.rules';
+import type { Finding } from '../../judging/trial.rules';
+import { requiredResults } from './check-results.rules';
+import { minWorkCount } from './coverage.rules';
+import { waitsForLastStage } from './cuts.rules';
+import type { Evidence, RolloutAppView } from './evidence.rules';
 import { firstReadMs } from './holders.rules';
-import type { AppView } from './losses.rules';
+import type { StageScorecard } from './ledger.rules';
 import type { Progress } from './progress.rules';
-import { reportIntervalOf } from './report-periods.rules';
 import { canVouch, describeRestartingHolders, findReaders } from './restarts.rules';
 import { describeOpenTurns } from './turns.rules';
 
@@ -50,10 +50,10 @@ export interface Obstacle {
   readonly haltsAt?: number | undefined;
 }
 
-/** An `AppView` holds one app's progress and processes, with the rollout and the current time. */
-export interface JudgedApp extends AppView {
+/** An `RolloutAppView` holds one app's progress and processes, with the rollout and the current time. */
+export interface JudgedApp extends RolloutAppView {
   /** Each scorecard tracks the recent failures of one signal. */
-  readonly scorecards: readonly Scorecard[];
+  readonly scorecards: readonly StageScorecard[];
   /** The evidence against the change, such as a crash, that is not yet enough to halt the rollout. */
   readonly findings: readonly Finding[];
 }
@@ -80,11 +80,11 @@ export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evid
 
 /** Returns the finding that will halt the rollout first, or an app whose holders are restarting or all gone. */
 function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
-  const haltTimeOf = ({ haltsAt }: Finding): number => haltsAt ?? Number.MAX_SAFE_INTEGER;
+  const haltTimeOf = ({ conclusiveAt }: Finding): number => conclusiveAt ?? Number.MAX_SAFE_INTEGER;
   const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
   if (finding) {
     const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
-    return { cause: 'finding', waitingFor, haltsAt: finding.haltsAt };
+    return { cause: 'finding', waitingFor, haltsAt: finding.conclusiveAt };
   }
   const openTurns = apps.map(describeOpenTurns).find((text) => text !== undefined);
   if (openTurns) return { cause: 'health', waitingFor: openTurns };
@@ -95,7 +95,7 @@ function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
 }
 
 /** Returns whether an app has no holder left, although the stage cannot pass without one. */
-function mustWaitForHolder({ rollout, app, processes, now }: AppView): boolean {
+function mustWaitForHolder({ rollout, app, processes, now }: RolloutAppView): boolean {
   const hasHolder = processes.some((process) => isCurrentHolder(process, now));
   // An app with one instance gets no holder before the last stage, and a cron job has none between its runs.
   const isExempt = waitsForLastStage(app) || app.isShortLived;
@@ -133,13 +133,13 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
 }
 
-export const lacksReader = ({ ignore }: Progress, apps: readonly AppView[]): boolean =>
+export const lacksReader = ({ ignore }: Progress, apps: readonly RolloutAppView[]): boolean =>
   !ignore.includes('reads') && !apps.some((view) => findReaders(view).some((reader) => canVouch(reader, view)));
 
 /** Any one reader lets a stage pass. With `requireWork`, each app with pending holders needs one that is not pending. */
-function findMissingRestart(rollout: Progress, apps: readonly AppView[]): Obstacle | undefined {
+function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]): Obstacle | undefined {
   if (!rollout.requireWork && !lacksReader(rollout, apps)) return undefined;
-  const restartedHoldersOf = (view: AppView): readonly ObservedProcess[] =>
+  const restartedHoldersOf = (view: RolloutAppView): readonly ObservedProcess[] =>
     findReaders(view).filter((reader) => !isPending(reader));
   const waitingApps = apps
     .filter(({ app }) => app.pendingHolders !== undefined)
@@ -209,7 +209,7 @@ function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): str
  * Describes the proof of health that an app still lacks. Every holder must report after the stage's end, and nearly all
  * must be healthy. If the app has read the change, one holder must also have been healthy for the length of a stage.
  */
-function findMissingHealth({ rollout, app, processes, now }: AppView): string | undefined {
+function findMissingHealth({ rollout, app, processes, now }: RolloutAppView): string | undefined {
   const holders = processes.filter((process) => isCurrentHolder(process, now));
   if (holders.length === 0 || app.isShortLived) return undefined;
   const isOverdue = (holder: ObservedProcess): boolean => heardAtOf(holder) < rollout.stageEndsAt;

@@ -1,7 +1,12 @@
 // The state of a rollout in the log. Times are in milliseconds since the epoch.
-import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import type { Check, IgnorableSignal, Stage } from '../../../content/write-gate/stages.rules';
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
+import type { VersionChain } from '../../../storage/consensus/command';
+import type { AppFacts, BySignal, Trial } from '../../judging/trial.rules';
+
+/** Older nodes know nothing of controls, groups and signals. */
+export const comparingRollouts = { since: 5 } as const satisfies VersionChain;
 
 /** An instance that holds the candidates, whatever its rank. */
 export interface PickedInstance {
@@ -19,11 +24,8 @@ export interface PickedInstance {
 
 export type ExpectedSignal = 'responses' | 'stalls';
 
-type BySignal<Value> = Readonly<Partial<Record<string, Value>>>;
-
 /** Release 0.4.0 wrote none of the optional fields except `raisedInStage`. */
-export interface AppProgress {
-  readonly app: string;
+export interface AppProgress extends AppFacts {
   /**
    * Instances whose rank (a hash of their name) is at most this are holders. Null while the app waits for the last
    * stage.
@@ -34,17 +36,10 @@ export interface AppProgress {
   /** Instances from this rank up are controls, unless they hold the candidates. */
   readonly controlCut?: number;
   readonly picked: readonly PickedInstance[];
-  /** The number of instances that could take part at the start of the stage. */
-  readonly size?: number;
-  /** The number of instances that could not. */
+  /** The number of instances that could not take part at the start of the stage. */
   readonly bystanders?: number;
-  /** The losses of young processes per hour of process time, in the ten minutes before the rollout. */
-  readonly earlierLossRate?: number;
-  /** Whether its processes kept ending before the rollout, as those of a cron job or a crash loop do. */
-  readonly isShortLived?: boolean;
   /** The last stage in which an older instance was picked because no holder was left. */
   readonly raisedInStage?: number | undefined;
-  readonly isRead?: boolean;
   /** The holders that need a restart to use the change. Undefined if there are none. */
   readonly pendingHolders?: readonly string[] | undefined;
   /** The holders that were pending, and have not come back from their restart. Undefined if there are none. */
@@ -53,18 +48,12 @@ export interface AppProgress {
   readonly hasWorked?: boolean;
   /** The holders that were not healthy when the last stage passed. */
   readonly unhealthy?: readonly string[];
-  /** The one instance whose failures are not blamed on the change. */
-  readonly outlier?: string | undefined;
   /** The signals for which the holders have reported enough data. */
   readonly measured?: readonly ExpectedSignal[];
   /** Whether the latest report of any holder has counts. Undefined until one has reported. */
   readonly sendsCounts?: boolean | undefined;
   /** Set if a holder's agent has a `--metrics` page without a usable request metric. */
   readonly hasUnusableMetrics?: true | undefined;
-  /** The bad share of each signal before the change. Holders that started with it have no past of their own. */
-  readonly earlierShares?: BySignal<number>;
-  /** The good events per second of one process before the change. */
-  readonly earlierRates?: BySignal<number>;
   /** The signals of a consumer's outcomes, in the order in which users see them numbered. */
   readonly hiddenOutcomes?: readonly string[] | undefined;
   readonly failingSince?: BySignal<number>;
@@ -76,12 +65,10 @@ export interface AppProgress {
 }
 
 /** An active rollout, parsed for the rules. */
-export interface Progress {
+export interface Progress extends Trial {
   readonly rolloutId: string;
-  readonly startedAt: number;
   readonly stage: number;
   readonly percent: number;
-  readonly stageMs: number;
   readonly stageEndsAt: number;
   readonly isPaused: boolean;
   readonly stateChangedAt: number;
@@ -90,8 +77,6 @@ export interface Progress {
   /** Whether each stage needs successful work with the change. */
   readonly requireWork?: boolean;
   readonly apps: readonly AppProgress[];
-  /** Set for a change that is already published. Its verdict undoes nothing, so it needs no controls to confirm it. */
-  readonly isUnstaged?: true;
 }
 
 export const appsOf = ({ apps }: Pick<Rollout, 'apps'>): readonly AppProgress[] => JSON.parse(apps) as AppProgress[];

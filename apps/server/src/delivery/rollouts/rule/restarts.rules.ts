@@ -13,9 +13,9 @@ import {
   isPending,
   reportOf,
   wasHealthyFor,
-} from './evidence.rules';
-import type { ObservedProcess } from './evidence.rules';
-import type { AppView } from './losses.rules';
+} from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import type { RolloutAppView } from './evidence.rules';
 
 /** The reads in this time after a process's start count as reads at startup. */
 export const startupMs = 60_000;
@@ -24,7 +24,7 @@ const doesWork = (process: ObservedProcess): boolean =>
   Object.values(countersOf(reportOf(process)) ?? {}).some(hasWork);
 
 /** A process that has started beside a pending one may be a cron job, so it is long-running only after a whole stage. */
-function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: AppView): boolean {
+function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: RolloutAppView): boolean {
   const lastPendingStartAt = Math.max(...processes.filter(isPending).map(({ startedAt }) => startedAt));
   const reporting = processes.map((process) => ({
     unreadKeys: reportOf(process)?.unreadKeys,
@@ -36,7 +36,7 @@ function isInstancePending(processes: readonly ObservedProcess[], { rollout, now
 }
 
 /** Returns the names of the app's pending instances, in a stable order, because they are logged. */
-export function findPendingHolders(view: AppView): readonly string[] {
+export function findPendingHolders(view: RolloutAppView): readonly string[] {
   const holders = view.processes.filter((process) => isCurrentHolder(process, view.now));
   if (!holders.some(isPending)) return [];
   return [...groupBy(holders, ({ instance }) => instance)]
@@ -49,7 +49,7 @@ export function findPendingHolders(view: AppView): readonly string[] {
  * Returns the instances that were stopped while they were pending, and are not healthy again. The change may keep them
  * from starting.
  */
-export function findRestartingHolders({ processes, now }: AppView): readonly string[] {
+export function findRestartingHolders({ processes, now }: RolloutAppView): readonly string[] {
   const holders = processes.filter(({ role }) => role === 'holder');
   // A cron job ends by itself.
   const isService = (process: ObservedProcess): boolean =>
@@ -66,7 +66,7 @@ export const describeRestartingHolders = (names: readonly string[]): string =>
   'Restart no other instance, unless these were removed on purpose. If they cannot start, halt the rollout.';
 
 /** Returns the healthy holders that have read the change, except those that only run beside a pending service. */
-export function findReaders({ app, processes, now }: AppView): readonly ObservedProcess[] {
+export function findReaders({ app, processes, now }: RolloutAppView): readonly ObservedProcess[] {
   const isBesideService = (process: ObservedProcess): boolean =>
     app.pendingHolders?.includes(process.instance) === true && !isPending(process) && !doesWork(process);
   return processes.filter(
@@ -78,5 +78,5 @@ export function findReaders({ app, processes, now }: AppView): readonly Observed
  * A reader must use at least one config completely. While an app has pending holders, it must also last a whole stage,
  * which a cron job does not.
  */
-export const canVouch = (reader: ObservedProcess, { rollout, app }: AppView): boolean =>
+export const canVouch = (reader: ObservedProcess, { rollout, app }: RolloutAppView): boolean =>
   !reportOf(reader)?.areAllUnread && (app.pendingHolders === undefined || wasHealthyFor(reader, rollout.stageMs));

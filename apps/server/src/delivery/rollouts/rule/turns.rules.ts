@@ -1,12 +1,12 @@
 // An instance that takes turns restarts its service by itself, but only when it has a turn. Until then it is pending,
 // and the stage waits for it.
 import { listNames } from '../../../common/problems/list-names';
+import { instanceKeyOf, instancesOf, isCurrentHolder, isPending, nameOf, reportOf } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
 import { describeCause } from '../../turns/rule/progress.rules';
 import { hasReportedFailure } from '../../turns/rule/turn.rules';
 import type { AppTurns, Change, Turn } from '../../turns/rule/turn.rules';
-import { instancesOf, isCurrentHolder, isPending, keyOf, nameOf, reportOf } from './evidence.rules';
-import type { ObservedProcess, StageTurns } from './evidence.rules';
-import type { AppView } from './losses.rules';
+import type { RolloutAppView, StageTurns } from './evidence.rules';
 
 export function toStageTurns({ turns, round }: AppTurns, attempt: number): StageTurns {
   const isCandidate = ({ index, rollout }: Change): boolean => rollout !== undefined && index === attempt;
@@ -36,10 +36,10 @@ export function withPendingServices(
 ): readonly ObservedProcess[] {
   const takers = processes.filter(({ takesTurns, isConnected }) => takesTurns && isConnected);
   if (takers.length === 0) return processes;
-  const takersByInstance = new Map(takers.map((taker) => [keyOf(taker), taker]));
+  const takersByInstance = new Map(takers.map((taker) => [instanceKeyOf(taker), taker]));
   return processes.map((process) => {
     const { report, role, takesTurns, hasLeft, startedAt } = process;
-    const taker = takersByInstance.get(keyOf(process));
+    const taker = takersByInstance.get(instanceKeyOf(process));
     if (!taker || takesTurns || !report || role !== taker.role) return process;
     const wasReplaced = role === 'holder' && hasLeft && startedAt < taker.roleSince;
     const unreadKeys = wasReplaced ? keys : reportOf(taker)?.unreadKeys;
@@ -47,14 +47,14 @@ export function withPendingServices(
   });
 }
 
-export function describeFailedTurn({ app, turns }: AppView): string | undefined {
+export function describeFailedTurn({ app, turns }: RolloutAppView): string | undefined {
   if (!turns?.stop?.isFailure) return undefined;
   const { instance, cause } = turns.stop;
   return `${nameOf({ app: app.app, instance })} ${cause} when it restarted with the change.`;
 }
 
 /** Returns what a stage waits for while the app's holders restart in turns. */
-export function describeOpenTurns({ app, processes, turns, now }: AppView): string | undefined {
+export function describeOpenTurns({ app, processes, turns, now }: RolloutAppView): string | undefined {
   const restarting = turns?.restarting ?? [];
   const pending = processes.filter(
     (process) => process.takesTurns && isCurrentHolder(process, now) && isPending(process),

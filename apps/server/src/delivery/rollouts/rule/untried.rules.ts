@@ -4,9 +4,9 @@ import { listNames } from '../../../common/problems/list-names';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { findConsumerOf } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
+import { goodbyeAdvice } from '../../judging/losses.rules';
+import { nameOf } from '../../judging/process.rules';
 import { describeUnusableMetrics, minWorkCount } from './coverage.rules';
-import { nameOf } from './evidence.rules';
-import { goodbyeAdvice } from './losses.rules';
 import type { AppProgress, ExpectedSignal } from './progress.rules';
 
 const appCodes = [

@@ -1,9 +1,10 @@
 // The fleet simulator (test/sim/fleet) tests the thresholds. These are the cases and messages that it does not show.
+import { splitByEnd } from '../../judging/pools.rules';
+import { mergeObserved } from '../../judging/process.rules';
+import type { HealthReport, ObservedProcess, Role } from '../../judging/process.rules';
 import type { CheckResult } from './check-results.rules';
 import { newApp, rolesOf } from './cuts.rules';
-import { mergeObserved } from './evidence.rules';
-import type { Evidence, HealthReport, ObservedProcess, Role, StageTurns } from './evidence.rules';
-import { splitByEnd } from './pools.rules';
+import type { Evidence, StageTurns } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { withPendingServices } from './turns.rules';
 import { describeUntested, describeUntried } from './untried.rules';

@@ -5,27 +5,39 @@
 //    then it waits, and it halts after an extra hour.
 // 4. It picks instances to replace lost holders.
 //
-// `Progress` is the stored state of the rollout, and `AppProgress` that of one app. An `AppView` has an app's progress as
+// `Progress` is the stored state of the rollout, and `AppProgress` that of one app. An `RolloutAppView` has an app's progress as
 // `app`, together with its processes, and a `JudgedApp` adds the findings.
 import { groupBy } from '../../../common/group-by';
-import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
-import { takeBaselineIfMissing } from './baseline.rules';
-import type { AppBaseline } from './baseline.rules';
+import { judgeExits } from '../../judging/exits.rules';
+import { isSuspicious } from '../../judging/failures.rules';
+import { judgeLosses } from '../../judging/loss-comparison.rules';
+import { findLosses } from '../../judging/losses.rules';
+import type { Loss } from '../../judging/losses.rules';
+import { findOutlier } from '../../judging/outlier.rules';
+import { joinWorkers } from '../../judging/pools.rules';
+import {
+  hasDropped,
+  hasReadChange,
+  instancesOf,
+  isCurrentHolder,
+  isHealthy,
+  isLive,
+  nameOf,
+} from '../../judging/process.rules';
+import type { InstanceName, ObservedProcess } from '../../judging/process.rules';
+import type { SuspiciousScorecard } from '../../judging/scorecard.rules';
+import type { AppBaseline } from '../../judging/trial.rules';
+import { takeBaselineIfMissing } from './app-baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { joinEarly, maxApps, newApp } from './cuts.rules';
-import { hasDropped, hasReadChange, instancesOf, isCurrentHolder, isHealthy, isLive, nameOf } from './evidence.rules';
-import type { Evidence, InstanceName, ObservedProcess } from './evidence.rules';
-import { judgeExits } from './exits.rules';
-import { isSuspicious, judgeFailedWork, summarizeFailures } from './failures.rules';
+import type { Evidence, RolloutAppView } from './evidence.rules';
+import { judgeFailedWork, summarizeFailures } from './failed-work.rules';
 import { listHiddenOutcomes } from './hidden-outcomes.rules';
 import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
-import { findLosses, judgeLosses } from './losses.rules';
-import type { AppView, Loss } from './losses.rules';
+import type { StageScorecard } from './ledger.rules';
 import { findObstacle, joinSentences, lacksReader } from './obstacles.rules';
 import type { JudgedApp, Obstacle } from './obstacles.rules';
-import { findOutlier } from './outlier.rules';
-import { joinWorkers } from './pools.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { findPendingHolders, findRestartingHolders } from './restarts.rules';
 import { describeFailedTurn } from './turns.rules';
@@ -47,11 +59,11 @@ export const describeRejection = (holder: InstanceName, reason: string | null | 
   `${nameOf(holder)} rejected the change${reason ? `: ${reason}` : '.'}`;
 
 /** Each of the `scorecards` has the recent failures of one signal in one app. See scorecard.rules.ts. */
-export function judge(rollout: Progress, evidence: Evidence, scorecards: readonly Scorecard[]): Verdict {
+export function judge(rollout: Progress, evidence: Evidence, scorecards: readonly StageScorecard[]): Verdict {
   const views = viewsOf(rollout, evidence);
   if (evidence.gap !== null) return judgeWithMissingReports(rollout, views, evidence);
   const scorecardsByApp = groupBy(scorecards, ({ app }) => app);
-  const scorecardsOf = ({ app: appName }: AppProgress): readonly Scorecard[] => scorecardsByApp.get(appName) ?? [];
+  const scorecardsOf = ({ app: appName }: AppProgress): readonly StageScorecard[] => scorecardsByApp.get(appName) ?? [];
   const judged = views.map((view) => judgeApp(view, scorecardsOf(view.app)));
 
   const reason = findHaltReason(rollout, judged, evidence);
@@ -70,7 +82,7 @@ export function judge(rollout: Progress, evidence: Evidence, scorecards: readonl
  * `evidence.gap` says why reports may be missing, such as an unreachable node. Its instances would look lost, so no
  * findings are collected. The stage cannot pass, but the other reasons to halt still apply.
  */
-function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], evidence: Evidence): Verdict {
+function judgeWithMissingReports(rollout: Progress, views: readonly RolloutAppView[], evidence: Evidence): Verdict {
   const unjudged = views.map((view) => ({ ...view, scorecards: [], findings: [] }));
   const reason = findHaltReason(rollout, unjudged, evidence);
   // A halt stores the apps that have appeared meanwhile, so that its report lists them.
@@ -80,7 +92,7 @@ function judgeWithMissingReports(rollout: Progress, views: readonly AppView[], e
 }
 
 /** Returns whether the stage is overdue because no holder reads the change, or none does the required work. */
-function needsAnotherApp(rollout: Progress, judged: readonly AppView[], outcome: Outcome, now: number): boolean {
+function needsAnotherApp(rollout: Progress, judged: readonly RolloutAppView[], outcome: Outcome, now: number): boolean {
   if (outcome.kind !== 'wait' || now < rollout.stageEndsAt) return false;
   if (outcome.cause === 'restart') return lacksReader(rollout, judged);
   return outcome.cause === 'no-reader' || outcome.cause === 'no-work';
@@ -90,7 +102,7 @@ function needsAnotherApp(rollout: Progress, judged: readonly AppView[], outcome:
  * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if the stage needs
  * another app, one such app joins early.
  */
-function pickHolders(judged: readonly AppView[], isAppNeeded: boolean): readonly AppProgress[] {
+function pickHolders(judged: readonly RolloutAppView[], isAppNeeded: boolean): readonly AppProgress[] {
   const joining = isAppNeeded ? nextWaitingApp(judged) : undefined;
   const views = judged.map((view) => (view === joining ? { ...view, app: joinEarly(view.app) } : view));
   return views.map(pickSuccessors);
@@ -100,7 +112,7 @@ function pickHolders(judged: readonly AppView[], isAppNeeded: boolean): readonly
  * Returns a view of each app, including new ones: its stored progress (`app`) with its processes. A holder that no node
  * knows is added as a disconnected process, so that it counts as lost.
  */
-function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readonly AppView[] {
+function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readonly RolloutAppView[] {
   const processesByApp = groupBy(processes, ({ app: appName }) => appName);
   const knownNames = new Set(rollout.apps.map(({ app: appName }) => appName));
   // Apps that are known only from shutdown reports are skipped, because those do not say which configs they used.
@@ -110,23 +122,24 @@ function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readon
   return [...rollout.apps, ...lateApps].slice(0, maxApps).map((progress) => {
     const appProcesses = processesByApp.get(progress.app) ?? [];
     const known = withMissingHolders(progress, appProcesses, now);
-    return { rollout, app: progress, processes: known, turns: turns?.get(progress.app), now };
+    return { trial: rollout, rollout, app: progress, processes: known, turns: turns?.get(progress.app), now };
   });
 }
 
 /** Collects findings from three sources: losses (processes that crashed or went silent), failed work and clean exits. */
-function judgeApp(observed: AppView, scorecards: readonly Scorecard[]): JudgedApp {
+function judgeApp(observed: RolloutAppView, scorecards: readonly StageScorecard[]): JudgedApp {
   const view = { ...observed, processes: joinWorkers(observed.processes) };
-  const { rollout, processes, turns, now } = view;
   const losses = findLosses(view);
-  const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, rollout));
-  const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...judgeExits(view)];
+  const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, view));
+  // A holder that exits in its restart turn has been asked to.
+  const exitFindings = view.turns?.restarting.length ? [] : judgeExits(view);
+  const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...exitFindings];
   const app = { ...updateProgress(view, losses, suspicious), ...summarizeCounts(observed) };
-  return { rollout, app, processes, turns, now, scorecards, findings };
+  return { ...view, app, scorecards, findings };
 }
 
 /** Needs every worker of a pool, because each has its own counts. */
-function summarizeCounts(view: AppView): Partial<AppProgress> {
+function summarizeCounts(view: RolloutAppView): Partial<AppProgress> {
   // The failure shares and the throughput from before the change are measured once, and then kept.
   const storedBaseline: AppBaseline = view.app;
   const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
@@ -137,7 +150,7 @@ function summarizeCounts(view: AppView): Partial<AppProgress> {
 
 /** Returns the app's next state for the log. The fields are independent, and `AppProgress` describes each of them. */
 function updateProgress(
-  view: AppView,
+  view: RolloutAppView,
   losses: readonly Loss[],
   suspicious: readonly SuspiciousScorecard[],
 ): AppProgress {

@@ -10,12 +10,13 @@
 //   8:20  B still works, `peerMarginMs` later. A becomes the app's outlier, and its work no longer counts.
 //
 // In stages of under ten minutes, `scaleToStage` shortens these periods.
-import { scaleToStage, wholeApp } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
-import { isLive, isPending } from './evidence.rules';
-import type { ObservedProcess } from './evidence.rules';
-import type { AppView } from './losses.rules';
+import { wholeApp } from './groups.rules';
+import { isLive, isPending } from './process.rules';
+import type { ObservedProcess } from './process.rules';
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
+import { scaleToStage } from './trial.rules';
+import type { AppView } from './trial.rules';
 
 /** How long a holder must work with the change before a failure can be its own fault. */
 const goodStartMs = 180_000;
@@ -41,7 +42,7 @@ export function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecar
   // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt
   // was still small.
   const hasWorkedAtFirst = ({ roleSince }: ObservedProcess): boolean =>
-    suspect.since - roleSince > scaleToStage(goodStartMs, view.rollout);
+    suspect.since - roleSince > scaleToStage(goodStartMs, view.trial);
   return liveHoldersOf(view, scorecard).find(
     (holder) => holder.instance === suspect.instance && hasWorkedAtFirst(holder),
   );
@@ -57,7 +58,7 @@ export function findOutlier(view: AppView, scorecards: readonly SuspiciousScorec
       // If the change is at fault, a peer that received it a minute later should fail a minute later.
       const lagMs = Math.max(0, peer.roleSince - isolated.roleSince);
       const expectedFailureAt = failingSince + lagMs;
-      return view.now - expectedFailureAt >= scaleToStage(peerMarginMs, view.rollout);
+      return view.now - expectedFailureAt >= scaleToStage(peerMarginMs, view.trial);
     };
     const peers = liveHoldersOf(view, scorecard).filter(({ instance }) => instance !== isolated.instance);
     if (peers.some((peer) => !isPending(peer) && hasOutlasted(peer))) return isolated.instance;

@@ -1,7 +1,7 @@
 // Combines several sets of counters. Each set has the counts of all signals over some time, usually in one process:
 //   { seconds: 5, counts: { responses: { all: 100, bad: 2 }, 'outcomes:send-mail': { all: 3, bad: 0 } } }
-import type { Counters } from '../../instances/counters.rules';
-import { builtInSignals, maxOutcomes } from '../../instances/counters.rules';
+import { builtInSignals, maxOutcomes } from '../instances/counters.rules';
+import type { Counters } from '../instances/counters.rules';
 import { isResponsesOrOutcomes, kindOf } from './signals.rules';
 import type { Work } from './signals.rules';
 

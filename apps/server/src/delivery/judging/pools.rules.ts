@@ -1,8 +1,8 @@
 // A pool is the worker processes of one supervisor, such as gunicorn, which may replace a worker every few seconds.
 // The rules judge a series of such workers as one long-running process. A crash ends a series, so crash loops still show.
-import { groupBy } from '../../../common/group-by';
-import { isPending, processKeyOf, reportOf, reports } from './evidence.rules';
-import type { HealthReport, ObservedProcess, Process } from './evidence.rules';
+import { groupBy } from '../../common/group-by';
+import { isPending, processKeyOf, reportOf, reportsHealth } from './process.rules';
+import type { HealthReport, ObservedProcess, Process } from './process.rules';
 
 const poolKeyOf = ({ app, instance, pool }: Process): string => JSON.stringify([app, instance, pool]);
 
@@ -30,7 +30,7 @@ function joinPool<Worker extends Process>(pool: readonly Worker[], inherit: Inhe
 export const joinWorkers = <Worker extends ObservedProcess>(processes: readonly Worker[]): readonly Worker[] =>
   joinSeries(processes, (successor, predecessor) => {
     const { startedAt, role, roleSince } = predecessor;
-    if (role !== successor.role || !reports(role)) return { ...successor, startedAt };
+    if (role !== successor.role || !reportsHealth(role)) return { ...successor, startedAt };
     // The time of a pending worker is no time with the change, so a successor that uses the change starts from zero.
     if (isPending(predecessor) && reportOf(successor) && !isPending(successor)) return { ...successor, startedAt };
     const earlier = reportOrStartOf(predecessor);

@@ -1,8 +1,8 @@
 // Defines how often clients report during a rollout, and the periods over which they count their work.
-import { scaleToStage } from './comparison.rules';
-import type { Progress } from './progress.rules';
+import { scaleToStage } from './trial.rules';
+import type { Trial } from './trial.rules';
 
-type StageLength = Pick<Progress, 'stageMs'>;
+type StageLength = Pick<Trial, 'stageMs'>;
 
 /** The work of a starting process is not counted for this long. `scaleToStage` shortens it in a short stage. */
 const maxWarmUpMs = 30_000;
@@ -13,16 +13,14 @@ const maxLegacyWindowsMs = { recent: 60_000, total: 600_000 };
 /** A short stage would otherwise spend most of its time waiting for the next report. */
 export const reportIntervalOf = ({ stageMs }: StageLength): number => Math.min(5_000, stageMs / 2);
 
-export const counterPeriodsOf = (rollout: StageLength): Readonly<Record<'warmUpMs' | 'beforeMs', number>> => ({
-  warmUpMs: scaleToStage(maxWarmUpMs, rollout),
+export const counterPeriodsOf = (trial: StageLength): Readonly<Record<'warmUpMs' | 'beforeMs', number>> => ({
+  warmUpMs: scaleToStage(maxWarmUpMs, trial),
   beforeMs: baselineMs,
 });
 
 /** Clients of 0.5.0 count in two sliding windows instead, of the lengths `recentMs` and `totalMs`. */
-export const legacyWindowsOf = (
-  rollout: StageLength,
-): Readonly<Record<'warmUpMs' | 'recentMs' | 'totalMs', number>> => ({
-  warmUpMs: scaleToStage(maxWarmUpMs, rollout),
-  recentMs: scaleToStage(maxLegacyWindowsMs.recent, rollout),
-  totalMs: scaleToStage(maxLegacyWindowsMs.total, rollout),
+export const legacyWindowsOf = (trial: StageLength): Readonly<Record<'warmUpMs' | 'recentMs' | 'totalMs', number>> => ({
+  warmUpMs: scaleToStage(maxWarmUpMs, trial),
+  recentMs: scaleToStage(maxLegacyWindowsMs.recent, trial),
+  totalMs: scaleToStage(maxLegacyWindowsMs.total, trial),
 });

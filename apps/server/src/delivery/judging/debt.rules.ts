@@ -2,13 +2,13 @@
 // In each step (one report interval), the good work that they achieved is compared with the amount that the signal
 // requires. A shortfall adds to the debt, by one each second if all work fails, and a surplus repays it.
 // DESIGN.md has the reason for every constant.
+import { addCounts, noCount } from '../instances/counters.rules';
+import type { Count, Counters } from '../instances/counters.rules';
 import { baselineOf } from './baseline.rules';
-import { sumWork } from './work.rules';
-import type { AppBaseline } from './baseline.rules';
-import { addCounts, noCount } from '../../instances/counters.rules';
-import type { Count, Counters } from '../../instances/counters.rules';
 import { kindOf, signalRules } from './signals.rules';
 import type { Score } from './signals.rules';
+import type { AppBaseline } from './trial.rules';
+import { sumWork } from './work.rules';
 
 /** The cap bounds the time that it takes to repay a long incident. */
 export const maxDebt = 25;

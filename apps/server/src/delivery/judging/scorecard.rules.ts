@@ -5,9 +5,8 @@
 // to the debt, and a surplus or idle time repays it. For example, a total outage adds 5 in each step of 5 s:
 // - after one step, the debt is 5 (`suspiciousDebt`), and the stage cannot pass;
 // - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait that ends in a halt.
-import type { AppBaseline } from './baseline.rules';
-import { addCounts, noCount } from '../../instances/counters.rules';
-import type { Count } from '../../instances/counters.rules';
+import { addCounts, noCount } from '../instances/counters.rules';
+import type { Count } from '../instances/counters.rules';
 import {
   debtPerSecondOf,
   emptyBalance,
@@ -19,6 +18,7 @@ import {
 } from './debt.rules';
 import type { Balance, Rating, Sample } from './debt.rules';
 import { nothingRequired } from './signals.rules';
+import type { AppBaseline } from './trial.rules';
 
 export interface Scorecard {
   readonly app: string;
@@ -37,8 +37,6 @@ export interface Scorecard {
   readonly idleSeconds: number;
   /** How long this leader has had complete reports for the scorecard. */
   readonly watchedSeconds: number;
-  /** The successful requests and jobs of the whole app with the change in this stage. The ledger sets it. */
-  readonly stageWorkCount?: number;
   readonly episode: Episode | undefined;
 }
 

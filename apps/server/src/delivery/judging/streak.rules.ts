@@ -4,15 +4,13 @@
 //
 // For responses, the requirement is about 95% successes, so a single failure need not end a streak.
 // A signal is "harmed" if its counts stood out as bad at the halt.
-import { baselineOf } from '../rule/baseline.rules';
-import { noCounters, subtract } from '../../instances/counters.rules';
-import type { Counters } from '../../instances/counters.rules';
-import type { AppProgress } from '../rule/progress.rules';
-import { kindOf, signalRules } from '../rule/signals.rules';
-import type { Work } from '../rule/signals.rules';
-import { noWork, sumWork } from '../rule/work.rules';
-import { baselineOfRow, isHarmed, shareOf } from './findings.rules';
-import type { Row } from './findings.rules';
+import { noCounters, subtract } from '../instances/counters.rules';
+import type { Count, Counters } from '../instances/counters.rules';
+import { baselineOf } from './baseline.rules';
+import { kindOf, signalRules } from './signals.rules';
+import type { SignalBaseline } from './signals.rules';
+import type { AppBaseline } from './trial.rules';
+import { noWork, sumWork } from './work.rules';
 
 export interface Streak {
   /** The process's totals when the streak began. */
@@ -24,10 +22,20 @@ export interface Streak {
   readonly isProven: boolean;
 }
 
+/** The state of one signal when the failure was found. */
+export interface SignalAtFailure {
+  readonly signal: string;
+  /** The counts of the processes that had the change. */
+  readonly withChange: Count;
+  /** Whether these counts stood out as bad. */
+  readonly isHarmed: boolean;
+  readonly baseline: SignalBaseline;
+}
+
 interface StreakContext {
-  readonly app: AppProgress;
-  /** The app's counts for each signal at the time of the halt, the most important signal first. */
-  readonly rows: readonly Row<Work>[];
+  readonly app: AppBaseline;
+  /** The app's most important signal comes first. */
+  readonly signals: readonly SignalAtFailure[];
   readonly now: number;
 }
 
@@ -54,7 +62,7 @@ export function extendStreak(streak: Streak, total: Counters, context: StreakCon
   const isFailing = Object.keys(counters.counts).some((signal) => isSignalFailing(signal, counters, context));
   if (isFailing) return { start: total, failedReports: streak.failedReports + 1, isProven: false };
 
-  const targets = listSampleTargets(counters, context.rows);
+  const targets = listSampleTargets(counters, context.signals);
   const hasGoodWork = targets.every(({ count }) => count > 0);
   return {
     ...streak,
@@ -64,15 +72,14 @@ export function extendStreak(streak: Streak, total: Counters, context: StreakCon
 }
 
 /** Scores the streak's work as the halting rule does: against the baseline, which is the level before the change. */
-function isSignalFailing(signal: string, counters: Counters, { app, rows }: StreakContext): boolean {
+function isSignalFailing(signal: string, counters: Counters, { app, signals }: StreakContext): boolean {
   const { isNoisy, score } = signalRules[kindOf(signal)];
-  const rowAtHalt = rows.find((row) => row.signal === signal);
-  const wasHarmed = rowAtHalt !== undefined && isHarmed(rowAtHalt);
+  const atFailure = signals.find((other) => other.signal === signal);
   // Noisy signals, such as latency and refusals, often fail by chance, so they count only if they were harmed.
-  if (isNoisy && !wasHarmed) return false;
+  if (isNoisy && !atFailure?.isHarmed) return false;
 
-  // Without a row, the holders have no earlier counts of their own, so only the app's stored baseline applies.
-  const baseline = rowAtHalt ? baselineOfRow(rowAtHalt, app) : baselineOf(signal, noWork, app);
+  // For a signal that had no counts at the failure, only the app's stored baseline applies.
+  const baseline = atFailure?.baseline ?? baselineOf(signal, noWork, app);
   // Noisy signals are not capped, because their normal level can be high. For latency, it is even in milliseconds.
   const badPerEvent = isNoisy ? baseline.badPerEvent : Math.min(baseline.badPerEvent, maxBaselineShare);
   const { shortfall } = score(sumWork(signal, [counters]), { ...baseline, badPerEvent });
@@ -80,20 +87,22 @@ function isSignalFailing(signal: string, counters: Counters, { app, rows }: Stre
 }
 
 /** Requires events in each harmed signal or, if none was, in the app's most important signal. */
-function listSampleTargets(counters: Counters, rows: readonly Row[]): readonly SampleTarget[] {
+function listSampleTargets(counters: Counters, signals: readonly SignalAtFailure[]): readonly SampleTarget[] {
   const countOf = (signal: string): number => counters.counts[signal]?.all ?? 0;
-  const harmed = rows.filter(isHarmed);
-  if (harmed.length > 0) return harmed.map((row) => ({ count: countOf(row.signal), minCount: minCountAfterHarm(row) }));
-  const [main] = rows;
+  const harmed = signals.filter(({ isHarmed }) => isHarmed);
+  if (harmed.length > 0)
+    return harmed.map((harm) => ({ count: countOf(harm.signal), minCount: minCountAfterHarm(harm) }));
+  const [main] = signals;
   if (main) return [{ count: countOf(main.signal), minCount: minCountWithoutHarm }];
-  // A rejection can halt a rollout before it has any row. Work in any signal then counts.
+  // A process can reject a change before any work is counted. Work in any signal then counts.
   const largestCount = Math.max(0, ...Object.keys(counters.counts).map(countOf));
   return [{ count: largestCount, minCount: minCountWithoutHarm }];
 }
 
-function minCountAfterHarm(row: Row): number {
+function minCountAfterHarm({ signal, withChange }: SignalAtFailure): number {
   // Latency has a mean time instead of a share, so every response counts as affected. Other shares exceed 1 only if a
   // client miscounts.
-  const affectedShare = row.signal === 'latency' ? 1 : Math.min(1, shareOf(row.with));
+  const failedShare = withChange.all > 0 ? withChange.bad / withChange.all : 0;
+  const affectedShare = signal === 'latency' ? 1 : Math.min(1, failedShare);
   return minAvoidedFailures / Math.max(minAssumedShare, affectedShare);
 }

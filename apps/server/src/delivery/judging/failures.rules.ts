@@ -9,15 +9,12 @@
 // A small debt makes a scorecard suspicious, which only delays the stage.
 // A large one sets `failingSince`, and halts the rollout after a wait.
 // A single broken machine is an exception, which outlier.rules.ts decides.
-import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules';
-import { describeScope, scaleToStage, wholeApp } from './comparison.rules';
-import type { Finding } from './comparison.rules';
 import { suspiciousDebt } from './debt.rules';
-import { showSignal } from './hidden-outcomes.rules';
-import type { AppView } from './losses.rules';
 import { findIsolatedFailure } from './outlier.rules';
-import type { AppProgress, Progress } from './progress.rules';
-import { describeCounts, kindOf, signalRules } from './signals.rules';
+import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules';
+import { kindOf, signalRules } from './signals.rules';
+import { scaleToStage } from './trial.rules';
+import type { AppView, Finding } from './trial.rules';
 
 const minute = 60_000;
 
@@ -51,79 +48,53 @@ const isOutage = (episode: Episode): boolean =>
   episode.with.bad >= Math.max(minOutageCount, outageShare * episode.with.all);
 
 /** Returns whether a scorecard holds the stage back. */
-export function isSuspicious(scorecard: Scorecard, rollout: Progress): scorecard is SuspiciousScorecard {
+export function isSuspicious(
+  scorecard: Scorecard,
+  { trial, app }: Pick<AppView, 'trial' | 'app'>,
+): scorecard is SuspiciousScorecard {
   const { episode, holders, signal } = scorecard;
-  if (!episode || rollout.ignore.some((ignored) => ignored === kindOf(signal))) return false;
+  if (!episode || trial.ignore.some((ignored) => ignored === kindOf(signal))) return false;
   // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
-  const isShortLived = rollout.apps.some((app) => app.app === scorecard.app && app.isShortLived);
-  if (isShortLived && !isOutage(episode)) return false;
+  if (app.isShortLived && !isOutage(episode)) return false;
   // A short stage has a lower threshold. Debts are in seconds, but `scaleToStage` takes milliseconds.
-  const thresholdMs = scaleToStage(suspiciousDebt * 1_000, rollout);
+  const thresholdMs = scaleToStage(suspiciousDebt * 1_000, trial);
   return holders.debt * 1_000 >= thresholdMs;
 }
 
-/** Returns a finding for each scorecard, the most informative first. A conclusive finding halts the rollout. */
-export const judgeFailedWork = (view: AppView, scorecards: readonly SuspiciousScorecard[]): readonly Finding[] =>
-  withNarrowestScopeFirst(scorecards).map((scorecard) => {
-    const { app, group, signal, before, episode } = scorecard;
-    const haltsAt = findHaltTime(view, scorecard);
-    const kind = kindOf(signal);
-    const isWaitOver = haltsAt !== undefined && haltsAt <= view.now;
-    return {
-      // Holders that are idle or recovering still have a debt, but must not cause a halt.
-      isConclusive: isWaitOver && episode.isWorsening,
-      text: `${describeScope(app, group)}: ${describeCounts(showSignal(signal, view.app), { ...episode, before })}.`,
-      advice: kind === 'responses' ? undefined : `If that is intended, repeat the change with --ignore ${kind}.`,
-      haltsAt,
-    };
-  });
-
-/** If only one group is affected, it tells the reader more than its app does. */
-function withNarrowestScopeFirst(scorecards: readonly SuspiciousScorecard[]): readonly SuspiciousScorecard[] {
-  const ofApp = scorecards.filter(({ group }) => group === wholeApp);
-  const ofGroups = scorecards.filter(({ group }) => group !== wholeApp);
-  const isOneGroup = new Set(ofGroups.map(({ group }) => group)).size === 1;
-  return isOneGroup ? [...ofGroups, ...ofApp] : [...ofApp, ...ofGroups];
+/** Decides whether the failures of a suspicious scorecard have lasted long enough to blame the change. */
+export function judgeFailure(
+  view: AppView,
+  scorecard: SuspiciousScorecard,
+): Pick<Finding, 'isConclusive' | 'conclusiveAt'> {
+  const conclusiveAt = findEndOfWait(view, scorecard);
+  const isWaitOver = conclusiveAt !== undefined && conclusiveAt <= view.now;
+  // Holders that are idle or recovering still have a debt, but that is not conclusive.
+  return { isConclusive: isWaitOver && scorecard.episode.isWorsening, conclusiveAt };
 }
 
-function findHaltTime(view: AppView, scorecard: SuspiciousScorecard): number | undefined {
+function findEndOfWait(view: AppView, scorecard: SuspiciousScorecard): number | undefined {
   const { failingSince, onset } = scorecard.episode;
   if (failingSince === undefined || findIsolatedFailure(view, scorecard)) return undefined;
-  const haltsAt = failingSince + waitMsOf(view, scorecard);
-  if (onset !== 'inherited') return haltsAt;
+  const waitEndsAt = failingSince + waitMsOf(view, scorecard);
+  if (onset !== 'inherited') return waitEndsAt;
   // The failure began under an earlier leader.
   const remainingWatchMs = newLeaderWatchMs - scorecard.watchedSeconds * 1_000;
-  return Math.max(haltsAt, view.now + remainingWatchMs);
+  return Math.max(waitEndsAt, view.now + remainingWatchMs);
 }
 
-function waitMsOf({ rollout, app }: AppView, scorecard: SuspiciousScorecard): number {
+function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): number {
   const { signal, episode } = scorecard;
   const isEarly = episode.onset === 'early';
   // An app with one instance has no controls, so the timing alone has to show the cause.
-  const isAttributable = rollout.isUnstaged || areControlsHealthy(scorecard) || (isEarly && app.size === 1);
+  const isAttributable = trial.isPublished || areControlsHealthy(scorecard) || (isEarly && app.size === 1);
   const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
   const { reliable, noisy } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
   // The wait of a noisy signal must outlast a warm-up, so it does not shrink with the stage.
   if (signalRules[kindOf(signal)].isNoisy) return noisy;
   // A partial failure always gets a wait, because a cold cache or connection pool can cause one.
   const waitMs = isOutage(episode) ? reliable : Math.max(reliable, minPartialWaitMs);
-  return scaleToStage(waitMs, rollout);
+  return scaleToStage(waitMs, trial);
 }
 
 const areControlsHealthy = ({ holders, episode }: SuspiciousScorecard): boolean =>
   episode.without.all > 0 && episode.peakControlDebt < holders.debt * maxControlDebtShare;
-
-/** Returns the longest failure of each signal, which the log keeps for the next leader. */
-export function summarizeFailures(
-  scorecards: readonly SuspiciousScorecard[],
-): Pick<AppProgress, 'failingSince' | 'failingGroups'> {
-  const failingSince: Record<string, number> = {};
-  const failingGroups: Record<string, string> = {};
-  for (const { signal, group, episode } of scorecards) {
-    const earliestSoFar = failingSince[signal] ?? Infinity;
-    if (episode.failingSince === undefined || episode.failingSince >= earliestSoFar) continue;
-    failingSince[signal] = episode.failingSince;
-    failingGroups[signal] = group;
-  }
-  return { failingSince, failingGroups };
-}

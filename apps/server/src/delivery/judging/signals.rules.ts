@@ -1,8 +1,8 @@
 // Defines the signals, and how much good work each of them requires. A signal scores the work of the holders, or of the
 // controls, against their behavior before the change (the baseline). debt.rules.ts adds up the shortfalls over time.
 // DESIGN.md has the reason for every constant.
-import { outcomePrefix } from '../../instances/counters.rules';
-import type { builtInSignals, Count } from '../../instances/counters.rules';
+import { outcomePrefix } from '../instances/counters.rules';
+import type { builtInSignals, Count } from '../instances/counters.rules';
 
 export type SignalKind = (typeof builtInSignals)[number] | 'outcomes';
 

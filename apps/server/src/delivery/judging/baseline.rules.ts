@@ -1,21 +1,9 @@
 // Computes baselines: the failure share and the throughput of each signal before the change. There are two sources.
-// The app's baseline is taken once, at the start of the rollout. Each process also reports its own counts from the ten
+// The app's baseline is taken once, at the start of the trial. Each process also reports its own counts from the ten
 // minutes before it became a holder or control, which may be in a later stage.
-import { countersOf } from '../../instances/counters.rules';
-import type { Count } from '../../instances/counters.rules';
-import { reportOf, silentAfterMs } from './evidence.rules';
-import type { ObservedProcess } from './evidence.rules';
-import type { AppView } from './losses.rules';
-import type { AppProgress, Progress } from './progress.rules';
-import { reportIntervalOf } from './report-periods.rules';
+import type { Count } from '../instances/counters.rules';
 import type { SignalBaseline, Work } from './signals.rules';
-import { signalsIn, sumWork } from './work.rules';
-
-/**
- * As stored with the rollout. `earlierShares` has each signal's failure share or, for latency, its mean in milliseconds.
- * `earlierRates` has its throughput.
- */
-export type AppBaseline = Pick<AppProgress, 'earlierShares' | 'earlierRates'>;
+import type { AppBaseline } from './trial.rules';
 
 /** Fewer events give no usable mean or rate. */
 export const minSampleSize = 20;
@@ -27,15 +15,12 @@ const healthyShare = 0.05;
  */
 const maxOwnShare = 0.4;
 
-/** A process that was running at the start reports within this time, or else counts as crashed. */
-const startGraceMs = silentAfterMs;
-
 /**
  * `goodRate` is the number of good events per second of one process, or undefined if the sample is too small.
  * A small sample is also padded with perfect events, so that it cannot excuse much: one failure in two requests gives
  * a share of 5% instead of 50%.
  */
-function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBaseline {
+export function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBaseline {
   const paddedCount = Math.max(all, minSampleSize);
   const toRate = (count: number): number | undefined =>
     all < minSampleSize ? undefined : count / Math.max(1, seconds);
@@ -68,31 +53,3 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
 /** Returns whether either source has enough events for a baseline. */
 export const hasBaseline = (signal: string, before: Count, app: AppBaseline): boolean =>
   before.all >= minSampleSize || app.earlierRates?.[signal] !== undefined;
-
-/** A process that joins later is no use for the app's baseline, because the change may already have affected it. */
-export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<Progress, 'startedAt'>): boolean =>
-  roleSince - rollout.startedAt < startGraceMs;
-
-/** Computes the app's baseline from the first reports. Returns undefined if it is already stored, or cannot be yet. */
-export function takeBaselineIfMissing({ rollout, app, processes, now }: AppView): AppBaseline | undefined {
-  const isStored = app.earlierRates !== undefined;
-  // Processes report as soon as they get a role, so half an interval is enough to hear from all of them.
-  const isAwaitingReports = now - rollout.startedAt < reportIntervalOf(rollout) / 2;
-  if (isStored || isAwaitingReports) return undefined;
-
-  const countersBefore = processes
-    .filter((process) => wasPresentAtStart(process, rollout))
-    .flatMap((process) => countersOf(reportOf(process))?.before ?? []);
-  if (countersBefore.length === 0) return undefined;
-
-  // A leader of release 0.5.0 may have stored shares, without rates.
-  const earlierShares = { ...app.earlierShares };
-  const earlierRates: Record<string, number> = {};
-  for (const signal of signalsIn(countersBefore)) {
-    const { badPerEvent, goodRate } = toSignalBaseline(signal, sumWork(signal, countersBefore));
-    if (goodRate === undefined) continue;
-    earlierShares[signal] ??= badPerEvent;
-    earlierRates[signal] = goodRate;
-  }
-  return { earlierShares, earlierRates };
-}

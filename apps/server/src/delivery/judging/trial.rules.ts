@@ -1,0 +1,67 @@
+// The inputs and the result that all rules of this folder share. Times are in milliseconds.
+//
+// A trial is the time in which the effects of a change on running processes are judged: a rollout, or the watch that
+// follows a publication. process.rules.ts defines holders and controls, and signals.rules.ts defines signals.
+import type { ObservedProcess } from './process.rules';
+
+export interface Trial {
+  readonly startedAt: number;
+  /** How long the holders must work with the change in each stage. The trial of a published change has one stage. */
+  readonly stageMs: number;
+  /** The kinds of signals whose failures do not count. */
+  readonly ignore: readonly string[];
+  /** Set if the change is already published. A verdict then undoes nothing, so it needs no controls to confirm it. */
+  readonly isPublished?: true;
+}
+
+export type BySignal<Value> = Readonly<Partial<Record<string, Value>>>;
+
+/** How an app worked before the trial. */
+export interface AppBaseline {
+  /** The share of events that failed or, for latency, the mean time in milliseconds. */
+  readonly earlierShares?: BySignal<number>;
+  /** The good events per second of one process. */
+  readonly earlierRates?: BySignal<number>;
+}
+
+/** The facts about an app that the caller stores from one evaluation to the next. */
+export interface AppFacts extends AppBaseline {
+  readonly app: string;
+  /** The number of instances that could take part at the start of the stage. */
+  readonly size?: number;
+  /** The crashes of young processes per hour of process time, in the ten minutes before the trial. */
+  readonly earlierLossRate?: number;
+  /** Whether its processes kept ending before the trial, as those of a cron job or a crash loop do. */
+  readonly isShortLived?: boolean;
+  /** Whether a holder has reported that it read the change. */
+  readonly isRead?: boolean;
+  /** The one instance whose failures are not blamed on the change. See outlier.rules.ts. */
+  readonly outlier?: string | undefined;
+}
+
+/** One app of a trial at one point in time. */
+export interface AppView {
+  readonly trial: Trial;
+  readonly app: AppFacts;
+  readonly processes: readonly ObservedProcess[];
+  readonly now: number;
+}
+
+/** Evidence against the change. Unless it is conclusive, it is only a reason to wait. */
+export interface Finding {
+  readonly isConclusive: boolean;
+  readonly text: string;
+  readonly advice?: string | undefined;
+  /** When it becomes conclusive, unless the holders recover. Undefined if that is not known. */
+  readonly conclusiveAt?: number | undefined;
+}
+
+/** The periods in these rules are chosen for a stage of this length. */
+const fullStageMs = 600_000;
+const minScale = 1 / 12;
+
+/** Shortens a period in proportion to a stage of under ten minutes. For example, 60 s become 30 s in a stage of five. */
+export function scaleToStage(ms: number, { stageMs }: Pick<Trial, 'stageMs'>): number {
+  const scale = Math.min(1, Math.max(minScale, stageMs / fullStageMs));
+  return Math.round(ms * scale);
+}

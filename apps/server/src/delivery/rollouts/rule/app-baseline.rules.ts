@@ -1,0 +1,42 @@
+// Takes an app's baseline: the failure share and the throughput of each signal before the rollout. It is taken once,
+// from the first reports, because a later one could include damage that the first holders have done.
+import { countersOf } from '../../instances/counters.rules';
+import { toSignalBaseline } from '../../judging/baseline.rules';
+import { reportOf, silentAfterMs } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import { reportIntervalOf } from '../../judging/report-periods.rules';
+import type { AppBaseline } from '../../judging/trial.rules';
+import { signalsIn, sumWork } from '../../judging/work.rules';
+import type { RolloutAppView } from './evidence.rules';
+import type { Progress } from './progress.rules';
+
+/** A process that was running at the start reports within this time, or else counts as crashed. */
+const startGraceMs = silentAfterMs;
+
+/** A process that joins later is no use for the app's baseline, because the change may already have affected it. */
+export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<Progress, 'startedAt'>): boolean =>
+  roleSince - rollout.startedAt < startGraceMs;
+
+/** Computes the app's baseline from the first reports. Returns undefined if it is already stored, or cannot be yet. */
+export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutAppView): AppBaseline | undefined {
+  const isStored = app.earlierRates !== undefined;
+  // Processes report as soon as they get a role, so half an interval is enough to hear from all of them.
+  const isAwaitingReports = now - rollout.startedAt < reportIntervalOf(rollout) / 2;
+  if (isStored || isAwaitingReports) return undefined;
+
+  const countersBefore = processes
+    .filter((process) => wasPresentAtStart(process, rollout))
+    .flatMap((process) => countersOf(reportOf(process))?.before ?? []);
+  if (countersBefore.length === 0) return undefined;
+
+  // A leader of release 0.5.0 may have stored shares, without rates.
+  const earlierShares = { ...app.earlierShares };
+  const earlierRates: Record<string, number> = {};
+  for (const signal of signalsIn(countersBefore)) {
+    const { badPerEvent, goodRate } = toSignalBaseline(signal, sumWork(signal, countersBefore));
+    if (goodRate === undefined) continue;
+    earlierShares[signal] ??= badPerEvent;
+    earlierRates[signal] = goodRate;
+  }
+  return { earlierShares, earlierRates };
+}

@@ -1,0 +1,56 @@
+// Turns the failed work of an app's holders into findings for the user, and into the summary that the log keeps.
+// A scorecard tracks one signal, such as failed responses, in the whole app or in one group of its instances.
+// It is suspicious while the holders have lost enough work to delay the stage. `judgeFailure` decides when that halts.
+import { isSuspicious, judgeFailure } from '../../judging/failures.rules';
+import { describeScope, wholeApp } from '../../judging/groups.rules';
+import type { Scorecard, SuspiciousScorecard } from '../../judging/scorecard.rules';
+import { describeCounts, kindOf } from '../../judging/signals.rules';
+import type { Finding } from '../../judging/trial.rules';
+import { newApp } from './cuts.rules';
+import type { RolloutAppView } from './evidence.rules';
+import { showSignal } from './hidden-outcomes.rules';
+import type { AppProgress, Progress } from './progress.rules';
+
+/** Returns a finding for each scorecard, the most informative first. A conclusive finding halts the rollout. */
+export const judgeFailedWork = (view: RolloutAppView, scorecards: readonly SuspiciousScorecard[]): readonly Finding[] =>
+  withNarrowestScopeFirst(scorecards).map((scorecard) => {
+    const { app, group, signal, before, episode } = scorecard;
+    const counts = describeCounts(showSignal(signal, view.app), { ...episode, before });
+    const kind = kindOf(signal);
+    const canBeIgnored = kind !== 'responses';
+    return {
+      ...judgeFailure(view, scorecard),
+      text: `${describeScope(app, group)}: ${counts}.`,
+      advice: canBeIgnored ? `If that is intended, repeat the change with --ignore ${kind}.` : undefined,
+    };
+  });
+
+/** If only one group is affected, it tells the reader more than its app does. */
+function withNarrowestScopeFirst(scorecards: readonly SuspiciousScorecard[]): readonly SuspiciousScorecard[] {
+  const ofApp = scorecards.filter(({ group }) => group === wholeApp);
+  const ofGroups = scorecards.filter(({ group }) => group !== wholeApp);
+  const isOneGroup = new Set(ofGroups.map(({ group }) => group)).size === 1;
+  return isOneGroup ? [...ofGroups, ...ofApp] : [...ofApp, ...ofGroups];
+}
+
+/** Returns the longest failure of each signal, which the log keeps for the next leader. */
+export function summarizeFailures(
+  scorecards: readonly SuspiciousScorecard[],
+): Pick<AppProgress, 'failingSince' | 'failingGroups'> {
+  const failingSince: Record<string, number> = {};
+  const failingGroups: Record<string, string> = {};
+  for (const { signal, group, episode } of scorecards) {
+    const earliestSoFar = failingSince[signal] ?? Infinity;
+    if (episode.failingSince === undefined || episode.failingSince >= earliestSoFar) continue;
+    failingSince[signal] = episode.failingSince;
+    failingGroups[signal] = group;
+  }
+  return { failingSince, failingGroups };
+}
+
+/** Takes the scorecards of any of the rollout's apps, and returns those that delay the stage. */
+export const findSuspicious = (scorecards: readonly Scorecard[], rollout: Progress): readonly SuspiciousScorecard[] =>
+  scorecards.filter((scorecard): scorecard is SuspiciousScorecard => {
+    const app = rollout.apps.find((other) => other.app === scorecard.app) ?? newApp(scorecard.app);
+    return isSuspicious(scorecard, { trial: rollout, app });
+  });
