@@ -1,4 +1,4 @@
-// Follows docs/guides/spring-restarts.md with a JVM for each instance.
+// Follows docs/guides/restarts.md with a JVM for each instance.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
