@@ -42,10 +42,14 @@ jobs:
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@v4
+        with:
+          # The rolling upgrade tests build earlier releases from the history.
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           node-version: '20.19'
           cache: npm
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/install && npm ci --no-audit --no-fund && npm run test:cluster:short
   image:
     runs-on: ubuntu-latest

@@ -9,7 +9,7 @@ import { stringify } from 'yaml';
 import { aCertificateAuthority } from '../../libs/raft-node/test/test-certificates';
 import { dashboards, queriesOf } from '../compose/dashboards';
 import { eventually } from '../support/common/eventually';
-import { describeUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
+import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
 import { freePort } from '../support/common/free-port';
 import { NodeProcess } from '../support/node/node-process';
 import { logIn, RemoteWorld } from '../support/node/remote-world';
@@ -19,7 +19,7 @@ import { selectorTexts, withoutThresholds } from './selectors';
 const adminEmail = 'admin@example.com';
 const adminPassword = 'of a cluster that is scraped';
 const missing = withoutTools('prometheus');
-const skipReason = requiredInCi(missing && `${missing} (apt-get install prometheus)`);
+const skipReason = missing && `${missing} (apt-get install prometheus)`;
 
 /** Starts real nodes that export every metric the rules use, with peer TLS and an unreachable Redis. */
 async function threeNodes(directory: string): Promise<readonly NodeProcess[]> {

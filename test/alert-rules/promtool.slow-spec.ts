@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expandQuery } from '../../apps/server/src/delivery/rollouts/rule/check-results.rules';
 import { sampleUnlessNightly } from '../support/runner/cases';
-import { describeUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
+import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
 import { rulesDirectory } from './rules';
 
 const skipReason = withoutTools('promtool');
@@ -16,7 +16,7 @@ const files = (directory: string, suffix: string) =>
 const promtool = (...args: readonly string[]): string =>
   execFileSync('promtool', [...args], { encoding: 'utf8', stdio: 'pipe' });
 
-describeUnless(requiredInCi(skipReason && `${skipReason} (apt-get install prometheus)`), 'promtool', () => {
+describeUnless(skipReason && `${skipReason} (apt-get install prometheus)`, 'promtool', () => {
   it('accepts the rules', () => {
     const output = promtool('check', 'rules', ...files(rulesDirectory, '.yaml'));
     expect(output.match(/SUCCESS: [1-9]\d* rules found/g)).toHaveLength(files(rulesDirectory, '.yaml').length);

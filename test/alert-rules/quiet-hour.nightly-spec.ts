@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
-import { describeUnless, requiredInCi, withoutTools } from '../support/runner/skip-reasons';
+import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
 import { rulesDirectory } from './rules';
 import { ScrapedCluster, scrapeSeconds } from './scraped-cluster';
 
@@ -34,46 +34,42 @@ function firingAlerts(cluster: ScrapedCluster): string {
   }
 }
 
-describeUnless(
-  requiredInCi(skipReason && `${skipReason} (apt-get install prometheus)`),
-  'an hour of routine operation',
-  () => {
-    it('fires no alert for a slow read, a slow write, a node replacement, a rotation or a leadership transfer', () => {
-      const cluster = new ScrapedCluster(members);
-      cluster.runFor(5);
-      cluster.read('a', true);
-      cluster.write('a', true);
-      cluster.runFor(5);
+describeUnless(skipReason && `${skipReason} (apt-get install prometheus)`, 'an hour of routine operation', () => {
+  it('fires no alert for a slow read, a slow write, a node replacement, a rotation or a leadership transfer', () => {
+    const cluster = new ScrapedCluster(members);
+    cluster.runFor(5);
+    cluster.read('a', true);
+    cluster.write('a', true);
+    cluster.runFor(5);
 
-      cluster.lose('c');
-      cluster.runFor(2);
-      cluster.join('d');
-      cluster.remove('c');
-      cluster.runFor(10);
+    cluster.lose('c');
+    cluster.runFor(2);
+    cluster.join('d');
+    cluster.remove('c');
+    cluster.runFor(10);
 
-      // docs/security/rotation.md: three rolling restarts.
-      for (let step = 0; step < 3; step += 1) for (const id of ['a', 'b', 'd']) cluster.restart(id);
-      cluster.runFor(10);
+    // docs/security/rotation.md: three rolling restarts.
+    for (let step = 0; step < 3; step += 1) for (const id of ['a', 'b', 'd']) cluster.restart(id);
+    cluster.runFor(10);
 
-      cluster.transferLeadership();
-      cluster.runFor(5);
-      // The leader's clock was 90 s ahead, and has been corrected.
-      cluster.logAheadSeconds = 90;
-      cluster.runFor(25);
+    cluster.transferLeadership();
+    cluster.runFor(5);
+    // The leader's clock was 90 s ahead, and has been corrected.
+    cluster.logAheadSeconds = 90;
+    cluster.runFor(25);
 
-      expect(cluster.minutes).toBeGreaterThan(60);
-      expect(firingAlerts(cluster)).toBe('');
-    });
+    expect(cluster.minutes).toBeGreaterThan(60);
+    expect(firingAlerts(cluster)).toBe('');
+  });
 
-    it('does fire alerts when the quorum is lost', () => {
-      const cluster = new ScrapedCluster(members);
-      cluster.runFor(5);
-      cluster.lose('b');
-      cluster.lose('c');
-      cluster.runFor(10);
-      const report = firingAlerts(cluster);
-      expect(report).toContain('ConfigGuardianMajorityLost');
-      expect(report).toContain('ConfigGuardianMemberDown');
-    });
-  },
-);
+  it('does fire alerts when the quorum is lost', () => {
+    const cluster = new ScrapedCluster(members);
+    cluster.runFor(5);
+    cluster.lose('b');
+    cluster.lose('c');
+    cluster.runFor(10);
+    const report = firingAlerts(cluster);
+    expect(report).toContain('ConfigGuardianMajorityLost');
+    expect(report).toContain('ConfigGuardianMemberDown');
+  });
+});

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { withoutMounts } from '../support/runner/skip-reasons';
+import { describeReason, withoutMounts } from '../support/runner/skip-reasons';
 import { OperatorCommand } from '../support/node/operator-command';
 import { password } from './http-target';
 import type { RecoveryNode } from './recovery-nodes';
@@ -181,7 +181,7 @@ class RecoveryBenchmark {
   /** Adds a fourth node on a separate disk, then fills that disk. */
   async #diskFull(): Promise<void> {
     const skipReason = withoutMounts();
-    if (skipReason !== undefined) return print(`  skipped the full disk scenario: ${skipReason}`);
+    if (skipReason !== undefined) return print(`  skipped the full disk scenario: ${describeReason(skipReason)}`);
     const disk = join(this.#directory, 'small');
     mkdirSync(disk);
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=512m,mode=0755', 'none', disk]);

@@ -3,12 +3,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { withoutCondaTools } from '../support/runner/conda-tools';
-import { requiredInCi, itUnless, withoutTools } from '../support/runner/skip-reasons';
+import { itUnless, withoutTools } from '../support/runner/skip-reasons';
 import { compose, readYaml, interpolate, nodes, root } from './compose';
 
 // Debian installs haproxy in /usr/sbin, which is only on root's PATH.
 process.env['PATH'] = `${process.env['PATH']}:/usr/sbin`;
-const withoutHaproxy = requiredInCi(withoutTools('haproxy'));
+const withoutHaproxy = withoutTools('haproxy');
 
 /** The variables that docs/operate/docker.md writes to .env. */
 const secrets = {

@@ -2,13 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { alerts } from '../alert-rules/rules';
 import { sampleUnlessNightly } from '../support/runner/cases';
-import { describeUnless, requiredInCi, itUnless, withoutTools } from '../support/runner/skip-reasons';
+import { describeUnless, itUnless, withoutTools } from '../support/runner/skip-reasons';
 import { readYaml, root } from './compose';
 
 const run = (program: string, ...args: readonly string[]): string =>
   execFileSync(program, [...args], { encoding: 'utf8', stdio: 'pipe', cwd: root });
-const withoutAmtool = requiredInCi(withoutTools('amtool'));
-const withoutPromtool = requiredInCi(withoutTools('promtool'));
+const withoutAmtool = withoutTools('amtool');
+const withoutPromtool = withoutTools('promtool');
 
 itUnless(withoutPromtool, 'promtool accepts the Prometheus configuration', () => {
   expect(run('promtool', 'check', 'config', 'deploy/prometheus.yml')).toContain('SUCCESS');

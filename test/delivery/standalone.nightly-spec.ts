@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../support/cli/command-line';
 import { eventually } from '../support/common/eventually';
-import { describeUnless, itUnless, withoutTools } from '../support/runner/skip-reasons';
+import { describeUnless, itUnless, machineLimit, withoutTools } from '../support/runner/skip-reasons';
 import { asPid1, childrenOf, killProcessesIn, processesIn, server } from '../support/cli/supervision';
 import { Supervisor, withoutPidNamespaces } from '../support/cli/supervision';
 import type { TestProject, World } from '../support/node/world';
@@ -14,7 +14,7 @@ const archive = 'cg-linux-x64.tar.gz';
 const isSupportedPlatform = process.platform === 'linux' && process.arch === 'x64';
 const skipReason = isSupportedPlatform
   ? withoutTools('npm', 'sha256sum', 'tar', 'x86_64-linux-gnu-strip', 'patchelf', 'dpkg-query')
-  : 'it needs Linux on x64';
+  : machineLimit('it needs Linux on x64');
 
 describeUnless(skipReason, 'the standalone cg binary, without Node installed', () => {
   let world: World;

@@ -12,19 +12,12 @@ import { TcpProxy } from '../support/http/tcp-proxy';
 import { adminEmail, adminPassword } from '../support/node/remote-world';
 import { createNodeDatabase } from '../support/postgres/postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
-import {
-  describeUnless,
-  requiredInCi,
-  withoutMounts,
-  withoutTools,
-  withoutTraversal,
-} from '../support/runner/skip-reasons';
+import { describeUnless, withoutMounts, withoutTools, withoutTraversal } from '../support/runner/skip-reasons';
 import { onlyStep, parseCommand, readStages, root } from './dockerfile';
 
 const final = readStages().at(-1)!;
-// CI installs the tools, but a hosted runner does not run the tests as root.
 const skipReason =
-  requiredInCi(withoutTools('tini', 'unshare', 'setpriv')) ??
+  withoutTools('tini', 'unshare', 'setpriv') ??
   withoutMounts() ??
   withoutTraversal() ??
   withoutTraversal(dirname(process.execPath));

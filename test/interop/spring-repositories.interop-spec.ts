@@ -10,7 +10,8 @@ import { listRequests } from '../../apps/cli/src/commands/import/spring/requests
 import { CommandLine, like } from '../support/cli/command-line';
 import type { SpringRecording } from '../support/cli/recorded-spring-server';
 import { hardCases, readRecording, recordingPath } from '../support/cli/recorded-spring-server';
-import { describeUnless } from '../support/runner/skip-reasons';
+import { describeUnless, machineLimit } from '../support/runner/skip-reasons';
+import type { SkipReason } from '../support/runner/skip-reasons';
 import type { TestProject, World } from '../support/node/world';
 import { aWorld } from '../support/node/world';
 import type { SpringConfigServer } from './tools/spring-config-server';
@@ -98,9 +99,12 @@ function checkOut(name: string, commit: string): string {
   return checkout;
 }
 
-function withoutCheckout(name: string): string | undefined {
+function withoutCheckout(name: string): SkipReason {
   const source = process.env['SPRING_REPOSITORIES'];
-  if (!source) return 'set SPRING_REPOSITORIES to a folder with a checkout, or to "clone" to download it from GitHub';
+  if (!source)
+    return machineLimit(
+      'set SPRING_REPOSITORIES to a folder with a checkout, or to "clone" to download it from GitHub',
+    );
   return source === 'clone' || existsSync(join(source, name.replace(/.*\//, '')))
     ? undefined
     : `not found in ${source}`;

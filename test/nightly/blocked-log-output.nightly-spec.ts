@@ -11,11 +11,11 @@ import { createNodeDatabase } from '../support/postgres/postgres';
 import type { TestDatabase } from '../support/postgres/postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
 import { adminPassword } from '../support/node/remote-world';
-import { itUnless, withoutMounts } from '../support/runner/skip-reasons';
+import { itUnless, machineLimit, withoutMounts } from '../support/runner/skip-reasons';
 
 /** Enough log lines to fill a pipe. */
 const requestCount = 400;
-const withoutDevFull = existsSync('/dev/full') ? undefined : '/dev/full is not available';
+const withoutDevFull = existsSync('/dev/full') ? undefined : machineLimit('/dev/full is not available');
 
 /** Returns the numbers of the test's requests that have a complete line in the log. */
 const numbersIn = (log: string): readonly number[] =>

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
-import { requiredInCi, itUnless, withoutMounts } from '../support/runner/skip-reasons';
+import { itUnless, withoutMounts } from '../support/runner/skip-reasons';
 import { NodeProcess } from '../support/node/node-process';
 import { olderPostgres } from '../support/postgres/older-postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
@@ -17,9 +17,7 @@ const rounds = Number(process.env['UPGRADE_ROUNDS'] ?? 0);
 
 /** Upgrading from an earlier version simulates a future upgrade from the current one. */
 const older = olderPostgres();
-const withoutOlder = requiredInCi(
-  older === undefined ? 'no system PostgreSQL older than the embedded one is installed' : undefined,
-);
+const withoutOlder = older === undefined ? 'no system PostgreSQL older than the embedded one is installed' : undefined;
 
 jest.setTimeout(3 * timeoutMs * Math.max(1, rounds));
 

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { itUnless, withoutMounts, withoutRoot } from '../support/runner/skip-reasons';
+import { itUnless, machineLimit, withoutMounts, withoutRoot } from '../support/runner/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../support/postgres/postgres-directory';
 import { HostProcess } from '../support/postgres/postgres-host-process';
 import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
@@ -81,7 +81,7 @@ describe('when running as root with the binaries in a private home directory', (
     return binariesWithoutLinks(join(home, 'native'));
   };
 
-  const skipReason = withoutRoot ?? (canUnshare() ? undefined : 'user namespaces are not allowed here');
+  const skipReason = withoutRoot ?? (canUnshare() ? undefined : machineLimit('user namespaces are not allowed here'));
   itUnless(skipReason, 'runs as a non-root user, with binaries and data that only root can access', async () => {
     const home = privateHome();
     const messages: string[] = [];

@@ -1,6 +1,6 @@
 import { sampleUnlessNightly } from '../support/runner/cases';
 import { suiteFiles, withoutSuite } from '../support/content/json-schema-suite';
-import { describeUnless, requiredInCi } from '../support/runner/skip-reasons';
+import { describeUnless } from '../support/runner/skip-reasons';
 import { canonicalText, isJsonObject, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
@@ -84,7 +84,7 @@ function groupsOf(draft: Draft): { file: string; group: TestGroup }[] {
   );
 }
 
-describeUnless(requiredInCi(withoutSuite), 'the official JSON Schema test suite', () => {
+describeUnless(withoutSuite, 'the official JSON Schema test suite', () => {
   const validator = new SchemaValidator({ compileLimitMs: 10_000, checkLimitMs: 10_000, wallLimitMs: 60_000 });
   afterAll(() => validator.close());
 

@@ -8,7 +8,7 @@ import { connect as connectSocket } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { finished } from 'node:stream/promises';
 import { eventually } from '../../../test/support/common/eventually';
-import { itUnless } from '../../../test/support/runner/skip-reasons';
+import { itUnless, machineLimit } from '../../../test/support/runner/skip-reasons';
 import { NodeRequests } from '../src/http/node-requests';
 import { ProcessSignals } from '../src/signals/process-signals';
 import { SimulatedClock } from './simulated-clock';
@@ -179,7 +179,8 @@ describe('incoming requests', () => {
     expect(await measureRoom()).toBe(room);
   });
 
-  const withoutChannels = Number.parseInt(process.versions.node) < 24 ? 'its channels need Node 24' : undefined;
+  const withoutChannels =
+    Number.parseInt(process.versions.node) < 24 ? machineLimit('its channels need Node 24') : undefined;
   itUnless(withoutChannels, 'include HTTP/2, with the status of gRPC in headers or trailers', async () => {
     const http2Server = createHttp2Server();
     const session = connect(await listen(http2Server));

@@ -1,5 +1,4 @@
 import { setDatabaseClock } from '../../support/postgres/database-clock';
-import { requiredInCi } from '../../support/runner/skip-reasons';
 import { olderPostgres } from '../../support/postgres/older-postgres';
 import { PostgresPair } from '../../support/postgres/postgres-pair';
 import type { PairOptions } from '../../support/postgres/postgres-pair';
@@ -29,7 +28,5 @@ export const withReplicas = (
 
 /** Every other run uses the system's PostgreSQL, if installed, because it is older than the embedded one. */
 export function binariesFor(seed: number): string | undefined {
-  const systemBinaries = olderPostgres()?.directory;
-  requiredInCi(systemBinaries === undefined ? 'PostgreSQL is not installed on this machine' : undefined);
-  return seed % 2 === 0 ? systemBinaries : undefined;
+  return seed % 2 === 0 ? olderPostgres()?.directory : undefined;
 }

@@ -5,7 +5,7 @@ import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { readConfigFile, renderConfigFile } from '../../../apps/cli/src/files/file-formats';
 import { flatObjects, propertiesTexts, tomlFiles } from '../../properties/formats/generated-files';
 import { cases } from '../../support/runner/cases';
-import { itUnless, requiredInCi } from '../../support/runner/skip-reasons';
+import { itUnless } from '../../support/runner/skip-reasons';
 import { compareWithTomllib, readWithJava, withoutJdk, withoutTomllib } from './reference-readers';
 
 const sortedFields = (object: JsonObject | null | undefined) =>
@@ -40,7 +40,7 @@ describe('java.util.Properties', () => {
     .map(([text, encoding]) => Buffer.from(text, encoding))
     .filter((bytes) => !bytes.includes(0));
 
-  itUnless(requiredInCi(withoutJdk), 'reads and rejects the same files as the console and cg', () => {
+  itUnless(withoutJdk, 'reads and rejects the same files as the console and cg', () => {
     const samples = fc.sample(files, cases(10_000));
     expectJavaToRead(
       samples.map((bytes) => ({ bytes, value: orNull(() => readProperties(decodeProperties(bytes)).value) })),
@@ -53,7 +53,7 @@ describe('java.util.Properties', () => {
     expectJavaToRead(accepted);
   });
 
-  itUnless(requiredInCi(withoutJdk), 'reads written and edited files as intended', () => {
+  itUnless(withoutJdk, 'reads written and edited files as intended', () => {
     const samples = fc.sample(fc.tuple(files, flatObjects), cases(3_000)).flatMap(([bytes, added]) => {
       const before = orNull(() => readConfigFile('-', bytes, 'properties').value as JsonObject);
       const value = { ...Object.fromEntries(Object.entries(before ?? {}).slice(1)), ...added };
@@ -63,7 +63,7 @@ describe('java.util.Properties', () => {
   });
 });
 
-itUnless(requiredInCi(withoutTomllib), 'tomllib agrees with the values of read, written and edited TOML files', () => {
+itUnless(withoutTomllib, 'tomllib agrees with the values of read, written and edited TOML files', () => {
   const files = fc.sample(tomlFiles, cases(2_000)).flatMap(({ text, changed }) => [
     { text, value: readConfigFile('-', Buffer.from(text), 'toml').value },
     { text: renderConfigFile('toml', changed).toString(), value: changed },

@@ -4,7 +4,7 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SkipReason } from '../../support/runner/skip-reasons';
-import { withoutProc, withoutTools } from '../../support/runner/skip-reasons';
+import { machineLimit, withoutProc, withoutTools } from '../../support/runner/skip-reasons';
 import { isRoot } from '../../support/postgres/postgres-directory';
 
 /** The prefix that runs a command as root. */
@@ -17,7 +17,7 @@ function checkRootAccess(): SkipReason {
     execFileSync('sudo', ['-n', 'true'], { stdio: 'ignore' });
     return undefined;
   } catch {
-    return 'it creates user accounts, which needs root or passwordless sudo';
+    return machineLimit('it creates user accounts, which needs root or passwordless sudo');
   }
 }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { cases } from '../../support/runner/cases';
-import { itUnless, requiredInCi } from '../../support/runner/skip-reasons';
+import { itUnless } from '../../support/runner/skip-reasons';
 import { readWithPyYaml, withoutPyYaml } from './py-yaml';
 import { trickyStrings, writeSamples } from './written-samples';
 
@@ -11,7 +11,7 @@ const objects = fc.sample(
 );
 
 describe('a file that is written for a service', () => {
-  itUnless(requiredInCi(withoutPyYaml), 'is read back by PyYAML', () => {
+  itUnless(withoutPyYaml, 'is read back by PyYAML', () => {
     const samples = writeSamples('yaml', objects);
     expect(readWithPyYaml(samples.map(({ text }) => text))).toEqual(samples.map(({ value }) => ({ value })));
   });

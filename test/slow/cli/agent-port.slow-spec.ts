@@ -4,12 +4,12 @@ import { openPort } from '../../../apps/cli/src/agent/http/open-port';
 import { launchChromium, withoutChromium } from '../../support/docs/documentation-page';
 import { waitTimeoutMs } from '../../support/common/eventually';
 import { FakeAgentValues } from '../../support/cli/fake-agent-values';
-import { describeUnless, requiredInCi } from '../../support/runner/skip-reasons';
+import { describeUnless } from '../../support/runner/skip-reasons';
 
 const evil = 'evil.example.com';
 const secret = 'only for services';
 
-describeUnless(requiredInCi(withoutChromium), "a web page in a browser on the agent's machine", () => {
+describeUnless(withoutChromium, "a web page in a browser on the agent's machine", () => {
   const values = new FakeAgentValues({ checkout: JSON.stringify({ password: secret }) });
   const getSpy = jest.spyOn(values, 'get');
   let port: OpenPort;

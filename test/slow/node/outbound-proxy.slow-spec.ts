@@ -17,14 +17,14 @@ import { verifyDelivery, WebhookReceiver } from '../../support/delivery/webhook-
 import { startServerProcess } from '../../support/http/server-process';
 import { NodeProcess } from '../../support/node/node-process';
 import { adminEmail, adminPassword, logIn, RemoteWorld } from '../../support/node/remote-world';
-import { describeUnless, requiredInCi, withoutTools } from '../../support/runner/skip-reasons';
+import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 
 const hasNssWrapper = readdirSync('/usr/lib').some((name) => existsSync(`/usr/lib/${name}/libnss_wrapper.so`));
 const skipReason = hasNssWrapper ? withoutTools('tinyproxy') : 'libnss-wrapper is not installed';
 const password = 'canary-of-the-proxy';
 const portOf = (server: Server): number => (server.address() as AddressInfo).port;
 
-describeUnless(requiredInCi(skipReason), 'a node behind a forward proxy that needs a password', () => {
+describeUnless(skipReason, 'a node behind a forward proxy that needs a password', () => {
   const authority = aCertificateAuthority('company');
   const cleanups: (() => unknown)[] = [];
   let folder: string;

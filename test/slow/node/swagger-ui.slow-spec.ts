@@ -6,9 +6,9 @@ import { Rollouts } from '../../support/delivery/rollouts';
 import { DocumentationPage, withoutChromium } from '../../support/docs/documentation-page';
 import { adminPassword, aWorld } from '../../support/node/world';
 import type { World } from '../../support/node/world';
-import { describeUnless, requiredInCi } from '../../support/runner/skip-reasons';
+import { describeUnless } from '../../support/runner/skip-reasons';
 
-describeUnless(requiredInCi(withoutChromium), 'Swagger UI', () => {
+describeUnless(withoutChromium, 'Swagger UI', () => {
   let world: World;
   let docs: DocumentationPage;
   let stopInstance: (() => Promise<string>) | undefined;

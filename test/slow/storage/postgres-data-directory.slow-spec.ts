@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../support/common/eventually';
-import { itUnless, withoutMounts, withoutProc, withoutRoot } from '../../support/runner/skip-reasons';
+import { itUnless, machineLimit, withoutMounts, withoutProc, withoutRoot } from '../../support/runner/skip-reasons';
 import { isRoot, queryOnce, temporaryDirectory } from '../../support/postgres/postgres-directory';
 import { HostProcess } from '../../support/postgres/postgres-host-process';
 import { startEmbeddedPostgres } from '../../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
@@ -122,7 +122,7 @@ describe('a data directory', () => {
   });
 
   itUnless(
-    isRoot ? 'root can write anywhere' : undefined,
+    isRoot ? machineLimit('root can write anywhere') : undefined,
     'without write permission is rejected with the reason',
     async () => {
       mkdirSync(join(directory.path, 'closed'), { mode: 0o555 });

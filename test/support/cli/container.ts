@@ -2,6 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRoot } from '../postgres/postgres-directory';
+import { machineLimit, withoutTools } from '../runner/skip-reasons';
 import type { SkipReason } from '../runner/skip-reasons';
 import { childrenOf, Supervisor } from './supervision';
 
@@ -14,7 +15,8 @@ const isolation = ['--unshare-user', '--uid', String(arbitraryUid), '--unshare-p
 
 export function withoutContainers(): SkipReason {
   const [name = '', ...args] = [...asUser, 'bwrap', ...isolation, '--ro-bind', '/', '/', '--proc', '/proc', 'true'];
-  return spawnSync(name, args).status === 0 ? undefined : 'bubblewrap is missing, or cannot create namespaces here';
+  if (spawnSync(name, args).status === 0) return undefined;
+  return withoutTools('bwrap') ?? machineLimit('bubblewrap cannot create namespaces here');
 }
 
 export interface Mount {

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandLine } from './command-line';
 import { eventually } from '../common/eventually';
+import { machineLimit } from '../runner/skip-reasons';
 import type { SkipReason } from '../runner/skip-reasons';
 
 /** The shell command that starts the test service. */
@@ -15,7 +16,9 @@ export const asPid1 = ['unshare', '--map-root-user', '--pid', '--fork', '--mount
 
 export function withoutPidNamespaces(): SkipReason {
   const [name, ...args] = asPid1;
-  return spawnSync(name, [...args, 'true']).status === 0 ? undefined : 'unshare cannot create a PID namespace here';
+  return spawnSync(name, [...args, 'true']).status === 0
+    ? undefined
+    : machineLimit('unshare cannot create a PID namespace here');
 }
 
 /** A running `cg` process, with the output that it and its service have produced so far. */

@@ -1,13 +1,12 @@
 import type { Browser, Page } from 'playwright-core';
 import { ConsoleUser, sharedBrowser } from './console-page';
 import { withoutChromium } from '../docs/documentation-page';
-import { describeUnless, requiredInCi } from '../runner/skip-reasons';
+import { describeUnless } from '../runner/skip-reasons';
 import { sharedWorld } from '../runner/shared-node';
 import type { World } from '../node/world';
 
 /** `describe` for tests that need a browser. */
-export const describeConsole = (name: string, suite: () => void): void =>
-  describeUnless(requiredInCi(withoutChromium), name, suite);
+export const describeConsole = (name: string, suite: () => void): void => describeUnless(withoutChromium, name, suite);
 
 /** The node and browser shared by all suites that run together. */
 interface BrowserFixture {

@@ -5,7 +5,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { eventually } from '../common/eventually';
-import { requiredInCi, withoutTools } from '../runner/skip-reasons';
+import { withoutTools } from '../runner/skip-reasons';
 import { freePort } from '../common/free-port';
 import { isRoot, queryOnce } from './postgres-directory';
 import { TcpProxy } from '../http/tcp-proxy';
@@ -13,7 +13,7 @@ import { TcpProxy } from '../http/tcp-proxy';
 // Debian installs it in a folder that is only on root's PATH.
 process.env['PATH'] = `${process.env['PATH']}${delimiter}/usr/sbin`;
 const missing = withoutTools('pgbouncer');
-export const withoutPgBouncer = requiredInCi(missing && `${missing} (apt-get install pgbouncer)`);
+export const withoutPgBouncer = missing && `${missing} (apt-get install pgbouncer)`;
 
 export type PoolMode = 'session' | 'transaction' | 'statement';
 

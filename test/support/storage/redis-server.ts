@@ -5,12 +5,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { eventually } from '../common/eventually';
-import { requiredInCi, withoutTools } from '../runner/skip-reasons';
+import { withoutTools } from '../runner/skip-reasons';
 import { freePort } from '../common/free-port';
 import { fastDirectory } from '../postgres/postgres-directory';
 
 const missing = withoutTools('redis-server');
-export const withoutRedis = requiredInCi(missing && `${missing} (apt-get install redis-server)`);
+export const withoutRedis = missing && `${missing} (apt-get install redis-server)`;
 
 /** Without this, ioredis waits two seconds for an already closed connection to close. */
 const disconnectTimeout = 50;

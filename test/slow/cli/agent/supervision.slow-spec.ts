@@ -5,7 +5,13 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { CommandLine } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
-import { describeUnless, itUnless, withoutProc, withoutTools } from '../../../support/runner/skip-reasons';
+import {
+  describeUnless,
+  itUnless,
+  machineLimit,
+  withoutProc,
+  withoutTools,
+} from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { asPid1, childrenOf, killProcessesIn, processesIn, server } from '../../../support/cli/supervision';
 import { Supervisor, withoutPidNamespaces } from '../../../support/cli/supervision';
@@ -265,7 +271,8 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
 
   describeUnless(withoutPidNamespaces(), 'as PID 1', () => {
     const initOf = (cg: Supervisor): number => childrenOf(cg.child.pid)[0] ?? NaN;
-    const withoutExecve = 'execve' in process || process.env['TEST_CG'] ? undefined : 'this Node has no process.execve';
+    const withoutExecve =
+      'execve' in process || process.env['TEST_CG'] ? undefined : machineLimit('this Node has no process.execve');
 
     itUnless(withoutExecve, 'the agent reaps orphans, forwards signals, restarts, and stops cleanly', async () => {
       const cg = Supervisor.start(shell, [...agentArgs, ...script(`(true &); (true &); ${server} fork`)], asPid1);

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { CommandLine, waitForExit, like } from '../../../support/cli/command-line';
-import { describeUnless } from '../../../support/runner/skip-reasons';
+import { describeUnless, machineLimit } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { WebhookReceiver } from '../../../support/delivery/webhook-receiver';
 import type { TestProject, World } from '../../../support/node/world';
@@ -31,7 +31,7 @@ async function runSuggestedCommand(message: string): Promise<string> {
   return out.trim();
 }
 
-const withoutDevFull = process.platform === 'linux' ? undefined : 'only Linux has /dev/full';
+const withoutDevFull = process.platform === 'linux' ? undefined : machineLimit('only Linux has /dev/full');
 
 describeUnless(withoutDevFull, 'printing a one-time secret to a full disk', () => {
   const printsKey = /^cfg_.{43}$/;

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Readiness } from '../../../../apps/server/src/common/readiness';
 import { launchChromium, withoutChromium } from '../../../support/docs/documentation-page';
-import { requiredInCi, itUnless } from '../../../support/runner/skip-reasons';
+import { itUnless } from '../../../support/runner/skip-reasons';
 import type { TestProject, World } from '../../../support/node/world';
 import { aWorld } from '../../../support/node/world';
 
@@ -47,7 +47,7 @@ const whileNotReady = async <T>(check: () => Promise<T>): Promise<T> => {
 };
 
 itUnless(
-  requiredInCi(withoutChromium),
+  withoutChromium,
   'an EventSource reconnects to a node that is starting, but not with an invalid key',
   async () => {
     const browser = await launchChromium();
