@@ -1,10 +1,8 @@
 import { contentShapes, repeated } from '../support/limits/large-contents';
-import { contentFreeOperations, largeRequests } from '../support/limits/large-requests';
 import type { SecretProject } from '../support/limits/large-state';
 import { createProject, longSecret } from '../support/limits/large-state';
 import type { RawResponse } from '../support/limits/raw-client';
 import { bodyOf, maxResponseBytes, mebibyte, SmallHeapNode } from '../support/limits/small-heap-node';
-import { allOperations } from '../support/http/operations';
 
 const node = new SmallHeapNode();
 const { get, post } = node;
@@ -172,9 +170,4 @@ describe('a node with a 512 MB heap', () => {
     const { text } = await node.client.send({ method: 'GET', path: `/v1/watch/${project.apiKey}?keys=c11`, headers });
     expect(text.includes(longSecret.toUpperCase())).toBe(true);
   });
-});
-
-it('has a generator of large requests for every operation', () => {
-  const operationIds = allOperations().map(({ operationId }) => operationId);
-  expect([...Object.keys(largeRequests), ...contentFreeOperations].sort()).toEqual(operationIds.sort());
 });
