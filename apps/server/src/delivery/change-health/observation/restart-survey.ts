@@ -108,7 +108,7 @@ export class RestartSurvey implements OnModuleInit {
     try {
       const changes = await this.#loadLastChanges(projectId, [...keys].slice(0, maxOfferedKeys));
       return [
-        ...turns.flatMap((app) => toTurnRestarts(app, changes)),
+        ...turns.flatMap((app) => toTurnRestarts(app, changes, evidence.processes)),
         ...apps.flatMap((app) => toRestarts(app, changes)),
       ];
     } catch (error) {

@@ -2,7 +2,7 @@
 // turns through the turns in the log, and not through the starts and reports of processes.
 import { hasReportedFailure } from '../../turns/rule/turn.rules';
 import type { AppTurns, Change } from '../../turns/rule/turn.rules';
-import type { FailedRestart } from './evidence.rules';
+import type { FailedRestart, WatchedProcess } from './evidence.rules';
 import { hasEndedProcesses } from './failed-processes.rules';
 import { isOngoing, maxOpeningDelayMs } from './window.rules';
 import type { NotedChange, Restart, WatchedApp } from './window.rules';
@@ -25,12 +25,27 @@ export function findRecentTurns(apps: ReadonlyMap<string, AppTurns>, now: number
   });
 }
 
-/** `history` has the latest changes of the configs. */
-export function toTurnRestarts({ app, at, changes }: RecentTurns, history: readonly NotedChange[]): readonly Restart[] {
+/**
+ * Returns whether a turn only restores a published change after a candidate. That is so if all agents started after
+ * the change, and one of them ran with it before it held a candidate. For older agents, the restart marks decide.
+ */
+function isReturnAfterCandidate(agents: readonly WatchedProcess[], publishedAt: number): boolean {
+  const hasRunItBefore = ({ heldCandidateAt, haltedKeys }: WatchedProcess): boolean =>
+    heldCandidateAt !== null && !haltedKeys;
+  return agents.every(({ startedAt }) => startedAt > publishedAt) && agents.some(hasRunItBefore);
+}
+
+/** Returns the changes that the turns may use first. `history` has the latest changes of the configs. */
+export function toTurnRestarts(
+  { app, at, changes }: RecentTurns,
+  history: readonly NotedChange[],
+  processes: readonly WatchedProcess[],
+): readonly Restart[] {
+  const agents = processes.filter((process) => process.app === app && process.takesTurns);
   return history.flatMap(({ index, at: publishedAt, keys: changedKeys }) => {
     const keys = changedKeys.filter((key) => changes.some((change) => change.key === key && change.index === index));
-    const change = { index, at: publishedAt, keys };
-    return keys.length > 0 ? { app, change, at, lastAt: at, isInTurns: true as const } : [];
+    if (keys.length === 0 || isReturnAfterCandidate(agents, publishedAt)) return [];
+    return { app, change: { index, at: publishedAt, keys }, at, lastAt: at, isInTurns: true as const };
   });
 }
 
