@@ -1,5 +1,10 @@
 package guardian
 
+// This file sends the applied report. It tells a node up to which log index the service has applied the published
+// values, which values have failed, and which configs wait for a restart (the unread keys, see pending.go).
+//
+// Any goroutine may update appliedReports and request a report. One background goroutine, reportApplied, sends them.
+
 import (
 	"context"
 	"net/http"
@@ -14,7 +19,7 @@ import (
 const (
 	appliedPath = "/v1/watch/applied"
 	maxFailures = 20
-	// unreadKeysInterval keeps the baseline current.
+	// unreadKeysInterval is how often a report with unread keys is repeated, so that its counts of work stay recent.
 	unreadKeysInterval = 5 * time.Minute
 )
 
@@ -25,7 +30,8 @@ const (
 	failureListener failureKind = "listener"
 )
 
-// failure has no text, because an error can quote a secret.
+// failure is a published value that the service could not apply. It has no message,
+// because an error can quote a secret.
 type failure struct {
 	Key  string      `json:"key"`
 	Kind failureKind `json:"kind"`
@@ -43,9 +49,10 @@ type appliedReport struct {
 
 // appliedReports tracks how far the service has applied the published values, and which of them failed.
 type appliedReports struct {
-	job   job
+	job   job // A request on it wakes reportApplied.
 	index atomic.Int64
 
+	// mu guards the fields below.
 	mu              sync.Mutex
 	failures        []failure // Oldest first.
 	acceptsFailures bool      // Older nodes reject the field.
@@ -57,11 +64,13 @@ type appliedReports struct {
 func (a *appliedReports) setFailure(key string, kind failureKind) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if f := (failure{Key: key, Kind: kind}); !slices.Contains(a.failures, f) {
-		a.failures = slices.DeleteFunc(a.failures, func(other failure) bool { return other.Key == key })
-		a.failures = append(a.failures, f)
-		a.job.request()
+	latest := failure{Key: key, Kind: kind}
+	if slices.Contains(a.failures, latest) {
+		return
 	}
+	a.failures = slices.DeleteFunc(a.failures, func(earlier failure) bool { return earlier.Key == key })
+	a.failures = append(a.failures, latest)
+	a.job.request()
 }
 
 func (a *appliedReports) clearFailures(isApplied func(key string) bool) {
@@ -74,6 +83,7 @@ func (a *appliedReports) clearFailures(isApplied func(key string) bool) {
 	}
 }
 
+// checkUnreadKeys requests a report if the keys differ from the reported ones, or if it is time to repeat them.
 func (a *appliedReports) checkUnreadKeys(keys []string, now time.Duration) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -93,19 +103,21 @@ func (a *appliedReports) onNewStream(acceptsFailures bool) {
 	}
 }
 
+// report builds a report, and remembers its unread keys as reported.
 func (a *appliedReports) report(id identity, unreadKeys []string, now time.Duration) appliedReport {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.unreadKeys, a.reportedAt = unreadKeys, now
 	report := appliedReport{identity: id, Index: a.index.Load(), UnreadKeys: unreadKeys}
 	if a.acceptsFailures {
-		report.Failures = slices.Clone(a.failures[max(0, len(a.failures)-maxFailures):])
+		excess := max(0, len(a.failures)-maxFailures)
+		report.Failures = slices.Clone(a.failures[excess:])
 	}
 	return report
 }
 
 func (c *Client) describeApplied() appliedReport {
-	report := c.applied.report(c.identity, c.unreadKeys(c.usages.keys(), pendingDelay), c.clock.Now())
+	report := c.applied.report(c.identity, c.overdueKeys(), c.clock.Now())
 	if len(report.UnreadKeys) > 0 {
 		report.UptimeMs = c.uptimeMs()
 		report.Baseline = c.baseline()

@@ -168,7 +168,7 @@ func TestStartupIsCountedFromTheEndOfALongConnect(t *testing.T) {
 	c.watchPendingRestarts(t.Context())
 	must(readText(c, "port"))
 	clk.advance(startupTime)
-	expectEqual(t, fmt.Sprint(c.startupKeys([]string{"port"})), "[port]")
+	expectEqual(t, fmt.Sprint(c.startupKeysAmong([]string{"port"})), "[port]")
 }
 
 func TestDeferredCloseSaysNoGoodbyeDuringAPanic(t *testing.T) {

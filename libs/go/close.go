@@ -30,12 +30,14 @@ func (c *Client) Close() {
 		}
 		// The stream is still open, because the nodes count the instance as lost from its end until the goodbye.
 		c.sendLastReports()
-		owesRejection := slices.ContainsFunc(c.state.Load().offers, func(o offer) bool { return o.trial.owesRejection() })
+		hasUndeliveredRejection := slices.ContainsFunc(c.state.Load().offers, func(o offer) bool {
+			return o.trial.hasUndeliveredRejection()
+		})
 		// The end of the watcher drops the candidates, which would change the list of pending configs.
 		goodbye := c.describeApplied()
 		c.cancel()
-		// Without a goodbye, the loss of this instance halts the rollout instead.
-		if !isCrash && !owesRejection {
+		// After a crash or an undelivered rejection, the instance must look lost, because that halts a rollout too.
+		if !isCrash && !hasUndeliveredRejection {
 			if err := c.sayGoodbye(goodbye); err != nil {
 				c.warn("No node accepted the goodbye, so this instance will be listed as lost", "error", err)
 			}
@@ -48,6 +50,7 @@ func (c *Client) Close() {
 	})
 }
 
+// sendLastReports reports on each rollout and on the open window, all in parallel. Only a rejection is retried.
 func (c *Client) sendLastReports() {
 	var reports sync.WaitGroup
 	send := func(timeout time.Duration, report func(context.Context)) {
@@ -63,8 +66,8 @@ func (c *Client) sendLastReports() {
 			continue
 		}
 		send(rejectionTimeout, func(ctx context.Context) {
-			for ctx.Err() == nil && o.trial.owesRejection() && !c.reportTrial(ctx, o.trial) {
-				clock.Sleep(ctx, c.clock, time.Second)
+			for ctx.Err() == nil && o.trial.hasUndeliveredRejection() && !c.reportTrial(ctx, o.trial) {
+				clock.Sleep(ctx, c.clock, trialRetryDelay)
 			}
 		})
 	}

@@ -1,5 +1,11 @@
 package guardian
 
+// This file lists the configs whose new values wait for a restart, for the reports to the nodes.
+//
+// A startup config is one that the service has read only in its first minute, and has no listener for. It is pending
+// while the text that was last read differs from the current one. Reports list the pending configs as unreadKeys.
+// usage.go records the reads, and does all the locking, so any goroutine may ask for these lists.
+
 import (
 	"context"
 	"slices"
@@ -15,6 +21,7 @@ const (
 	pendingCheckInterval = time.Second
 	maxUnreadKeyBytes    = 8 << 10
 
+	// The baseline covers the last baselineLength, without the first baselineWarmUp of the process.
 	baselineWarmUp = 30 * time.Second
 	baselineLength = 10 * time.Minute
 )
@@ -23,35 +30,44 @@ const (
 func (c *Client) watchPendingRestarts(ctx context.Context) {
 	// The startup is counted from now, because the service cannot read anything while Connect waits for a node.
 	c.startupEndsAt = c.clock.Now() + startupTime
-	// Only the first read from each state is noted, so the reads after the startup need a new state.
+	// Only the first read from each state is recorded. An empty update makes a new state, so the next reads count.
 	stop := c.clock.AfterFunc(startupTime, func() { c.update(func(*state) {}) })
 	context.AfterFunc(ctx, stop)
 
 	clock.Every(ctx, c.clock, pendingCheckInterval, func() {
-		keys := c.unreadKeys(c.usages.keys(), pendingDelay)
-		c.applied.checkUnreadKeys(keys, c.clock.Now())
+		c.applied.checkUnreadKeys(c.overdueKeys(), c.clock.Now())
 	})
 }
 
-// unreadKeys returns those of the keys that have been pending for minAge, as far as a report may list them.
-func (c *Client) unreadKeys(keys []string, minAge time.Duration) []string {
-	s, now := c.state.Load(), c.clock.Now()
-	var unread []string
+// overdueKeys returns all configs that have been pending for pendingDelay.
+func (c *Client) overdueKeys() []string { return c.keysPendingFor(pendingDelay, c.usages.keys()) }
+
+// pendingKeysAmong returns those of the keys that are pending now.
+func (c *Client) pendingKeysAmong(keys []string) []string { return c.keysPendingFor(0, keys) }
+
+// keysPendingFor returns nothing for older nodes, which reject the list. It checks the keys even then, because the
+// first check starts a config's pending time.
+func (c *Client) keysPendingFor(minAge time.Duration, keys []string) []string {
+	s := c.state.Load()
+	now := c.clock.Now()
+	var pending []string
 	for _, key := range keys {
-		if u := c.usages.get(key); u != nil {
-			if age, isPending := u.checkPending(s, key, now); isPending && age >= minAge {
-				unread = append(unread, key)
-			}
+		u := c.usages.get(key)
+		if u == nil {
+			continue
+		}
+		if age, isPending := u.checkPending(s, key, now); isPending && age >= minAge {
+			pending = append(pending, key)
 		}
 	}
 	if !c.acceptsUnreadKeys.Load() {
 		return nil
 	}
-	return limitKeys(unread)
+	return limitKeys(pending)
 }
 
-// startupKeys returns those of the keys that the process has read only at its startup, once that is over.
-func (c *Client) startupKeys(keys []string) []string {
+// startupKeysAmong returns those of the keys that are startup configs. That is known only after the startup.
+func (c *Client) startupKeysAmong(keys []string) []string {
 	if c.isStartingUp() || !c.acceptsUnreadKeys.Load() {
 		return nil
 	}

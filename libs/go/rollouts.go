@@ -1,12 +1,17 @@
 package guardian
 
+// This file decides which candidates the instance uses. A candidate is a new value that a rollout tries on some
+// instances before it publishes it.
+//
+// A node lists the running rollouts in each candidates event. Each rollout that has picked this instance becomes an
+// offer, with a trial that tracks its status (see trial.go). The instance holds an offer's candidates until the offer
+// is withdrawn, one of them fails, or no node has confirmed them for a minute.
+
 import (
 	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"config-guardian.invalid/guardian/internal/signals"
@@ -20,32 +25,33 @@ const (
 
 // rollout is an entry of a candidates event.
 type rollout struct {
-	ID       string
-	Attempt  int64
-	Everyone bool
-	Halted   bool
-	Cuts     []struct {
-		App       string
-		Cut       int64
-		ReportCut *int64
-	}
+	ID         string
+	Attempt    int64 // It differs when a halted rollout is started again.
+	Everyone   bool  // All instances are picked, whatever the cuts are.
+	Halted     bool
+	Cuts       []appCut
 	ReportMs   millis
-	Counters   *periods
+	Counters   *periods // Nil if the cluster is too old to compare counts.
 	Candidates []item
 }
 
-// periods are the lengths of time that the nodes want counted.
-type periods struct{ WarmUpMs, BeforeMs, RecentMs millis }
+func (r rollout) isMalformed() bool { return slices.ContainsFunc(r.Candidates, item.isMalformed) }
+
+// periods are the lengths of time for which the nodes want the service's work counted.
+type periods struct {
+	WarmUpMs millis // The start of the process, which is left out.
+	BeforeMs millis // The time before a trial or window.
+	RecentMs millis // The time before a window's latest change.
+}
 
 // offer is a rollout that has picked this instance. Without candidates, the instance is a control, and only reports.
 type offer struct {
 	trial      *trial
-	candidates map[string]string
-	isHeld     bool
+	candidates map[string]string // The JSON text of each candidate, by key.
+	isHeld     bool              // Whether reads return the candidates.
 }
 
-// isUnpublished reports whether a candidate differs from the published value.
-func (o offer) isUnpublished(s *state) bool {
+func (o offer) hasUnpublishedCandidate(s *state) bool {
 	for key, text := range o.candidates {
 		if text != s.config(key).published {
 			return true
@@ -54,15 +60,16 @@ func (o offer) isUnpublished(s *state) bool {
 	return false
 }
 
-// rollouts turns the stream's events into offers. Its fields belong to the watcher's goroutine.
+// rollouts turns candidates events into offers. Only the watcher goroutine accesses its fields, so it has no lock.
 type rollouts struct {
 	*Client
-	ended       []*trial // A node that lags behind may offer one of these again.
-	confirmedAt time.Duration
-	stopExpiry  func()
-	// Failures under an earlier candidate must not look normal, so the counts from before it are reused.
-	lastHeldAt     time.Duration
-	beforeLastHeld *signals.Counters
+	endedTrials   []*trial      // A node that lags behind may offer one of these again.
+	confirmedAt   time.Duration // The clock's time at which the offers were last known to be current.
+	stopDropTimer func()
+
+	// These describe the last unpublished candidate that the instance was offered.
+	lastCandidateAt         time.Duration
+	workBeforeLastCandidate *signals.Counters
 }
 
 func (r *rollouts) handleEvent(data string) error {
@@ -70,32 +77,30 @@ func (r *rollouts) handleEvent(data string) error {
 		Index    int64
 		Rollouts []rollout
 	}
-	isMalformed := func(entry rollout) bool { return slices.ContainsFunc(entry.Candidates, item.isMalformed) }
-	if json.Unmarshal([]byte(data), &event) != nil || event.Rollouts == nil || slices.ContainsFunc(event.Rollouts, isMalformed) {
+	if err := json.Unmarshal([]byte(data), &event); err != nil {
+		return errMalformed
+	}
+	if event.Rollouts == nil || slices.ContainsFunc(event.Rollouts, rollout.isMalformed) {
 		return errMalformed
 	}
 	r.confirm(r.clock.Now())
-	r.offer(event.Index, event.Rollouts)
+	r.replaceOffers(event.Index, event.Rollouts)
 	return nil
 }
 
-// offer replaces all offers.
-func (r *rollouts) offer(index int64, entries []rollout) {
-	s := r.state.Load()
-	if len(entries) == 0 && len(s.offers) == 0 {
+func (r *rollouts) withdrawOffers() { r.replaceOffers(0, nil) }
+
+// replaceOffers also advances the state's log index, unless that is already higher.
+func (r *rollouts) replaceOffers(index int64, entries []rollout) {
+	previous := r.state.Load()
+	if len(entries) == 0 && len(previous.offers) == 0 {
 		return
 	}
-	known := slices.Clone(r.ended)
-	for _, o := range s.offers {
-		known = append(known, o.trial)
-		if o.isUnpublished(s) {
-			r.lastHeldAt, r.beforeLastHeld = r.clock.Now(), o.trial.before
-		}
-	}
+	r.rememberLastCandidate(previous)
 	var offers []offer
 	for _, entry := range entries {
-		if isPicked, interval := entry.placeOf(r.identity); isPicked {
-			offers = append(offers, r.toOffer(entry, interval, known))
+		if entry.hasPicked(r.identity) {
+			offers = append(offers, r.toOffer(entry, r.trialFor(entry, previous)))
 		}
 	}
 	r.update(func(next *state) {
@@ -103,119 +108,126 @@ func (r *rollouts) offer(index int64, entries []rollout) {
 		next.index = max(next.index, index)
 	})
 	for _, o := range offers {
-		r.startReports(o.trial)
+		r.startReporter(o.trial)
 	}
-	for _, old := range s.offers {
-		if !slices.ContainsFunc(offers, func(o offer) bool { return o.trial == old.trial }) {
+	for _, old := range previous.offers {
+		isStillOffered := slices.ContainsFunc(offers, func(o offer) bool { return o.trial == old.trial })
+		if !isStillOffered {
 			r.retire(old.trial)
 		}
 	}
 }
 
-func (r *rollouts) toOffer(entry rollout, interval time.Duration, known []*trial) offer {
-	o := offer{candidates: map[string]string{}}
+func (r *rollouts) rememberLastCandidate(s *state) {
+	for _, o := range s.offers {
+		if o.hasUnpublishedCandidate(s) {
+			r.lastCandidateAt = r.clock.Now()
+			r.workBeforeLastCandidate = o.trial.workBefore
+		}
+	}
+}
+
+// trialFor returns the existing trial of this attempt, or else a new one.
+func (r *rollouts) trialFor(entry rollout, s *state) *trial {
+	known := slices.Clone(r.endedTrials)
+	for _, o := range s.offers {
+		known = append(known, o.trial)
+	}
+	for _, t := range known {
+		if t.rollout == entry.ID && t.attempt == entry.Attempt {
+			return t
+		}
+	}
+	return &trial{rollout: entry.ID, attempt: entry.Attempt, status: statusStarting, wakeReporter: newJob()}
+}
+
+// toOffer also copies the entry's settings into the trial.
+func (r *rollouts) toOffer(entry rollout, t *trial) offer {
+	candidates := map[string]string{}
 	for _, candidate := range entry.Candidates {
-		o.candidates[candidate.Key] = string(candidate.Content)
+		candidates[candidate.Key] = string(candidate.Content)
 	}
-	if i := slices.IndexFunc(known, func(t *trial) bool { return t.rollout == entry.ID && t.attempt == entry.Attempt }); i >= 0 {
-		o.trial = known[i]
-	} else {
-		o.trial = &trial{rollout: entry.ID, attempt: entry.Attempt, status: statusStarting, job: newJob()}
-	}
-	t := o.trial
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.interval = interval
-	t.keys, t.isHalted = slices.Collect(maps.Keys(o.candidates)), entry.Halted
-	if entry.Counters != nil && t.before == nil {
+	t.candidateKeys = slices.Collect(maps.Keys(candidates))
+	t.isHalted = entry.Halted
+	t.isReporter = entry.wantsRegularReports(r.identity)
+	t.reportInterval = entry.ReportMs.duration()
+	if entry.Counters != nil && t.workBefore == nil {
 		r.startCounting(t, *entry.Counters)
 	}
-	return o
+	return offer{trial: t, candidates: candidates}
 }
 
+// startCounting must be called with t.mu locked.
 func (r *rollouts) startCounting(t *trial, p periods) {
-	now := r.meter.Now()
-	warmAt := r.startedAt + p.WarmUpMs.duration()
-	from := max(warmAt, now.At-p.BeforeMs.duration())
-	before := r.meter.Count(from, now)
-	if r.beforeLastHeld != nil && r.lastHeldAt > from {
-		before = *r.beforeLastHeld
+	sampleNow := r.meter.Now()
+	warmUpEndsAt := r.startedAt + p.WarmUpMs.duration()
+	beforeStartsAt := max(warmUpEndsAt, sampleNow.At-p.BeforeMs.duration())
+	workBefore := r.meter.Count(beforeStartsAt, sampleNow)
+	// Failures under an earlier candidate must not look normal, so the counts from before it are reused.
+	if r.workBeforeLastCandidate != nil && r.lastCandidateAt > beforeStartsAt {
+		workBefore = *r.workBeforeLastCandidate
 	}
-	t.before, t.since = &before, r.meter.CountFrom(now, warmAt)
+	t.workBefore = &workBefore
+	t.countWorkSince = r.meter.CountFrom(sampleNow, warmUpEndsAt)
 }
 
+// retire stops the reports of a trial that is no longer offered.
 func (r *rollouts) retire(t *trial) {
-	t.stopReports()
-	t.stopReports = nil
-	if t.hasEnded() && !slices.Contains(r.ended, t) {
-		r.ended = append(r.ended, t)
-		r.ended = r.ended[max(0, len(r.ended)-maxEndedTrials):]
+	t.stopReporter()
+	t.stopReporter = nil
+	if t.hasEnded() && !slices.Contains(r.endedTrials, t) {
+		r.endedTrials = append(r.endedTrials, t)
+		if len(r.endedTrials) > maxEndedTrials {
+			r.endedTrials = r.endedTrials[1:]
+		}
 	}
 }
 
-// confirm postpones the return to the published values.
+// confirm records that the offers were current at a time, and restarts the timer that drops the candidates.
 func (r *rollouts) confirm(at time.Duration) {
 	r.confirmedAt = max(r.confirmedAt, at)
-	r.stopExpiry()
-	r.stopExpiry = r.clock.AfterFunc(r.confirmedAt+maxUnconfirmed-r.clock.Now(), func() {
-		r.update(func(next *state) {
-			for _, o := range next.offers {
-				if o.isHeld {
-					r.endTrial(o.trial, statusDropped, "No node has confirmed it for 60 s.")
-				}
+	dropAt := r.confirmedAt + maxUnconfirmed
+	r.stopDropTimer()
+	r.stopDropTimer = r.clock.AfterFunc(dropAt-r.clock.Now(), r.dropCandidates)
+}
+
+// dropCandidates runs on a timer's goroutine.
+func (c *Client) dropCandidates() {
+	c.update(func(next *state) {
+		for _, o := range next.offers {
+			if o.isHeld {
+				c.endTrial(o.trial, statusDropped, "No node has confirmed it for 60 s.")
 			}
-		})
+		}
 	})
 }
 
-// chooseCandidates holds all candidates of a rollout, or none if one of them is invalid or the trial has ended.
+// chooseCandidates holds all candidates of an offer, or none if one of them is invalid or the trial has ended.
+// It runs inside Client.update, on any goroutine.
 func (c *Client) chooseCandidates(next *state) {
 	for i := range next.offers {
 		o := &next.offers[i]
-		for j := range next.bindings {
-			b := &next.bindings[j]
-			if text, ok := o.candidates[b.key]; ok && !o.trial.hasEnded() {
-				if b.candidate = b.load(text); b.candidate.err != nil {
-					c.endTrial(o.trial, statusRejected, fmt.Sprintf("%s: Validation failed: %v", b.key, b.candidate.err))
-				}
-			}
-		}
+		c.validateCandidates(o, next.bindings)
 		o.isHeld = len(o.candidates) > 0 && !o.trial.hasEnded()
-		if o.isHeld && !o.isUnpublished(next) {
+		if o.isHeld && !o.hasUnpublishedCandidate(next) {
 			o.trial.markUsed() // There is nothing new to read.
 		}
 	}
 }
 
-// placeOf returns whether the rollout has picked an instance, and how often it reports: 0 outside the judged sample.
-func (r rollout) placeOf(id identity) (isPicked bool, interval time.Duration) {
-	isPicked, interval = r.Everyone, r.ReportMs.duration()
-	rank := rankOf(r.ID, id)
-	for _, cut := range r.Cuts {
-		if cut.App != id.App {
+// validateCandidates decodes each candidate into the types that the service has bound. A failure rejects the trial.
+func (c *Client) validateCandidates(o *offer, bindings []binding) {
+	for i := range bindings {
+		b := &bindings[i]
+		text, hasCandidate := o.candidates[b.key]
+		if !hasCandidate || o.trial.hasEnded() {
 			continue
 		}
-		isPicked = isPicked || rank <= cut.Cut
-		if cut.ReportCut != nil && rank > *cut.ReportCut {
-			interval = 0
+		b.candidate = b.load(text)
+		if b.candidate.err != nil {
+			c.endTrial(o.trial, statusRejected, fmt.Sprintf("%s: Validation failed: %v", b.key, b.candidate.err))
 		}
 	}
-	return isPicked, interval
-}
-
-// rankOf must equal the server's function, because the server derives the cuts from the same ranks.
-func rankOf(rolloutID string, id identity) int64 {
-	digest := hashOf("[" + quote(rolloutID) + "," + quote(id.App) + "," + quote(id.Instance) + "]")
-	rank, _ := strconv.ParseInt(digest[:12], 16, 64)
-	return rank
-}
-
-var optionalEscapes = strings.NewReplacer(
-	`\\`, `\\`, `\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\u2028`, "\u2028", `\u2029`, "\u2029",
-)
-
-// quote returns a JSON string with only the escapes that JSON requires.
-func quote(text string) string {
-	data, _ := json.Marshal(text)
-	return optionalEscapes.Replace(string(data))
 }

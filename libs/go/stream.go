@@ -176,7 +176,7 @@ func (s *stream) handleChanges(index int64, data string) error {
 func (s *stream) handleHeartbeat(index int64, age time.Duration) error {
 	currentAt := s.clock.Now() - age
 	if !s.sawCandidates {
-		s.rollouts.offer(0, nil)
+		s.rollouts.withdrawOffers()
 	}
 	if !s.sawHealth {
 		s.leaveWindow()

@@ -1,5 +1,11 @@
 package guardian
 
+// This file holds the status of a trial, which is this instance's part in one attempt of a rollout.
+//
+// A rollout tries new values, the candidates, on some instances before it publishes them. An instance that gets the
+// candidates is a holder. A control keeps the published values, and reports its work for comparison.
+// trial_reports.go sends the status to the nodes, which decide whether the rollout continues.
+
 import (
 	"context"
 	"strings"
@@ -7,69 +13,67 @@ import (
 	"sync/atomic"
 	"time"
 
-	"config-guardian.invalid/guardian/internal/clock"
 	"config-guardian.invalid/guardian/internal/signals"
 )
 
 const maxReasonBytes = 2000
 
+// trialStatus goes from starting to healthy. From either, it can become rejected or dropped, which are final.
 type trialStatus string
 
 const (
+	// statusStarting means that the listeners have yet to run with the candidates. A control keeps this status.
 	statusStarting trialStatus = "starting"
-	statusHealthy  trialStatus = "healthy"
+	// statusHealthy means that the service has applied the candidates.
+	statusHealthy trialStatus = "healthy"
+	// statusRejected means that a candidate has failed validation or a listener. This halts the rollout.
 	statusRejected trialStatus = "rejected"
-	statusDropped  trialStatus = "dropped"
+	// statusDropped means that the instance has lost contact with the nodes, and has returned to the published values.
+	statusDropped trialStatus = "dropped"
 )
 
 func (s trialStatus) isFinal() bool { return s == statusRejected || s == statusDropped }
 
-// trial is this instance's part in one attempt of a rollout.
+// trial is shared between goroutines. The watcher, which follows a node's event stream, creates it. The service's reads
+// and listeners change its status, and a reporter goroutine sends that. Client.updateMu is always locked before mu.
 type trial struct {
-	rollout     string
-	attempt     int64
-	isUsed      atomic.Bool
-	job         job
-	stopReports context.CancelFunc // Belongs to the watcher's goroutine.
+	// These fields never change.
+	rollout      string
+	attempt      int64
+	wakeReporter job
 
-	mu        sync.Mutex
-	status    trialStatus
-	reason    string
-	healthyAt time.Duration
-	interval  time.Duration
-	keys      []string // The keys of the candidates.
-	isHalted  bool     // The instance reports its recovery.
-	before    *signals.Counters
-	since     func() signals.Counters
-	delivered trialReport
-	isDue     bool
-	hasTimer  bool
+	// isUsed says that the service has read a candidate or listens to one. It is atomic, so that reads take no lock.
+	isUsed atomic.Bool
+
+	// stopReporter is nil while no reporter goroutine runs. Only the watcher accesses it.
+	stopReporter context.CancelFunc
+
+	// mu guards all fields below.
+	mu sync.Mutex
+
+	status       trialStatus
+	endReason    string        // Why the status is rejected or dropped.
+	healthySince time.Duration // The clock's time when the status became healthy.
+
+	// The watcher sets these from the node's latest description of the rollout.
+	candidateKeys  []string
+	isHalted       bool // After a halt, former holders report whether they recover.
+	isReporter     bool // In a large app, only some instances report regularly. The others report only a rejection.
+	reportInterval time.Duration
+
+	// These count the service's work before and since the trial began. Both are nil if the nodes ask for no counts.
+	workBefore     *signals.Counters
+	countWorkSince func() signals.Counters
+
+	lastDelivered  trialReport // The last report that a node has accepted.
+	isReportDue    bool        // The interval has passed, or the last report has failed.
+	isTimerRunning bool        // A timer will set isReportDue.
 }
 
-type trialReport struct {
-	identity
-	Rollout    string            `json:"rollout"`
-	Attempt    int64             `json:"attempt"`
-	Status     trialStatus       `json:"status"`
-	Used       bool              `json:"used"`
-	UptimeMs   int64             `json:"uptimeMs"`
-	HealthyMs  int64             `json:"healthyMs"`
-	Reason     string            `json:"reason,omitempty"`
-	UnreadKeys []string          `json:"unreadKeys,omitempty"`
-	Counters   *reportedCounters `json:"counters,omitempty"`
-}
-
-type reportedCounters struct {
-	Before signals.Counters `json:"before"`
-	Recent signals.Counters `json:"recent,omitzero"`
-	Since  signals.Counters `json:"since"`
-}
-
-// markUsed accepts a nil trial, which stands for a published value.
 func (t *trial) markUsed() {
-	if t != nil && !t.isUsed.Load() {
+	if !t.isUsed.Load() {
 		t.isUsed.Store(true)
-		t.job.request()
+		t.wakeReporter.request()
 	}
 }
 
@@ -77,8 +81,9 @@ func (t *trial) markHealthy(now time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.status == statusStarting {
-		t.status, t.healthyAt = statusHealthy, now
-		t.job.request()
+		t.status = statusHealthy
+		t.healthySince = now
+		t.wakeReporter.request()
 	}
 }
 
@@ -88,118 +93,21 @@ func (t *trial) hasEnded() bool {
 	return t.status.isFinal()
 }
 
-func (t *trial) owesRejection() bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.status == statusRejected && t.delivered.Status != statusRejected
-}
-
-// endTrial must be called within an update, which then returns to the published values.
+// endTrial sets a final status. Call it inside Client.update, which then replaces the candidates with published values.
 func (c *Client) endTrial(t *trial, status trialStatus, reason string) {
 	// The reason is logged, because the server withholds it if it may quote a secret.
 	c.warn("A candidate was "+string(status)+". Using the published value", "rollout", t.rollout, "reason", reason)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.status = status
-	t.reason = strings.ReplaceAll(reason[:min(len(reason), maxReasonBytes)], "\x00", "\ufffd")
-	t.job.request()
+	t.endReason = fitReason(reason)
+	t.wakeReporter.request()
 }
 
-// startReports sends a report whenever one is needed, until the rollout is no longer offered.
-func (c *Client) startReports(t *trial) {
-	t.job.request()
-	if t.stopReports != nil {
-		return
+// fitReason shortens a reason, and replaces each NUL, which the nodes reject.
+func fitReason(reason string) string {
+	if len(reason) > maxReasonBytes {
+		reason = reason[:maxReasonBytes]
 	}
-	ctx, cancel := context.WithCancel(c.ctx)
-	t.stopReports = cancel
-	go func() {
-		for t.job.wait(ctx) {
-			t.scheduleNextReport(c.clock)
-			if t.claimReport() && !c.reportTrial(ctx, t) {
-				clock.Sleep(ctx, c.clock, time.Second)
-				t.job.request()
-			}
-		}
-	}()
-}
-
-func (t *trial) scheduleNextReport(clk clock.Clock) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.hasTimer || t.interval <= 0 || t.status.isFinal() {
-		return
-	}
-	t.hasTimer = true
-	clk.AfterFunc(t.interval, func() {
-		t.mu.Lock()
-		defer t.mu.Unlock()
-		t.hasTimer, t.isDue = false, true
-		t.job.request()
-	})
-}
-
-func (t *trial) reportsRegularly() bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.interval > 0 && !t.status.isFinal()
-}
-
-// claimReport returns whether a report is needed, which the caller must then send.
-func (t *trial) claimReport() bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	wasDue := t.isDue
-	t.isDue = false
-	switch {
-	case t.interval <= 0 && t.status != statusRejected:
-		return false
-	case t.status != t.delivered.Status:
-		return true
-	default:
-		return !t.status.isFinal() && (wasDue || t.isUsed.Load() != t.delivered.Used)
-	}
-}
-
-// reportTrial returns whether a node accepted the report.
-func (c *Client) reportTrial(ctx context.Context, t *trial) bool {
-	var report trialReport
-	isAccepted := c.nodes.postToAny(ctx, "/v1/watch/health", func() any {
-		report = c.describeTrial(t)
-		return report
-	})
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if !isAccepted {
-		t.isDue = true
-	} else if !t.delivered.Status.isFinal() {
-		t.delivered = report
-	}
-	return isAccepted
-}
-
-func (c *Client) describeTrial(t *trial) trialReport {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	report := trialReport{
-		identity: c.identity,
-		Rollout:  t.rollout,
-		Attempt:  t.attempt,
-		Status:   t.status,
-		Used:     t.isUsed.Load(),
-		Reason:   t.reason,
-	}
-	if t.status == statusHealthy {
-		report.HealthyMs = (c.clock.Now() - t.healthyAt).Milliseconds()
-	}
-	if t.isHalted {
-		report.UnreadKeys = c.unreadKeys(c.usages.keys(), 0)
-	} else {
-		report.UnreadKeys = c.unreadKeys(t.keys, 0)
-	}
-	report.UptimeMs = c.uptimeMs()
-	if t.before != nil {
-		report.Counters = &reportedCounters{Before: *t.before, Since: t.since()}
-	}
-	return report
+	return strings.ReplaceAll(reason, "\x00", "\ufffd")
 }

@@ -1,5 +1,12 @@
 package guardian
 
+// This file records which configs the service reads, and when. The nodes blame a change only if the service uses it.
+//
+// A startup config is one that the service has read only in its first minute, and has no listener for. It is pending
+// while the text that was last read differs from the current one, because only a restart will apply the new text.
+//
+// The service's goroutines record the reads, and the goroutines that send reports inspect them.
+
 import (
 	"sync"
 	"sync/atomic"
@@ -22,29 +29,34 @@ const (
 	readAfterStartup
 )
 
-// usage records how the process uses one config.
+// usage records how the process uses one config. mu guards all fields.
 type usage struct {
 	mu         sync.Mutex
 	phase      readPhase
 	text       string // The text of the last read, or "" if the config was missing.
-	generation int64  // The generation of the state that was read last.
-	// pendingSince is nil until a check finds that text is outdated.
+	generation int64  // The generation of the state that was read last. A newer state has a higher one.
+	// pendingSince is when checkPending first found the config pending, or nil.
 	pendingSince *time.Duration
 }
 
 // noteRead records that the service has read a config from a state.
 func (c *Client) noteRead(s *state, key string) {
-	text, t := s.lookUp(key)
-	t.markUsed()
-	u := c.usages.add(key, text != "")
+	text, candidateTrial := s.lookUp(key)
+	if candidateTrial != nil {
+		candidateTrial.markUsed()
+	}
+	exists := text != ""
+	u := c.usages.add(key, exists)
 	if u == nil {
 		return
 	}
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	// A goroutine that was overtaken must not hide the read of a newer state, which is noted only once.
+	// Another goroutine may have read a newer state meanwhile. Its record must stay, because it is made only once.
 	if s.generation >= u.generation {
-		u.text, u.generation, u.pendingSince = text, s.generation, nil
+		u.text = text
+		u.generation = s.generation
+		u.pendingSince = nil
 	}
 	if c.isStartingUp() {
 		u.phase = readAtStartup
@@ -65,8 +77,10 @@ func (u *usage) isReadOnlyAtStartup() bool {
 func (u *usage) checkPending(s *state, key string, now time.Duration) (age time.Duration, isPending bool) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	text, _ := s.lookUp(key)
-	if u.phase != readAtStartup || u.generation > s.generation || u.text == text || s.hasListener(key) {
+	currentText, _ := s.lookUp(key)
+	isStartupConfig := u.phase == readAtStartup && !s.hasListener(key)
+	hasReadNewerState := u.generation > s.generation
+	if !isStartupConfig || hasReadNewerState || u.text == currentText {
 		u.pendingSince = nil
 		return 0, false
 	}
@@ -77,10 +91,10 @@ func (u *usage) checkPending(s *state, key string, now time.Duration) (age time.
 	return max(0, now-*u.pendingSince), true
 }
 
-// usages holds the configs that the process has read or bound. Only those can make a change a suspect.
+// usages holds the configs that the process has read or bound.
 type usages struct {
-	byKey   sync.Map
-	missing atomic.Int64
+	byKey        sync.Map // From a config's key to its *usage.
+	missingCount atomic.Int64
 }
 
 // get returns nil for a config that was never used.
@@ -90,12 +104,13 @@ func (us *usages) get(key string) *usage {
 	return u
 }
 
-// add returns nil for a missing config that is not worth remembering.
+// add returns a config's usage, and creates it if necessary. For a config that does not exist, it returns nil if the
+// key is invalid or maxMissingKeys is reached.
 func (us *usages) add(key string, exists bool) *usage {
 	if u := us.get(key); u != nil {
 		return u
 	}
-	if exists || (keyPattern.MatchString(key) && us.missing.Add(1) <= maxMissingKeys) {
+	if exists || (keyPattern.MatchString(key) && us.missingCount.Add(1) <= maxMissingKeys) {
 		us.byKey.LoadOrStore(key, &usage{})
 	}
 	return us.get(key)
@@ -108,7 +123,7 @@ func (us *usages) keys() (keys []string) {
 	return keys
 }
 
-func (us *usages) filter(keys []string) []string {
+func (us *usages) usedAmong(keys []string) []string {
 	used := []string{}
 	for _, key := range keys {
 		if us.get(key) != nil {

@@ -167,7 +167,7 @@ func (c *Client) refreshBindings(old, next *state) (changes []change) {
 	for i := range old.bindings {
 		b := &next.bindings[i]
 		err := b.refresh(next)
-		if len(b.listeners) > 0 {
+		if b.trial != nil && len(b.listeners) > 0 {
 			b.trial.markUsed()
 		}
 		if !hasChanged(old, next, b.key) {

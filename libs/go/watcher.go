@@ -47,7 +47,7 @@ func newWatcher(c *Client) *watcher {
 	return &watcher{
 		Client:         c,
 		backoff:        backoff{clock: c.clock},
-		rollouts:       rollouts{Client: c, stopExpiry: func() {}},
+		rollouts:       rollouts{Client: c, stopDropTimer: func() {}},
 		hasCandidates:  newJob(),
 		lastStreamAt:   c.clock.Now(),
 		rejectingNodes: map[string]bool{},
@@ -67,7 +67,7 @@ func (w *watcher) run(ctx context.Context) {
 		}
 		clock.Sleep(ctx, w.clock, delay)
 	}
-	w.rollouts.stopExpiry()
+	w.rollouts.stopDropTimer()
 	// A closed client cannot learn of a halt.
 	w.update(func(next *state) { next.offers = nil })
 	w.stopped.request()

@@ -1,5 +1,17 @@
 package guardian
 
+// This file reports the service's work during a window: the time after a published change in which the nodes watch
+// whether the app got worse. Further changes can join an open window. The nodes compare three periods:
+//
+//   - before: the minutes before the window opened
+//   - since: all the time after it opened
+//   - recent: the seconds before its latest change, which show whether the service was already failing
+//
+// The first two omit the warm-up, which is the time just after the start of the process.
+//
+// The watcher goroutine, which follows a node's event stream, joins and leaves windows. While the instance has joined
+// one, a reporter goroutine sends the reports. Client.Close sends a last one.
+
 import (
 	"context"
 	"encoding/json"
@@ -9,49 +21,54 @@ import (
 	"config-guardian.invalid/guardian/internal/signals"
 )
 
-// windowOffer is the content of a health event.
+// windowOffer is a node's request to report on a window. It arrives in a health event.
 type windowOffer struct {
 	ID     int64
-	AgeMs  millis
-	Change struct {
+	AgeMs  millis   // The time since the window opened.
+	Change struct { // The latest change in the window.
 		Index int64
 		AgeMs millis
 	}
-	Keys     []string
-	ReportMs millis
+	Keys     []string // The changed configs.
+	ReportMs millis   // The interval between reports.
 	Counters periods
 }
 
-// window is the time after a published change in which the nodes watch the health of this app.
 type window struct {
-	id     int64
-	before signals.Counters
-	since  func() signals.Counters
+	// These fields never change.
+	id             int64
+	workBefore     signals.Counters
+	countWorkSince func() signals.Counters
 
-	mu          sync.Mutex
-	offer       windowOffer
-	stopReports context.CancelFunc // Nil while the instance has no place in the window.
-	recent      signals.Counters
-	confirmedAt time.Duration
+	// mu guards the fields below, which the watcher writes and the reporter reads.
+	mu           sync.Mutex
+	offer        windowOffer // The latest offer.
+	recentWork   signals.Counters
+	confirmedAt  time.Duration      // The clock's time at which the offer was last known to be current.
+	stopReporter context.CancelFunc // Nil after the instance has left the window.
 }
 
+// windowReport is the body of POST /v1/watch/counters. Its three lists are subsets of the offer's keys.
 type windowReport struct {
 	identity
 	Window      int64            `json:"window"`
 	Change      int64            `json:"change"`
 	UptimeMs    int64            `json:"uptimeMs"`
-	Used        []string         `json:"used"`
-	UnreadKeys  []string         `json:"unreadKeys,omitempty"`
-	StartupKeys []string         `json:"startupKeys,omitempty"`
+	Used        []string         `json:"used"`                  // The process has read or bound these.
+	UnreadKeys  []string         `json:"unreadKeys,omitempty"`  // Their new values wait for a restart.
+	StartupKeys []string         `json:"startupKeys,omitempty"` // The process has read these only at startup.
 	Counters    reportedCounters `json:"counters"`
 }
 
 func (c *Client) handleHealthEvent(data string) error {
 	var event struct {
-		Window            *windowOffer
+		Window            *windowOffer // Nil if the node wants no reports.
 		AcceptsUnreadKeys bool
 	}
-	if json.Unmarshal([]byte(data), &event) != nil || (event.Window != nil && event.Window.ReportMs <= 0) {
+	if err := json.Unmarshal([]byte(data), &event); err != nil {
+		return errMalformed
+	}
+	if event.Window != nil && event.Window.ReportMs <= 0 {
 		return errMalformed
 	}
 	c.acceptsUnreadKeys.Store(event.AcceptsUnreadKeys)
@@ -63,32 +80,47 @@ func (c *Client) handleHealthEvent(data string) error {
 	return nil
 }
 
-func (c *Client) joinWindow(o windowOffer) {
+// joinWindow starts reporting on a window, or updates the one that the instance has already joined.
+func (c *Client) joinWindow(offer windowOffer) {
 	now := c.clock.Now()
 	w := c.window.Load()
-	if w == nil || w.id != o.ID {
+	if w == nil || w.id != offer.ID {
 		c.leaveWindow()
-		split := c.meter.At(now - o.AgeMs.duration())
-		warmAt := c.startedAt + o.Counters.WarmUpMs.duration()
-		before := c.meter.Count(max(warmAt, split.At-o.Counters.BeforeMs.duration()), split)
-		w = &window{id: o.ID, before: before, since: c.meter.CountFrom(split, warmAt)}
+		w = c.newWindow(offer, now)
 		c.window.Store(w)
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.offer.Change.Index != o.Change.Index {
-		last := c.meter.At(now - o.Change.AgeMs.duration())
-		w.recent = c.meter.Count(last.At-o.Counters.RecentMs.duration(), last)
+	if isNewChange := offer.Change.Index != w.offer.Change.Index; isNewChange {
+		w.recentWork = c.countRecentWork(offer, now)
 	}
-	w.offer, w.confirmedAt = o, now
-	if w.stopReports == nil {
+	w.offer = offer
+	w.confirmedAt = now
+	if w.stopReporter == nil {
 		ctx, cancel := context.WithCancel(c.ctx)
-		w.stopReports = cancel
+		w.stopReporter = cancel
 		go c.reportWindowRegularly(ctx, w)
 	}
 }
 
-// leaveWindow keeps the counts, because the instance may get a place in the same window again.
+func (c *Client) newWindow(offer windowOffer, now time.Duration) *window {
+	sampleAtOpening := c.meter.At(now - offer.AgeMs.duration())
+	warmUpEndsAt := c.startedAt + offer.Counters.WarmUpMs.duration()
+	beforeStartsAt := max(warmUpEndsAt, sampleAtOpening.At-offer.Counters.BeforeMs.duration())
+	return &window{
+		id:             offer.ID,
+		workBefore:     c.meter.Count(beforeStartsAt, sampleAtOpening),
+		countWorkSince: c.meter.CountFrom(sampleAtOpening, warmUpEndsAt),
+	}
+}
+
+func (c *Client) countRecentWork(offer windowOffer, now time.Duration) signals.Counters {
+	sampleAtChange := c.meter.At(now - offer.Change.AgeMs.duration())
+	recentStartsAt := sampleAtChange.At - offer.Counters.RecentMs.duration()
+	return c.meter.Count(recentStartsAt, sampleAtChange)
+}
+
+// leaveWindow stops the reports. It keeps the counts, because a node may offer the same window again.
 func (c *Client) leaveWindow() {
 	w := c.window.Load()
 	if w == nil {
@@ -96,48 +128,54 @@ func (c *Client) leaveWindow() {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.stopReports != nil {
-		w.stopReports()
-		w.stopReports = nil
+	if w.stopReporter != nil {
+		w.stopReporter()
+		w.stopReporter = nil
 	}
 }
 
+// confirm records a heartbeat of the stream, which shows that the offer was still current at that time.
 func (w *window) confirm(at time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.confirmedAt = max(w.confirmedAt, at)
 }
 
+// reportWindowRegularly is the reporter goroutine. The timer starts before each request, so that a slow request does
+// not stretch the interval.
 func (c *Client) reportWindowRegularly(ctx context.Context, w *window) {
-	due := newJob()
+	intervalPassed := newJob()
 	for ctx.Err() == nil {
 		w.mu.Lock()
-		stop := c.clock.AfterFunc(w.offer.ReportMs.duration(), due.request)
+		stopTimer := c.clock.AfterFunc(w.offer.ReportMs.duration(), intervalPassed.request)
 		w.mu.Unlock()
 		c.reportWindow(ctx, w)
-		due.wait(ctx)
-		stop()
+		intervalPassed.wait(ctx)
+		stopTimer()
 	}
 }
 
+// reportWindow sends one report. A failed one is not repeated, because the next one includes its counts.
 func (c *Client) reportWindow(ctx context.Context, w *window) {
 	w.mu.Lock()
-	o, recent := w.offer, w.recent
-	isCurrent := w.stopReports != nil && c.clock.Now()-w.confirmedAt < maxUnconfirmed
+	offer := w.offer
+	recentWork := w.recentWork
+	hasLeft := w.stopReporter == nil
+	mayHaveClosed := c.clock.Now()-w.confirmedAt >= maxUnconfirmed
 	w.mu.Unlock()
-	if !isCurrent {
+	if hasLeft || mayHaveClosed {
 		return
 	}
 	c.nodes.postToAny(ctx, "/v1/watch/counters", func() any {
 		return windowReport{
 			identity:    c.identity,
 			Window:      w.id,
-			Change:      o.Change.Index,
+			Change:      offer.Change.Index,
 			UptimeMs:    c.uptimeMs(),
-			Used:        c.usages.filter(o.Keys),
-			UnreadKeys:  c.unreadKeys(o.Keys, 0),
-			StartupKeys: c.startupKeys(o.Keys),
-			Counters:    reportedCounters{Before: w.before, Recent: recent, Since: w.since()},
+			Used:        c.usages.usedAmong(offer.Keys),
+			UnreadKeys:  c.pendingKeysAmong(offer.Keys),
+			StartupKeys: c.startupKeysAmong(offer.Keys),
+			Counters:    reportedCounters{Before: w.workBefore, Recent: recentWork, Since: w.countWorkSince()},
 		}
 	})
 }

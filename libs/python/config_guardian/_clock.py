@@ -4,11 +4,13 @@ import os
 import random
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from ._errors import log
 
 Action = Callable[[], object]
+
+MAX_BACKOFF = 10
 
 FAILED_STARTS_BEFORE_ERROR = 3
 
@@ -172,3 +174,11 @@ class Job:
             self._is_running = self._is_requested and not self._is_stopped and os.getpid() == self._pid
             self._is_requested = False
             return self._is_running
+
+
+def backoff_delays(clock: Clock) -> Iterator[float]:
+    """Yields growing delays. The jitter keeps clients that lost the same node from all reconnecting together."""
+    limit = 1
+    while True:
+        limit = min(2 * limit, MAX_BACKOFF)
+        yield clock.uniform(1, limit)

@@ -4,10 +4,10 @@ import math
 import threading
 from contextlib import suppress
 
-from ._clock import Action
+from ._clock import Action, backoff_delays
 from ._errors import log
 from ._http import IDLE_TIMEOUT, NodeError
-from ._reads import Reader, backoff_delays
+from ._project_reads import ProjectReader
 from ._settings import Node
 from ._stream import Stream
 
@@ -31,7 +31,7 @@ class Connection:
         self._transport = stream.transport
         self._clock = stream.clock
         self._api_key = stream.settings.api_key
-        self._reader = Reader(stream.settings, stream.transport, stream.clock)
+        self._reader = ProjectReader(stream.settings, stream.transport, stream.clock)
         self._on_key_accepted = on_key_accepted
         self._stopped = threading.Event()
         self._backoff = backoff_delays(self._clock)

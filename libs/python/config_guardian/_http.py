@@ -220,3 +220,10 @@ def _require_success(node: Node, response: Response, statuses: tuple[int, ...]) 
     retry_after = response.header("Retry-After")
     message = f"{node} returned HTTP {status}: {detail}"
     raise NodeError(message, status, code, int(retry_after) if retry_after.isdecimal() else 0)
+
+
+def with_query(path: str, keys: list[str] | None, *parameters: str) -> str:
+    """Appends the parameters to the path, and then the config keys to read, if there are any."""
+    if keys:
+        parameters = (*parameters, f"keys={','.join(keys)}")
+    return f"{path}?{'&'.join(parameters)}" if parameters else path

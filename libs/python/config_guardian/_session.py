@@ -8,9 +8,9 @@ from ._change_health import ChangeHealth
 from ._clock import Clock, Job, start_thread
 from ._connection import Connection, warn_unavailable
 from ._errors import ConfigError, log
-from ._http import IDLE_TIMEOUT, NodeError, Transport
+from ._http import IDLE_TIMEOUT, NodeError, Transport, with_query
+from ._initial_read import InitialRead
 from ._pending_restarts import PendingRestarts
-from ._reads import InitialRead, with_query
 from ._reports import AppliedReports, Reporter
 from ._rollouts import Rollouts
 from ._settings import Settings

@@ -7,10 +7,9 @@ from typing import Any
 
 from ._change_health import ChangeHealth
 from ._clock import Action, Clock
-from ._http import IDLE_TIMEOUT, NodeError, Transport
+from ._http import IDLE_TIMEOUT, NodeError, Transport, with_query
 from ._offers import parse_offers
 from ._pending_restarts import PendingRestarts
-from ._reads import with_query
 from ._reports import AppliedReports
 from ._rollouts import Rollouts
 from ._settings import Node, Settings

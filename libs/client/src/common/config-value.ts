@@ -7,8 +7,8 @@ const unparsed = Symbol('unparsed');
 export class ConfigValue {
   #text: string | undefined;
   #value: unknown = unparsed;
-  /** Set while another read of this value would record nothing new, so that it costs no extra lookup. */
-  wasRead = false;
+  /** Whether `StartupReads` has recorded a read of this value. While it is set, reads skip that bookkeeping. */
+  isRecorded = false;
 
   /** `version` is null for a default. */
   constructor(

@@ -128,7 +128,7 @@ export class LiveValues {
   /** Like `find`, but counts as using the config. It does not show which text the service runs with. */
   inspectPublished(key: string): ConfigValue | undefined {
     const value = this.#store.get(key);
-    if (!value?.wasRead) this.#readKeys.add(key, value !== undefined);
+    if (!value?.isRecorded) this.#readKeys.add(key, value !== undefined);
     return value;
   }
 
@@ -156,7 +156,7 @@ export class LiveValues {
     // Services call this on every request, so the usual case makes no further calls.
     const stored = this.#store.get(key);
     const isPlain = this.#candidates === undefined && this.overrides === undefined;
-    return isPlain && stored?.wasRead === true ? stored : this.#readAndRecord(key);
+    return isPlain && stored?.isRecorded === true ? stored : this.#readAndRecord(key);
   }
 
   #readAndRecord(key: string): ConfigValue | undefined {
@@ -282,7 +282,7 @@ export class LiveValues {
   }
 
   #recordRead(key: string, value: ConfigValue | undefined): void {
-    if (value?.wasRead) return;
+    if (value?.isRecorded) return;
     this.#readKeys.add(key, value !== undefined);
     // This shares the limit on missing keys.
     if (this.#readKeys.has(key)) this.startupReads.record(key, value);

@@ -1,27 +1,33 @@
+// Decides which configs need a restart of this process before their new values take effect.
+//
+// - The startup is the first minute after `connect`.
+// - A startup config is one that the service has read during the startup, has not read since, and has no listener for.
+// - A startup config is pending while the text that was last read differs from the text that a read would return now.
+//
+// All methods are synchronous and run on the service's event loop.
 import type { ConfigValue } from '../common/config-value';
 
-/** The last read of a config. The values are undefined for a missing config. */
+/** Undefined stands for a config that does not exist. A service can read that too. */
+type ValueOrMissing = ConfigValue | undefined;
+
 interface LastRead {
-  readonly value: ConfigValue | undefined;
-  /** Serializing a large config is slow, so each new value is compared only once. */
-  comparison?: { readonly value: ConfigValue | undefined; readonly differs: boolean };
+  readonly value: ValueOrMissing;
+  /** The latest comparison of `value` with a newer one. It is cached, because serializing a large config is slow. */
+  comparison?: { readonly comparedWith: ValueOrMissing; readonly hasDifferentText: boolean };
 }
 
-/** The current state of the configs, as far as `StartupReads` needs it. */
 interface CurrentValues {
-  /** The value that a read would return now, without local overrides. */
-  current(key: string): ConfigValue | undefined;
+  /** Returns the value that a read would return now, without local overrides. */
+  current(key: string): ValueOrMissing;
   hasListener(key: string): boolean;
 }
 
 /**
- * Finds the startup configs: those that the service read only while it started, and does not listen to. Such a config
- * is pending once it differs from the text that was read, because only a restart will apply it.
- *
- * A read skips `record` if its value has `wasRead` set. The flag is therefore cleared whenever the next read of that
- * value would change the record.
+ * To keep reads fast, the caller skips `record` for a value whose `isRecorded` flag is set. This class sets the flag,
+ * and clears it whenever it needs to hear of the next read of that value.
  */
 export class StartupReads {
+  /** The last read of each config that has been read only during the startup, by key. */
   readonly #lastReads = new Map<string, LastRead>();
   #hasStartupEnded = false;
 
@@ -36,21 +42,22 @@ export class StartupReads {
     return [...this.#lastReads.keys()].filter((key) => this.isPending(key)).sort();
   }
 
-  record(key: string, value: ConfigValue | undefined): void {
-    // The previous value can return, when a candidate is withdrawn or a config falls back to its default.
-    const previous = this.#lastReads.get(key)?.value;
-    if (previous) previous.wasRead = false;
-    if (value) value.wasRead = true;
+  /** Records that the service has read this value. */
+  record(key: string, value: ValueOrMissing): void {
+    // The previous value can become current again, for example when a rollout is halted.
+    recordNextReadOf(this.#lastReads.get(key)?.value);
+    skipFurtherReadsOf(value);
+    // A read after the startup shows that the service picks up changes of this config without a restart.
     if (this.#hasStartupEnded) this.#lastReads.delete(key);
     else this.#lastReads.set(key, { value });
   }
 
-  /** From now on, a read shows that the service follows the config. */
   endStartup(): void {
     this.#hasStartupEnded = true;
-    for (const { value } of this.#lastReads.values()) if (value) value.wasRead = false;
+    for (const { value } of this.#lastReads.values()) recordNextReadOf(value);
   }
 
+  /** Whether the config was read only during the startup, and did not exist at its last read. */
   wasMissing(key: string): boolean {
     const lastRead = this.#lastReads.get(key);
     return lastRead !== undefined && lastRead.value === undefined;
@@ -62,10 +69,24 @@ export class StartupReads {
 
   isPending(key: string): boolean {
     const lastRead = this.#lastReads.get(key);
-    const value = this.values.current(key);
-    if (!lastRead || lastRead.value === value || this.values.hasListener(key)) return false;
-    if (!lastRead.comparison || lastRead.comparison.value !== value)
-      lastRead.comparison = { value, differs: lastRead.value?.text !== value?.text };
-    return lastRead.comparison.differs;
+    if (!lastRead || this.values.hasListener(key)) return false;
+    return hasTextChanged(lastRead, this.values.current(key));
   }
+}
+
+function recordNextReadOf(value: ValueOrMissing): void {
+  if (value) value.isRecorded = false;
+}
+
+function skipFurtherReadsOf(value: ValueOrMissing): void {
+  if (value) value.isRecorded = true;
+}
+
+function hasTextChanged(lastRead: LastRead, current: ValueOrMissing): boolean {
+  if (lastRead.value === current) return false;
+  const cached = lastRead.comparison;
+  if (cached && cached.comparedWith === current) return cached.hasDifferentText;
+  const hasDifferentText = lastRead.value?.text !== current?.text;
+  lastRead.comparison = { comparedWith: current, hasDifferentText };
+  return hasDifferentText;
 }

@@ -1,0 +1,57 @@
+package guardian
+
+// This file decides whether a rollout has picked this instance.
+//
+// Each instance has a rank in a rollout, which is a hash of their names. The nodes announce a cut for each app: the
+// highest rank that takes part. The client compares the two itself.
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+)
+
+type appCut struct {
+	App       string
+	Cut       int64
+	ReportCut *int64 // The highest rank that reports regularly, or nil if all do.
+}
+
+func (r rollout) hasPicked(id identity) bool {
+	rank := rankOf(r.ID, id)
+	for _, cut := range r.Cuts {
+		if cut.App == id.App && rank <= cut.Cut {
+			return true
+		}
+	}
+	return r.Everyone
+}
+
+// wantsRegularReports is false for most instances of a large app. Those report only a rejection.
+func (r rollout) wantsRegularReports(id identity) bool {
+	rank := rankOf(r.ID, id)
+	for _, cut := range r.Cuts {
+		if cut.App == id.App && cut.ReportCut != nil && rank > *cut.ReportCut {
+			return false
+		}
+	}
+	return r.ReportMs.duration() > 0
+}
+
+// rankOf must equal the server's function, because the server derives the cuts from the same ranks.
+func rankOf(rolloutID string, id identity) int64 {
+	digest := hashOf("[" + quote(rolloutID) + "," + quote(id.App) + "," + quote(id.Instance) + "]")
+	rank, _ := strconv.ParseInt(digest[:12], 16, 64)
+	return rank
+}
+
+// optionalEscapes undoes the escapes that only Go adds. Its first pair skips over an escaped backslash.
+var optionalEscapes = strings.NewReplacer(
+	`\\`, `\\`, `\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\u2028`, "\u2028", `\u2029`, "\u2029",
+)
+
+// quote returns a JSON string with only the escapes that JSON requires.
+func quote(text string) string {
+	data, _ := json.Marshal(text)
+	return optionalEscapes.Replace(string(data))
+}
