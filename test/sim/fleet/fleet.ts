@@ -10,7 +10,7 @@ import {
 import type { ObservedProcess } from '../../../apps/server/src/delivery/judging/process.rules';
 import { rankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import type { Audience, RoleLookup } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
-import { startupMs } from '../../../apps/server/src/delivery/rollouts/rule/restarts.rules';
+import { startupMs } from '../../../apps/server/src/delivery/instances/process-kinds.rules';
 import type { Random } from '../random';
 import type { AppEvent, AppPlan, Damage, Scenario } from './scenario';
 import { Traffic } from './traffic';

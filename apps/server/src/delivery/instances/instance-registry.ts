@@ -5,7 +5,7 @@ import type { WatchedKeys } from '../read/watch/event-frames';
 import type { Counters } from './counters.rules';
 import { identityKeyOf } from './instance';
 import type { InstanceIdentity, SeenInstance } from './instance';
-import { hasWork } from './pending-restarts.rules';
+import { doesWork, isLongRunning } from './process-kinds.rules';
 
 /** An instance's watch stream. */
 export interface InstanceStream {
@@ -57,7 +57,6 @@ const maxInstancesPerProject = 10_000;
 const lostAfterMs = 30_000;
 /** How long a lost instance stays in the list. */
 const lostRetentionMs = 60_000;
-const longRunningMs = 60_000;
 /** Clients reconnect within ten seconds, so the list is complete this long after startup. */
 export const warmUpMs = 15_000;
 
@@ -174,7 +173,8 @@ export class InstanceRegistry {
       const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, faults } = entry;
       const { problem, failures, unreadKeys: allUnreadKeys = [], baseline } = faults ?? {};
       const unreadKeys = configKeys?.filter((key) => allUnreadKeys.includes(key)) ?? allUnreadKeys;
-      const isShortLived = !entry.traits?.pool && this.now() - entry.firstSeenAt < longRunningMs;
+      const lifetime = { pool: entry.traits?.pool, startedAt: entry.firstSeenAt, lastSeenAt: this.now() };
+      const isShortLived = !isLongRunning(lifetime);
       const silentMs = stream ? 0 : this.now() - entry.lastSeenAt;
       // A client with an invalid key waits up to a minute before it retries, so its silence does not mean that it is
       // lost.
@@ -194,7 +194,7 @@ export class InstanceRegistry {
         ...(problem !== undefined && { problem }),
         ...(failures && { failures }),
         ...(unreadKeys.length > 0 && { unreadKeys }),
-        ...(baseline && hasWork(baseline) && { hasWork: true as const }),
+        ...(doesWork([baseline]) && { hasWork: true as const }),
         ...(isShortLived && { isShortLived }),
         ...(entry.traits?.takesTurns && { takesTurns: true as const }),
         ...(presence === 'lost' && entry.traits?.handlesSigterm && { handlesSigterm: true as const }),

@@ -1,5 +1,6 @@
-import { findPendingRestarts, hasWork } from './pending-restarts.rules';
+import { findPendingRestarts } from './pending-restarts.rules';
 import type { FollowingProcess } from './pending-restarts.rules';
+import { doesWork } from './process-kinds.rules';
 
 const aProcess = (fields: Partial<FollowingProcess>): FollowingProcess => ({
   app: 'web',
@@ -50,5 +51,5 @@ it.each([
   ['stalls', 600, false],
   ['probes', 600, false],
 ])('decides whether %s with a count of %i are work', (signal, all, isWork) => {
-  expect(hasWork({ seconds: 600, counts: { [signal]: { all, bad: 0 } } })).toBe(isWork);
+  expect(doesWork([{ seconds: 600, counts: { [signal]: { all, bad: 0 } } }])).toBe(isWork);
 });

@@ -1,15 +1,13 @@
 // Decides which instances wait for a restart. A process reports the configs that it read only at startup, and whose
 // value has changed since. An instance can have several processes, such as web workers and a cron job.
 import { groupBy } from '../../common/group-by';
-import { outcomePrefix } from './counters.rules';
-import type { Counters } from './counters.rules';
 import type { SeenInstance } from './instance';
 import type { PendingRestartDto } from './instances.dto';
 
 export interface ReportingProcess {
   readonly unreadKeys?: readonly string[] | undefined;
   readonly doesWork: boolean;
-  /** Whether it is a minute old, or a worker of a pool. */
+  /** False if it may be a cron job. See process-kinds.rules.ts. */
   readonly isLongRunning: boolean;
   /** Whether it restarts the instance's service, and so knows which values that runs with. */
   readonly takesTurns?: boolean | undefined;
@@ -33,12 +31,6 @@ export interface PendingRestarts {
 }
 
 const maxListedInstances = 10;
-
-/** Returns whether a process has served a request or run a job. */
-export const hasWork = ({ counts }: Counters): boolean =>
-  Object.entries(counts).some(
-    ([signal, count]) => (signal === 'responses' || signal.startsWith(outcomePrefix)) && Boolean(count?.all),
-  );
 
 const instanceKeyOf = ({ app, instance }: InstanceName): string => JSON.stringify([app, instance]);
 

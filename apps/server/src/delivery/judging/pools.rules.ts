@@ -1,5 +1,5 @@
 // A pool is the worker processes of one supervisor, such as gunicorn, which may replace a worker every few seconds.
-// The rules judge a series of such workers as one long-running process. A crash ends a series, so crash loops still show.
+// The rules judge a series of such workers as one process. A crash ends a series, so crash loops still show.
 import { groupBy } from '../../common/group-by';
 import { isPending, processKeyOf, reportOf, reportsHealth } from './process.rules';
 import type { HealthReport, ObservedProcess, Process } from './process.rules';

@@ -7,7 +7,7 @@ import type { Doubt, Watch } from './change-watch.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { affectsWholeApp } from './failed-processes.rules';
 import { adviseOn, describeFailure, describeLessLikely, describePriorFailure } from './messages.rules';
-import { startupMs } from './pending.rules';
+import { startupMs } from '../../instances/process-kinds.rules';
 import { isOngoing, minHealthyMs, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, WatchedApp } from './window.rules';
 

@@ -1,17 +1,19 @@
 // A config is pending in a process that read it only at startup, and has not read its current value. The work of such a
 // process says nothing about the config's changes.
 import { groupBy } from '../../../common/group-by';
-import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
+import type { Counters } from '../../instances/counters.rules';
+import { pendingKeysOf } from '../../instances/pending-restarts.rules';
+import { doesWork, isLongRunning } from '../../instances/process-kinds.rules';
 import { earlyLossMs, replacementMs } from '../../judging/losses.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import type { AppContext } from './stage.rules';
 import { reportMs } from './window.rules';
 
-export const startupMs = 60_000;
-
-export const doesWork = ({ baseline, report }: WatchedProcess): boolean =>
-  [baseline, report?.counters?.since].some((counters) => counters && hasWork(counters));
+export const knownCountersOf = ({ baseline, report }: WatchedProcess): readonly (Counters | undefined)[] => [
+  baseline,
+  report?.counters?.since,
+];
 
 export const isPendingIn = ({ unreadKeys }: WatchedProcess, keys: readonly string[]): boolean =>
   unreadKeys?.some((key) => keys.includes(key)) ?? false;
@@ -32,9 +34,9 @@ export function pendingByInstance(processes: readonly WatchedProcess[]): Readonl
     const keys = pendingKeysOf(
       own.map((process) => ({
         unreadKeys: process.unreadKeys,
-        doesWork: doesWork(process),
+        doesWork: doesWork(knownCountersOf(process)),
         takesTurns: process.takesTurns,
-        isLongRunning: Boolean(process.pool) || process.lastSeenAt - process.startedAt >= startupMs,
+        isLongRunning: isLongRunning(process),
         watched: { has: (key) => followsAny(process, [key]) },
       })),
     );

@@ -1,6 +1,7 @@
 // Notes the facts about a changed config that keep its changes from being `no-harm-seen`.
-import { doesWork, waitingKeysOf } from './pending.rules';
+import { doesWork } from '../../instances/process-kinds.rules';
 import type { WatchedProcess } from './evidence.rules';
+import { knownCountersOf, waitingKeysOf } from './pending.rules';
 import { reportMs } from './window.rules';
 import type { NotedChange, WatchedKey } from './window.rules';
 
@@ -15,7 +16,9 @@ export interface KeyUse {
 export function toKeyUse(processes: readonly WatchedProcess[], signsSince: number): KeyUse {
   const waitingKeys = waitingKeysOf(processes);
   // A supervisor reads at startup even if its workers do not.
-  const reported = processes.filter(doesWork).flatMap(({ report }) => report?.startupKeys ?? []);
+  const reported = processes
+    .filter((process) => doesWork(knownCountersOf(process)))
+    .flatMap(({ report }) => report?.startupKeys ?? []);
   return { signsSince, waitingKeys, startupKeys: new Set(reported) };
 }
 

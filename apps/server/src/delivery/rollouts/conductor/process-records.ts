@@ -7,7 +7,7 @@ import { holdsChange, processKeyOf, reportsHealth } from '../../judging/process.
 import type { HealthReport, ObservedProcess, Process, Role } from '../../judging/process.rules';
 import { maxReporters } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import { startupMs } from '../rule/restarts.rules';
+import { startupMs } from '../../instances/process-kinds.rules';
 import type { RolloutPart } from './rollout-parts';
 
 export function toProcess(process: KnownProcess, now: number): Process {

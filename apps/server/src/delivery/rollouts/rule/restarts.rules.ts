@@ -3,7 +3,8 @@
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
-import { hasWork, pendingKeysOf } from '../../instances/pending-restarts.rules';
+import { pendingKeysOf } from '../../instances/pending-restarts.rules';
+import { doesWork, isLongRunning, startupMs } from '../../instances/process-kinds.rules';
 import {
   hasReadChange,
   instancesOf,
@@ -17,20 +18,21 @@ import {
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { RolloutAppView } from './evidence.rules';
 
-/** The reads in this time after a process's start count as reads at startup. */
-export const startupMs = 60_000;
+const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.values(countersOf(reportOf(process)) ?? {}));
 
-const doesWork = (process: ObservedProcess): boolean =>
-  Object.values(countersOf(reportOf(process)) ?? {}).some(hasWork);
-
-/** A process that has started beside a pending one may be a cron job, so it is long-running only after a whole stage. */
+/** Takes the processes of one instance, and returns whether the instance as a whole needs a restart. */
 function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: RolloutAppView): boolean {
   const lastPendingStartAt = Math.max(...processes.filter(isPending).map(({ startedAt }) => startedAt));
+  // This is stricter than `isLongRunning`, because a slow cron job beside a pending service must not pass a stage.
+  const isProvenService = ({ startedAt }: ObservedProcess): boolean => {
+    const hasStartedBesidePending = startedAt > lastPendingStartAt;
+    const hasLastedWholeStage = now - startedAt >= Math.max(startupMs, rollout.stageMs);
+    return !hasStartedBesidePending || hasLastedWholeStage;
+  };
   const reporting = processes.map((process) => ({
     unreadKeys: reportOf(process)?.unreadKeys,
-    doesWork: doesWork(process),
-    isLongRunning:
-      process.startedAt <= lastPendingStartAt || now - process.startedAt >= Math.max(startupMs, rollout.stageMs),
+    doesWork: reportsWork(process),
+    isLongRunning: isProvenService(process),
   }));
   return pendingKeysOf(reporting).length > 0;
 }
@@ -52,8 +54,7 @@ export function findPendingHolders(view: RolloutAppView): readonly string[] {
 export function findRestartingHolders({ processes, now }: RolloutAppView): readonly string[] {
   const holders = processes.filter(({ role }) => role === 'holder');
   // A cron job ends by itself.
-  const isService = (process: ObservedProcess): boolean =>
-    doesWork(process) || process.lastSeenAt - process.startedAt >= startupMs;
+  const isService = (process: ObservedProcess): boolean => reportsWork(process) || isLongRunning(process);
   const stopped = holders.filter((holder) => isPending(holder) && !isLive(holder, now) && isService(holder));
   const running = new Set(instancesOf(holders.filter((holder) => isLive(holder, now) && isHealthy(holder))));
   return instancesOf(stopped)
@@ -68,7 +69,7 @@ export const describeRestartingHolders = (names: readonly string[]): string =>
 /** Returns the healthy holders that have read the change, except those that only run beside a pending service. */
 export function findReaders({ app, processes, now }: RolloutAppView): readonly ObservedProcess[] {
   const isBesideService = (process: ObservedProcess): boolean =>
-    app.pendingHolders?.includes(process.instance) === true && !isPending(process) && !doesWork(process);
+    app.pendingHolders?.includes(process.instance) === true && !isPending(process) && !reportsWork(process);
   return processes.filter(
     (process) => isLive(process, now) && isHealthy(process) && hasReadChange(process) && !isBesideService(process),
   );
