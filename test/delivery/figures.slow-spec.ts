@@ -21,6 +21,7 @@ describe('the README', () => {
     ['Leader lost', 's|seconds'],
     ['empty', 'MB'],
     ['after the import', 'MB'],
+    ['after 130,000 updates', 'MB'],
   ])('quotes the worst measurement of "%s"', (row, unit) => {
     expect(quoted(unit)).toContain(Math.max(...measured(row)));
   });
