@@ -13,7 +13,7 @@ import { providerClient } from '../../support/access/identity-provider';
 const version = '26.5.6';
 const run = promisify(execFile);
 
-/** A real Keycloak from Maven Central on loopback, configured as in docs/admin/sso/keycloak.md. */
+/** A real Keycloak from Maven Central on loopback, configured as in docs/admin/sso.md. */
 export class KeycloakServer {
   /** Changes take effect with `save`. */
   readonly accounts = new Map<string, ProviderAccount>();
