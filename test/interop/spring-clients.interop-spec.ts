@@ -155,12 +155,14 @@ describeUnless(withoutJava ?? withoutTools('curl'), 'clients of Spring Cloud Con
         const port = await freePort();
         const reload = ['--reload', `curl -fsS -X POST http://127.0.0.1:${port}/actuator/refresh`];
         const health = ['--health', `http://127.0.0.1:${port}/health`, '--health-timeout', '30s'];
-        const started = await project.startAgent('--instance', `boot-${version.boot}`, ...reload, ...health);
+        const instance = `boot-${version.boot}`;
+        const started = await project.startAgent('--instance', instance, ...reload, ...health);
         const url = `${started.url}/spring`;
         agent = started.program;
         service = await SpringBootService.start({ ...optionsFor(url, logbackAt(url)), port });
         // The agent retries its initial reload until the service is up. A later retry could hide a missing reload.
         await agent.untilPrinted('/actuator/refresh: exit code 0');
+        await project.untilHealthy(instance);
       });
       afterAll(async () => {
         // The agent must disconnect cleanly, or the next rollout would wait for this instance.

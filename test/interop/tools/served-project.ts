@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { InstancesDto } from '../../../apps/server/src/delivery/instances/instances.dto';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { eventually } from '../../support/common/eventually';
@@ -86,6 +87,15 @@ export class ServedProject {
     const program = new Program(process.execPath, [cg, 'agent', ...source, ...options, ...args]);
     await program.until('the agent has the configs', () => tryGet(`http://${address}/health`));
     return { url: `http://${address}`, program };
+  }
+
+  /** An agent with `--health` reports its first applied index after a good probe. Until then, rollouts leave it out. */
+  async untilHealthy(agentName: string): Promise<void> {
+    await eventually(`${agentName} has applied its configs`, async (seen) => {
+      const response = await this.#admin.do('GET', `/v1/projects/${this.#projectId}/instances`);
+      const { items } = seen(response) as unknown as InstancesDto;
+      return items.some(({ instance, appliedIndex }) => instance === agentName && appliedIndex > 0);
+    });
   }
 
   async #itemsOf(configs: Configs): Promise<readonly object[]> {
