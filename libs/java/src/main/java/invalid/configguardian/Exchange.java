@@ -122,8 +122,9 @@ final class Exchange extends InputStream {
   @Override
   public void close() {
     if (!isReceived) {
+      // Canceling the subscription would close it too, but Java 17 then counts the request as
+      // pending forever, and never ends the HTTP client's threads and idle connections.
       pending.cancel(true);
-      var unused = subscription.thenAccept(Flow.Subscription::cancel);
     }
   }
 

@@ -91,7 +91,8 @@ final class Transport {
   private Exchange start(String node, HttpRequest request, Exchange.Limits limits)
       throws IOException {
     HttpClient client = findClient(node);
-    clientByNode.put(node, client);
+    // A request that races with release() must not keep the client alive.
+    clientByNode.replace(node, client);
     return Exchange.start(client, request, limits, clock);
   }
 

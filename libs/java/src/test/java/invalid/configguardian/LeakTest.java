@@ -63,6 +63,10 @@ class LeakTest extends ConnectedTest {
   void endsEveryThreadAndConnectionOnceTheLastClientIsClosed() {
     // A client that an earlier test has left behind would be shared, and its threads not counted.
     System.gc();
+    // Closing a stream races with the HTTP client's threads, so one close would show too little.
+    for (int n = 0; n < 100; n++) {
+      connect().close();
+    }
     Guardian client = connect();
     node.offer(Map.of("a", "2"));
     awaitReport("health", "status", "\"healthy\"");
