@@ -7,20 +7,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Tracks how far the service has applied the published values, and which of them have failed. */
+/**
+ * Tracks how far the service has applied the published values, and which of them have failed. The
+ * <em>index</em> is the position in the cluster's log up to which all listeners have run. {@link
+ * AppliedReporter} sends both to the nodes. It is thread-safe.
+ */
 final class Applied {
   private static final int MAX_FAILURES = 20;
 
   /** A report has only the kind of a failure, because its text could quote a secret. */
   enum Failure {
+    /** A parser or a framework has rejected the value. */
     PARSE,
+    /** The service's code has thrown or timed out while it applied the value. */
     LISTENER
   }
 
-  /** The oldest failure comes first. */
+  /** The failures of parsers and listeners by config, with the oldest first. */
   private final Map<String, Failure> bindingFailures = new LinkedHashMap<>();
 
+  /** The configs that a framework's handler has rejected. Each update replaces the whole map. */
   private Map<String, Failure> handlerFailures = Map.of();
+
   private long index;
   private volatile Runnable onChange = () -> {};
 

@@ -16,31 +16,37 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Passes changes to a framework's handler, and holds back those that it rejects. It runs on the
- * listener thread.
+ * Passes changes to a framework's {@link Handler}, which accepts or rejects all configs together.
+ * The JSON texts of the configs exist in three versions:
+ *
+ * <ul>
+ *   <li>The <em>requested</em> texts are the published ones, with a rollout's candidates on top.
+ *   <li>The <em>running</em> texts are those that the handler has accepted last.
+ *   <li>The <em>last good</em> texts are the newest published ones that the handler has accepted.
+ * </ul>
+ *
+ * <p>If the handler rejects a candidate, its trial ends. If it rejects a published change, that
+ * change is <em>held back</em>: its configs keep their last good texts, while other configs still
+ * change. Each later change tries it again.
+ *
+ * <p>All methods run on the listener thread.
  */
 final class Attachment {
   /** The result of a call of the handler that has failed. */
-  private record Refusal(Applied.Failure kind, String reason, Set<String> keysAtFault) {}
+  private record HandlerError(Applied.Failure kind, String reason, Set<String> keysAtFault) {}
 
   /** A published change that was rejected. Its configs keep their last good texts together. */
-  private record HeldBack(Set<String> keys, Refusal refusal) {}
+  private record HeldBack(Set<String> keys, HandlerError error) {}
 
   private final Handler handler;
   private final Store store;
   private final Log log;
   private final List<HeldBack> heldBack = new ArrayList<>();
 
-  /** The last published text of each config that was not held back. */
-  private final Map<String, String> lastGood;
-
   private Values values;
-
-  /** The texts of {@code values}, whether the handler has accepted them or not. */
-  private Map<String, String> offered;
-
-  /** The texts that the handler has accepted last. */
+  private Map<String, String> requested;
   private Map<String, String> running;
+  private final Map<String, String> lastGood;
 
   /** A handler that has crashed may have applied a part of a change. */
   private boolean hasCrashed;
@@ -51,7 +57,7 @@ final class Attachment {
     this.log = log;
     this.values = values;
     running = started.texts();
-    offered = running;
+    requested = running;
     lastGood = new HashMap<>(running);
     // A halt must not return to a candidate that the service has started with.
     values
@@ -67,8 +73,8 @@ final class Attachment {
     }
     values = next.withoutEndedTrials();
     Map<String, String> texts = values.texts();
-    Set<String> changedKeys = differingKeys(offered, texts);
-    offered = texts;
+    Set<String> changedKeys = differingKeys(requested, texts);
+    requested = texts;
     if (!changedKeys.isEmpty()) {
       applyChange(changedKeys);
     }
@@ -78,6 +84,7 @@ final class Attachment {
     readUses();
   }
 
+  /** Asks the handler which configs are in use, and marks those candidates as used. */
   void readUses() {
     if (store.dispatcher.isStopped()) {
       return;
@@ -94,49 +101,55 @@ final class Attachment {
     uses.keySet().removeIf(key -> !Settings.KEY.matcher(key).matches());
     store.usages.setFrameworkUses(uses);
     for (String key : values.candidates().keySet()) {
-      if (isRunning(key, offered) && uses.getOrDefault(key, Use.UNREAD).isInEffect()) {
+      if (isRunning(key, requested) && uses.getOrDefault(key, Use.UNREAD).isInEffect()) {
         values.trial(key).markUsed();
       }
     }
   }
 
   private void applyChange(Set<String> changedKeys) {
-    Optional<Refusal> refusal = tryTexts(offered, changedKeys);
+    Optional<HandlerError> error = tryToApply(requested, changedKeys);
     List<HeldBack> unrelated =
         heldBack.stream()
             .filter(change -> Collections.disjoint(change.keys(), changedKeys))
             .toList();
-    if (refusal.isPresent() && !unrelated.isEmpty()) {
-      refusal = tryTexts(withLastGood(unrelated), changedKeys);
+    if (error.isPresent() && !unrelated.isEmpty()) {
+      // The cause may be an earlier change that is still invalid, and not this one.
+      error = tryToApply(withLastGood(unrelated), changedKeys);
     }
-    if (refusal.isEmpty()) {
+    if (error.isEmpty()) {
       return;
     }
     Set<String> publishedKeys = new TreeSet<>(changedKeys);
     publishedKeys.removeAll(values.candidates().keySet());
-    if (publishedKeys.size() < changedKeys.size()) {
-      rejectCandidates(changedKeys, refusal.get());
+    boolean includesCandidates = publishedKeys.size() < changedKeys.size();
+    if (includesCandidates) {
+      rejectCandidates(changedKeys, error.get());
     } else {
-      holdBack(publishedKeys, refusal.get());
+      holdBack(publishedKeys, error.get());
     }
   }
 
-  /** Published changes that came with the candidates are tried again with the withdrawal. */
-  private void rejectCandidates(Set<String> changedKeys, Refusal refusal) {
-    Map<String, String> judged = new HashMap<>(offered);
+  /**
+   * Ends the trials of the changed candidates. Published changes that came with them count as not
+   * yet tried, so the next update tries them without the candidates.
+   */
+  private void rejectCandidates(Set<String> changedKeys, HandlerError error) {
+    Map<String, String> alreadyTried = new HashMap<>(requested);
     for (String key : changedKeys) {
       Trial trial = values.trial(key);
       if (trial == null) {
-        putOrRemove(judged, key, running.get(key));
+        putOrRemove(alreadyTried, key, running.get(key));
       } else {
-        trial.reject(key + ": " + refusal.reason());
+        trial.reject(key + ": " + error.reason());
       }
     }
-    offered = judged;
+    requested = alreadyTried;
     store.refresh();
   }
 
-  private void holdBack(Set<String> changedKeys, Refusal refusal) {
+  /** Holds back a published change, together with the earlier ones that share a config with it. */
+  private void holdBack(Set<String> changedKeys, HandlerError error) {
     Set<String> keys = new TreeSet<>(changedKeys);
     for (HeldBack earlier : List.copyOf(heldBack)) {
       if (!Collections.disjoint(earlier.keys(), changedKeys)) {
@@ -144,11 +157,11 @@ final class Attachment {
         heldBack.remove(earlier);
       }
     }
-    heldBack.add(new HeldBack(keys, refusal));
-    log.warn("Keeping the last good values of " + keys + ". " + refusal.reason());
+    heldBack.add(new HeldBack(keys, error));
+    log.warn("Keeping the last good values of " + keys + ". " + error.reason());
     // The handler may still run a candidate that was withdrawn.
     if (hasCrashed || !changedKeys.stream().allMatch(key -> isRunning(key, lastGood))) {
-      tryTexts(withLastGood(heldBack), changedKeys)
+      tryToApply(withLastGood(heldBack), changedKeys)
           .ifPresent(
               last ->
                   log.warn(
@@ -157,7 +170,7 @@ final class Attachment {
     }
   }
 
-  private Optional<Refusal> tryTexts(Map<String, String> texts, Set<String> changedKeys) {
+  private Optional<HandlerError> tryToApply(Map<String, String> texts, Set<String> changedKeys) {
     if (texts.equals(running) && !hasCrashed) {
       return Optional.empty();
     }
@@ -171,16 +184,16 @@ final class Attachment {
       return Optional.empty();
     } catch (Rejection rejection) {
       return Optional.of(
-          new Refusal(Applied.Failure.PARSE, rejection.getMessage(), rejection.keysAtFault()));
+          new HandlerError(Applied.Failure.PARSE, rejection.getMessage(), rejection.keysAtFault()));
     } catch (Throwable failure) {
       hasCrashed = true;
       String reason = "The handler threw " + Log.describe(failure);
-      return Optional.of(new Refusal(Applied.Failure.LISTENER, reason, Set.of()));
+      return Optional.of(new HandlerError(Applied.Failure.LISTENER, reason, Set.of()));
     }
   }
 
   private Map<String, String> withLastGood(List<HeldBack> changes) {
-    Map<String, String> texts = new HashMap<>(offered);
+    Map<String, String> texts = new HashMap<>(requested);
     changes.stream()
         .flatMap(change -> change.keys().stream())
         .filter(key -> values.trial(key) == null)
@@ -200,17 +213,18 @@ final class Attachment {
   }
 
   /**
-   * Names the configs at fault, or else the whole change. A candidate that works hides a failure.
+   * Returns the held-back configs that the handler has blamed, or all of a change if it has blamed
+   * none. A config that runs an accepted candidate is no failure.
    */
   private Map<String, Applied.Failure> findFailures() {
     Map<String, Applied.Failure> failures = new HashMap<>();
     for (HeldBack change : heldBack) {
       List<String> unapplied =
-          change.keys().stream().filter(key -> !isRunning(key, offered)).toList();
+          change.keys().stream().filter(key -> !isRunning(key, requested)).toList();
       List<String> atFault =
-          unapplied.stream().filter(change.refusal().keysAtFault()::contains).toList();
+          unapplied.stream().filter(change.error().keysAtFault()::contains).toList();
       (atFault.isEmpty() ? unapplied : atFault)
-          .forEach(key -> failures.put(key, change.refusal().kind()));
+          .forEach(key -> failures.put(key, change.error().kind()));
     }
     return failures;
   }

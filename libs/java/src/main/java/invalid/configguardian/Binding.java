@@ -6,7 +6,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A config with a parser. Its mutable fields belong to the store's update lock. */
+/**
+ * A config with a parser. It selects the value that the service gets: a rollout's candidate if the
+ * instance holds one, or else the last published value that the parser has accepted.
+ *
+ * <p>Any thread calls {@link #get} without a lock. The store's update lock guards the parsed
+ * values.
+ */
 final class Binding<T> implements Live<T> {
   /** The result of parsing a text. The value is null if the text is missing or invalid. */
   record Parsed<T>(String text, T value, Throwable failure) {
@@ -37,11 +43,14 @@ final class Binding<T> implements Live<T> {
 
   private final Parser<T> parser;
   private final Store store;
+
+  /** The position of this binding in {@link Store.State#readings}. */
   private final int slot;
+
   private final Usages.Usage usage;
   private final List<Registration> registrations = new CopyOnWriteArrayList<>();
 
-  /** Readers set this without the lock. Further reads of its state have nothing to record. */
+  /** The last read that was recorded. Further reads of the same store state have nothing to add. */
   private volatile Reading lastNoted = Reading.NONE;
 
   private Parsed<T> published = missing();
@@ -116,6 +125,7 @@ final class Binding<T> implements Live<T> {
     Parsed<T> before = current;
     refresh(values);
     Trial trial = values.trial(key);
+    // A listener receives the candidate, so it counts as used even without a read.
     if (trial != null && !registrations.isEmpty()) {
       trial.markUsed();
     }

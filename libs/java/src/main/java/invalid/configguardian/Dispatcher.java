@@ -11,8 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs the service's listeners in order on their own thread, so that a slow one never delays the
- * values. Only afterwards does an update count as applied, and a candidate as healthy.
+ * Runs the service's listeners, and a framework's handler, in order on the <em>listener
+ * thread</em>, so that a slow one never delays the values. Only afterwards does an update count as
+ * applied, and a candidate as healthy. An update that has nobody to notify skips that thread if it
+ * is idle.
  */
 final class Dispatcher {
   private static final long MAX_LISTENER_TIME_MS = 30_000;
@@ -194,7 +196,12 @@ final class Dispatcher {
     }
   }
 
-  /** Blames a value by what it is now, because a rollout may have ended while the listener ran. */
+  /**
+   * Records that a listener has failed on a config's text in {@code values}. For a candidate that
+   * is still held, this rejects its trial. For a published text, it reports a failure. A rollout
+   * may have ended while the listener ran, so its candidate may now be published, or withdrawn and
+   * irrelevant.
+   */
   void blame(String key, Values values, String problem) {
     log.warn("A listener of " + key + " failed. " + problem);
     Trial trial = values.trial(key);

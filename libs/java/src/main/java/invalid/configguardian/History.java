@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 
 /**
  * The last ten minutes of a meter's totals, because a change is compared with the time before it.
+ * The work in a period is the difference between two samples. The timer thread adds one each
+ * second, and the watcher and the reporters read them.
  */
 final class History {
   private static final long SAMPLE_INTERVAL_MS = 1000;
@@ -55,12 +57,13 @@ final class History {
   }
 
   /**
-   * Returns a function that counts the work since a sample or since the end of the warm-up,
-   * whichever is later. The function keeps its first sample, so it outlasts the history.
+   * Returns a function that counts the work since a change. It ignores the work before {@code
+   * warmAtMs}, while the process is still warming up. The function keeps its first sample, so it
+   * outlasts the history.
    */
-  Supplier<Json> countFrom(Sample split, long warmAtMs) {
+  Supplier<Json> countFrom(Sample atChange, long warmAtMs) {
     AtomicReference<Optional<Sample>> first =
-        new AtomicReference<>(Optional.of(split).filter(sample -> sample.atMs() >= warmAtMs));
+        new AtomicReference<>(Optional.of(atChange).filter(sample -> sample.atMs() >= warmAtMs));
     return () -> {
       Sample last = now();
       return last.since(

@@ -11,7 +11,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 /**
- * Counts the work of a service, by which the nodes judge a change. Its monitor guards all counts.
+ * Counts the work of a service, by which the nodes judge a change. Each signal is a running total,
+ * of which a part is <em>bad</em>:
+ *
+ * <ul>
+ *   <li><em>responses</em>: incoming requests. A status from 500 on, or no response, is bad.
+ *   <li><em>refusals</em>: the responses below 500. A status from 300 on, except 304, is bad.
+ *   <li><em>calls</em>: outgoing requests. A failure or an error status is bad.
+ *   <li><em>outcomes</em>: jobs and other work that the service names and judges itself.
+ *   <li><em>stall time</em>: the time since the first work. It is bad while the process is paused
+ *       or a job hangs.
+ *   <li><em>probe time</em>: the time since the first health check. It is bad after a failed one.
+ * </ul>
+ *
+ * <p>It also sums the latency of successful responses. The service's threads count their work, and
+ * the timer thread counts the time. The meter's monitor guards all counts.
  */
 final class Meter {
   /**
@@ -19,12 +33,14 @@ final class Meter {
    */
   private static final long MIN_PAUSE_MS = 1000;
 
-  private static final long MAX_OPEN_MICROS = 30_000_000;
+  private static final long REQUEST_TIMEOUT_MICROS = 30_000_000;
 
   /** A few downloads must not dominate the mean. */
   private static final long MAX_LATENCY_MICROS = 10_000_000;
 
+  /** A failed probe makes the probe time bad for this long. */
   private static final long PROBE_FAILURE_MS = 10_000;
+
   private static final long MAX_PROBE_DURATION_MS = 1000;
   private static final long JOB_STALL_MS = 10_000;
 
@@ -32,7 +48,7 @@ final class Meter {
   private static final long MIN_CALL_TIMEOUT_MS = 1000;
 
   /** A request without a response counts like the error that a proxy would return for it. */
-  private static final int UNANSWERED = 504;
+  private static final int UNANSWERED_STATUS = 504;
 
   private static final int MAX_OUTCOMES = 10;
   private static final int MAX_NAME_LENGTH = 64;
@@ -183,7 +199,7 @@ final class Meter {
 
   /** Counts the requests whose handler may never return. */
   void countUnansweredRequests() {
-    long cutoffMicros = clock.nowMicros() - MAX_OPEN_MICROS;
+    long cutoffMicros = clock.nowMicros() - REQUEST_TIMEOUT_MICROS;
     List<Request> overdue;
     synchronized (this) {
       overdue =
@@ -298,7 +314,9 @@ final class Meter {
 
   private enum RequestKind {
     WORK,
+    /** A health check, which affects only the probe time. */
     PROBE,
+    /** A request for metrics, which is not counted. */
     SCRAPE
   }
 
@@ -336,7 +354,7 @@ final class Meter {
         // A server may have recycled the response.
         status = 0;
       }
-      count(this, status == 0 ? UNANSWERED : status, OptionalLong.empty());
+      count(this, status == 0 ? UNANSWERED_STATUS : status, OptionalLong.empty());
     }
   }
 

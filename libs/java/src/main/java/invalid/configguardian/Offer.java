@@ -9,6 +9,7 @@ import java.util.Map;
  * @param candidates the JSON text of each candidate, by key
  */
 record Offer(Trial trial, Map<String, String> candidates) {
+  /** Returns whether the service gets the candidates instead of the published values. */
   boolean isHeld() {
     return !candidates.isEmpty() && !trial.hasEnded();
   }

@@ -6,11 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An entry of a candidates event, as far as it concerns this instance.
+ * An entry of the watch stream's {@code candidates} event, as far as it concerns this instance.
+ * Each instance has a <em>rank</em> in a rollout, and a stage picks those of an app up to a
+ * <em>cut</em>.
  *
- * @param isPicked whether this instance is a holder or a control
- * @param reportMs is 0 if this instance is outside the judged sample, and reports only a rejection
- * @param isHalted whether this instance reports its recovery
+ * @param isPicked whether this instance tries the candidates, or reports without them as a control
+ * @param reportMs the interval of reports. It is 0 if this instance reports only a rejection,
+ *     because its rank is above the {@code reportCut}
+ * @param isHalted whether the rollout was halted, so that this instance reports its recovery
+ * @param periods is empty if the nodes want no work counted
+ * @param candidates the JSON text of each candidate, by key
  */
 record Rollout(
     String id,
@@ -21,7 +26,12 @@ record Rollout(
     Optional<Periods> periods,
     Map<String, String> candidates) {
 
-  /** The lengths of time that the nodes want counted. */
+  /**
+   * The lengths of time that the nodes want counted.
+   *
+   * @param warmUpMs the time after the start of the process in which work is ignored
+   * @param beforeMs the length of the baseline, which ends at the change
+   */
   record Periods(long warmUpMs, long beforeMs) {
     static Periods parse(Json json) {
       return new Periods(json.get("warmUpMs").asLong(), json.get("beforeMs").asLong());

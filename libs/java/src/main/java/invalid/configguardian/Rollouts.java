@@ -9,7 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** Turns a stream's candidates into offers, and drops them when no node confirms them. */
+/**
+ * Follows the rollouts that have picked this instance. The watch stream lists them in its {@code
+ * candidates} events, and each becomes an {@link Offer} to the store and a {@link TrialReporter}.
+ * Every heartbeat <em>confirms</em> that list. Without a confirmation, the instance drops its
+ * candidates and returns to the published values.
+ *
+ * <p>The watcher thread runs all methods that change the list. {@link #tick} runs on the timer
+ * thread.
+ */
 final class Rollouts {
   /** After this time without a current stream, the instance could have missed a halt. */
   static final long MAX_UNCONFIRMED_MS = 60_000;
@@ -57,7 +65,7 @@ final class Rollouts {
     confirmedAtMs.accumulateAndGet(timeMs, Math::max);
   }
 
-  /** This runs every second. */
+  /** Drops unconfirmed candidates, and reports their first use. It runs every second. */
   void tick() {
     boolean isUnconfirmed = session.clock.nowMs() - confirmedAtMs.get() >= MAX_UNCONFIRMED_MS;
     for (TrialReporter reporter : offered) {
@@ -76,7 +84,7 @@ final class Rollouts {
     }
     previous.forEach(this::rememberIfHeld);
     List<TrialReporter> next =
-        rollouts.stream().map(rollout -> findReporter(rollout, previous)).toList();
+        rollouts.stream().map(rollout -> findOrCreateReporter(rollout, previous)).toList();
     offered = next;
     session.store.offer(index, next.stream().map(TrialReporter::offer).toList());
     next.forEach(TrialReporter::resume);
@@ -91,7 +99,7 @@ final class Rollouts {
     }
   }
 
-  private TrialReporter findReporter(Rollout rollout, List<TrialReporter> previous) {
+  private TrialReporter findOrCreateReporter(Rollout rollout, List<TrialReporter> previous) {
     TrialReporter reporter =
         Stream.concat(previous.stream(), ended.stream())
             .filter(
@@ -107,6 +115,7 @@ final class Rollouts {
     return reporter;
   }
 
+  /** Counts the work before the offer, as a baseline, and starts counting the work after it. */
   private TrialReporter.Counters startCounting(Rollout.Periods periods) {
     History history = session.history;
     Sample now = history.now();

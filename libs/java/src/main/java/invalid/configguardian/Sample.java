@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The running totals of all signals at one point in time.
+ * The running totals of all signals at one point in time. {@link Meter} defines the signals.
  *
- * @param stalls in milliseconds. It is empty until the process has had work
- * @param probes in milliseconds. It is empty until the first probe
+ * @param timedResponses the number of responses in {@code latencyMicros}
+ * @param stalls in milliseconds. It is zero until the process has had work
+ * @param probes in milliseconds. It is zero until the first probe
  */
 record Sample(
     long atMs,

@@ -15,7 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 
-/** Holds the values in memory. Updates take a lock, and reads never do. */
+/**
+ * Holds the values in memory. Each update edits the published configs or the rollouts' {@link
+ * Offer}s, and then <em>commits</em>: it parses the bound configs, rejects invalid candidates,
+ * replaces the {@link State}, and hands the change to the listeners.
+ *
+ * <p>Updates come mostly from the watcher thread, and take a lock. Reads never do.
+ */
 final class Store {
   private static final long MAX_LOCK_WAIT_MS = 500;
 
@@ -25,6 +31,8 @@ final class Store {
    */
   static final class State {
     final Values values;
+
+    /** Increases with each new state. */
     final long generation;
 
     /** One for each binding. */
@@ -264,7 +272,7 @@ final class Store {
     Values earlier = state.values;
     Values values = new Values(nextPublished, defaults, heldCandidates());
     for (Offer offer : offers) {
-      // The service has nothing new to read.
+      // A candidate that equals the published value needs no read to count as used.
       if (offer.isHeld() && !offer.isUnpublished(values)) {
         offer.trial().markUsed();
       }

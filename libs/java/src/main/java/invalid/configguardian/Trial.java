@@ -6,15 +6,23 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** This instance's part in one attempt of a rollout. */
+/**
+ * This instance's part in one attempt of a rollout: whether it has accepted the rollout's candidate
+ * values, and whether it has used them. It is thread-safe, because the watcher, the listener
+ * thread, the timer and the service's own threads all update it.
+ */
 final class Trial {
   private static final int MAX_REASON_LENGTH = 500;
 
   /** The phases, whose lowercase names are the statuses of the protocol. */
   enum Phase {
+    /** The service's listeners have not yet handled the candidates. */
     STARTING,
+    /** All parsers and listeners have accepted the candidates. */
     HEALTHY,
+    /** A parser or a listener has failed on a candidate, which halts the rollout. */
     REJECTED,
+    /** The instance has given up the candidates, because it has lost contact with the nodes. */
     DROPPED;
 
     boolean isFinal() {
@@ -26,7 +34,7 @@ final class Trial {
     }
   }
 
-  /** A phase and the time at which it began. Only a final phase has a reason. */
+  /** A phase. Only {@code HEALTHY} has a start time, and only a final phase has a reason. */
   record Progress(Phase phase, long sinceMs, Optional<String> reason) {}
 
   final String rolloutId;

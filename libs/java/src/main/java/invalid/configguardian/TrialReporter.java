@@ -7,7 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Sends the health reports of one trial, for as long as its rollout is offered. */
+/**
+ * Sends the health reports of one {@link Trial}, for as long as the nodes offer its rollout. A
+ * report is sent when the phase changes, when the candidates are first used, and at the rollout's
+ * interval. A rollout without an interval wants only a rejection.
+ *
+ * <p>The watcher thread resumes and pauses the reporter, the timer thread marks a report as due,
+ * and a background thread sends it. The monitor guards the fields that are neither final nor
+ * volatile.
+ */
 final class TrialReporter {
   private static final long RETRY_DELAY_MS = 1000;
 
@@ -22,11 +30,13 @@ final class TrialReporter {
   private volatile Rollout rollout;
 
   private boolean isOffered;
+
+  /** Whether the interval has passed, or the last report has reached no node. */
   private boolean isDue;
+
   private Optional<Clock.Timer> timer = Optional.empty();
 
-  /** The last report that a node has accepted. */
-  private Map<String, Object> delivered = Map.of();
+  private Map<String, Object> lastAcceptedReport = Map.of();
 
   TrialReporter(Session session, Rollout rollout, Optional<Counters> counters) {
     this.session = session;
@@ -70,8 +80,9 @@ final class TrialReporter {
     return rollout.reportMs() > 0 && !trial.hasEnded();
   }
 
+  /** Whether the candidates were rejected, and no node knows that yet. */
   synchronized boolean owesRejection() {
-    return trial.progress().phase() == Trial.Phase.REJECTED && !isDelivered(Trial.Phase.REJECTED);
+    return trial.progress().phase() == Trial.Phase.REJECTED && !wasReported(Trial.Phase.REJECTED);
   }
 
   /** Returns whether a node has accepted the report. */
@@ -81,8 +92,8 @@ final class TrialReporter {
     synchronized (this) {
       if (accepted.isEmpty()) {
         isDue = true;
-      } else if (!isDelivered(Trial.Phase.REJECTED) && !isDelivered(Trial.Phase.DROPPED)) {
-        delivered = accepted.get();
+      } else if (!wasReported(Trial.Phase.REJECTED) && !wasReported(Trial.Phase.DROPPED)) {
+        lastAcceptedReport = accepted.get();
       }
     }
     return accepted.isPresent();
@@ -112,14 +123,15 @@ final class TrialReporter {
     if (!isOffered || (rollout.reportMs() == 0 && phase != Trial.Phase.REJECTED)) {
       return false;
     }
-    if (!isDelivered(phase)) {
+    if (!wasReported(phase)) {
       return true;
     }
-    return !phase.isFinal() && (isDue || !Objects.equals(delivered.get("used"), trial.isUsed()));
+    return !phase.isFinal()
+        && (isDue || !Objects.equals(lastAcceptedReport.get("used"), trial.isUsed()));
   }
 
-  private boolean isDelivered(Trial.Phase phase) {
-    return phase.status().equals(delivered.get("status"));
+  private boolean wasReported(Trial.Phase phase) {
+    return phase.status().equals(lastAcceptedReport.get("status"));
   }
 
   private Map<String, Object> describe() {
@@ -133,6 +145,7 @@ final class TrialReporter {
     boolean isHealthy = progress.phase() == Trial.Phase.HEALTHY;
     report.put("healthyMs", isHealthy ? session.clock.nowMs() - progress.sinceMs() : 0);
     report.put("uptimeMs", session.uptimeMs());
+    // After a halt, the nodes ask whether any config still waits for a restart.
     Set<String> keys =
         rollout.isHalted() ? session.store.usages.usedKeys() : rollout.candidates().keySet();
     Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));

@@ -15,14 +15,32 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/** Records how the process uses its configs, and finds those that wait for a restart. */
+/**
+ * Records how the process uses its configs, and finds those that wait for a restart.
+ *
+ * <ul>
+ *   <li>The <em>startup</em> is the first minute after the client has connected.
+ *   <li>A config is <em>live</em> if it has a listener, or was read after the startup.
+ *   <li>A <em>startup config</em> was read, but is not live. The process probably keeps its value.
+ *   <li>A startup config is <em>pending</em> while its text differs from the one that was last
+ *       read.
+ *   <li>A <em>generation</em> numbers the store's states, so a higher one is newer.
+ * </ul>
+ *
+ * <p>A framework, such as the Spring Boot starter, reads all configs itself, and states a {@link
+ * Use} for each on the listener thread. The service's threads record their reads without a lock.
+ * The timer and the reporters' threads ask for the results.
+ */
 final class Usages {
   /** This bounds the memory of a service that looks up keys from its input. */
   private static final int MAX_MISSING_KEYS = 1000;
 
   private static final int MAX_REPORTED_KEY_BYTES = 8192;
 
-  /** A config was found to be pending at a time, after the read of a generation. */
+  /**
+   * When a config was first found to be pending, and the generation of its last read at that time.
+   * A newer read starts the time again.
+   */
   private record Pending(long sinceMs, long readGeneration) {}
 
   private final Map<String, Usage> byKey = new ConcurrentHashMap<>();
@@ -71,6 +89,9 @@ final class Usages {
     }
   }
 
+  /**
+   * A read of a missing config counts too, because creating that config would change the result.
+   */
   private boolean admitMissingKey(String key) {
     return Settings.KEY.matcher(key).matches()
         && missingKeyCount.get() < MAX_MISSING_KEYS
@@ -85,7 +106,9 @@ final class Usages {
     frameworkUses = uses;
   }
 
-  /** Returns the configs that the process has read or bound. Only those can be suspects. */
+  /**
+   * Returns the configs that the process has read or bound. The nodes blame no other for a failure.
+   */
   Set<String> usedKeys() {
     Set<String> keys = new HashSet<>(byKey.keySet());
     keys.addAll(frameworkUses.keySet());
@@ -94,7 +117,7 @@ final class Usages {
 
   /** Returns those of the keys that are startup configs, once the startup is over. */
   List<String> startupKeys(Collection<String> keys) {
-    return isStartupOver ? limit(keys.stream().filter(this::isStartupConfig)) : List.of();
+    return isStartupOver ? limitForReport(keys.stream().filter(this::isStartupConfig)) : List.of();
   }
 
   private Use frameworkUse(String key) {
@@ -117,18 +140,19 @@ final class Usages {
       Collection<String> keys, Store.State state, long nowMs, long minAgeMs) {
     List<String> pendingKeys = new ArrayList<>();
     for (String key : keys) {
-      Optional<Pending> pending = check(key, state, nowMs);
+      Optional<Pending> pending = findPending(key, state, nowMs);
       pendingByKey.compute(key, (unused, previous) -> pending.orElse(null));
       if (pending.isPresent() && Math.max(0, nowMs - pending.get().sinceMs()) >= minAgeMs) {
         pendingKeys.add(key);
       }
     }
-    return limit(pendingKeys.stream());
+    return limitForReport(pendingKeys.stream());
   }
 
-  private Optional<Pending> check(String key, Store.State state, long nowMs) {
+  private Optional<Pending> findPending(String key, Store.State state, long nowMs) {
     Usage usage = byKey.get(key);
     Reading lastRead = usage == null ? Reading.NONE : usage.lastRead.get();
+    // The caller's state may be older than the last read, and then proves nothing about it.
     boolean isReadOutdated =
         usage != null
             && usage.isReadOnlyAtStartup()
@@ -143,7 +167,7 @@ final class Usages {
   }
 
   /** Sorts the keys, and keeps as many as the nodes accept. */
-  private static List<String> limit(Stream<String> keys) {
+  private static List<String> limitForReport(Stream<String> keys) {
     List<String> accepted = new ArrayList<>();
     int size = 0;
     for (String key : keys.sorted().limit(Settings.MAX_KEYS).toList()) {

@@ -8,10 +8,24 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Reports the counters in a window: the time after a published change in which nodes watch an app.
+ * Reports the service's work in a <em>window</em>: the time after a published change in which the
+ * nodes watch an app. Further changes can fall into the same window. The nodes give a
+ * <em>place</em> in it to some instances, and only those report.
+ *
+ * <p>The watcher thread joins and leaves windows, the timer thread requests reports, and a
+ * background thread sends them. The monitor guards the mutable fields.
  */
 final class WindowReporter {
-  /** The content of a health event. */
+  /**
+   * A place in a window, from the watch stream's {@code health} event.
+   *
+   * @param ageMs the time since the window's first change
+   * @param changeAgeMs the time since its latest change, which has the log index {@code
+   *     changeIndex}
+   * @param keys the changed configs
+   * @param recentMs the length of the period just before the latest change that the nodes want
+   *     counted
+   */
   private record WindowOffer(
       long id,
       long ageMs,
@@ -34,6 +48,13 @@ final class WindowReporter {
     }
   }
 
+  /**
+   * The work that a report compares.
+   *
+   * @param before the work before the window, as a baseline
+   * @param recent the work just before the latest change
+   * @param since counts the work since the window began
+   */
   private record Window(WindowOffer offer, Json before, Json recent, Supplier<Json> since) {}
 
   private final Session session;
@@ -69,6 +90,7 @@ final class WindowReporter {
     }
   }
 
+  /** Records a heartbeat of the stream. Without one, the window may have ended, so reports stop. */
   synchronized void confirm(long timeMs) {
     confirmedAtMs = Math.max(confirmedAtMs, timeMs);
   }
@@ -108,11 +130,13 @@ final class WindowReporter {
 
   private Window open(WindowOffer offer, long nowMs) {
     History history = session.history;
-    Sample split = history.at(nowMs - offer.ageMs());
+    Sample atWindowStart = history.at(nowMs - offer.ageMs());
     long warmAtMs = session.startedAtMs + offer.periods().warmUpMs();
     Json before =
-        history.count(Math.max(warmAtMs, split.atMs() - offer.periods().beforeMs()), split);
-    return new Window(offer, before, countRecent(offer, nowMs), history.countFrom(split, warmAtMs));
+        history.count(
+            Math.max(warmAtMs, atWindowStart.atMs() - offer.periods().beforeMs()), atWindowStart);
+    return new Window(
+        offer, before, countRecent(offer, nowMs), history.countFrom(atWindowStart, warmAtMs));
   }
 
   private Window update(Window current, WindowOffer offer, long nowMs) {

@@ -16,7 +16,17 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.ClassUtils;
 
-/** Tries each change on copies, and commits it only if everything binds. */
+/**
+ * Applies each change completely or not at all, on the client's listener thread:
+ *
+ * <ol>
+ *   <li><em>Prepare</em>: each affected {@link PropertyBinding} computes its new state in a {@link
+ *       Sandbox}, which the application cannot see. A failure rejects the change.
+ *   <li><em>Commit</em>: the property sources and the bindings switch to the new state.
+ *   <li>The application's own code runs, such as listeners. If it fails, the previous properties
+ *       are committed again, and the change is rejected.
+ * </ol>
+ */
 final class ChangeApplier implements Integration.Handler {
   private static final Log log = LogFactory.getLog(ChangeApplier.class);
 
@@ -31,6 +41,8 @@ final class ChangeApplier implements Integration.Handler {
   private final ImportedConfigs configs;
   private final Supplier<List<PropertyBinding>> bindings;
   private final ConfigUsage usage;
+
+  /** The properties of the last change that was not rejected. */
   private PropertyValues accepted;
 
   ChangeApplier(
@@ -90,8 +102,8 @@ final class ChangeApplier implements Integration.Handler {
   }
 
   /**
-   * A library that wraps the sources, for example to decrypt them, would be bypassed by the
-   * sandbox.
+   * Whether a library has wrapped the property sources, for example to decrypt them. A sandbox
+   * would bypass the wrappers, so changes cannot be tried, and wait for a restart.
    */
   private boolean areSourcesReplaced() {
     return configs.sources().stream()

@@ -29,10 +29,10 @@ final class ConfigUsage {
   /** The client polls each second, and an application needs a moment to read a new value. */
   private static final int POLLS_BEFORE_WARNING = 4;
 
-  /** A config has this use once one of the tests passes, and is unread until then. */
-  private record Evidence(Use use, List<BooleanSupplier> tests) {
+  /** A config has this use once any of the proofs returns true, and is unread until then. */
+  private record Evidence(Use use, List<BooleanSupplier> proofs) {
     Use evaluate() {
-      return tests.stream().anyMatch(BooleanSupplier::getAsBoolean) ? use : Use.UNREAD;
+      return proofs.stream().anyMatch(BooleanSupplier::getAsBoolean) ? use : Use.UNREAD;
     }
   }
 
@@ -41,7 +41,7 @@ final class ConfigUsage {
   private final Map<String, Use> initialUses = new HashMap<>();
   private final UnappliedChanges needingRestart = new UnappliedChanges();
 
-  /** For each changed config, the test of whether a part of its last change is in use. */
+  /** For each changed config, the evidence that a part of its last change is in use. */
   private final Map<String, Evidence> evidence = new HashMap<>();
 
   private volatile List<String> pendingNames = List.of();
@@ -53,6 +53,10 @@ final class ConfigUsage {
     configs.keys().forEach(key -> initialUses.put(key, initialUse(configs.values(), key)));
   }
 
+  /**
+   * Before its first change, a config is live if any of its properties can change without a
+   * restart.
+   */
   private Use initialUse(PropertyValues values, String key) {
     if (values.textOf(key) == null) {
       return Use.UNREAD;
@@ -71,7 +75,10 @@ final class ConfigUsage {
         || all.stream().anyMatch(binding -> binding.needsRestart(name));
   }
 
-  /** A bean that was created since the last commit keeps its values, even after an undo. */
+  /**
+   * A bean that was created since the last commit has read the changed values and keeps them, so an
+   * undo must not end their wait for a restart.
+   */
   void beforeCommit() {
     PropertyNames recent = reads.recent();
     reads.resetRecent();
@@ -100,15 +107,19 @@ final class ConfigUsage {
     return false;
   }
 
+  /**
+   * Records a change that the bindings have applied. Only a property that no other source hides can
+   * prove its use.
+   */
   synchronized void recordCommitted(ChangedProperties changes) {
     // A read during the commit may have returned the previous value.
     needingRestart.pin(reads.recent());
     changes.keys().forEach(key -> evidence.put(key, new Evidence(Use.LIVE, new ArrayList<>())));
     List<PropertyBinding> all = bindings.get();
     for (PropertyChange change : changes.visible()) {
-      List<BooleanSupplier> tests = track(change, all);
+      List<BooleanSupplier> proofs = track(change, all);
       if (!changes.maybeHidden().contains(change)) {
-        evidence.get(change.key()).tests().addAll(tests);
+        evidence.get(change.key()).proofs().addAll(proofs);
       }
     }
     // Removing a pending property would now uncover another value than the one that is in use.
@@ -117,22 +128,25 @@ final class ConfigUsage {
     needingRestart.pin(hiddenNames);
   }
 
-  /** Returns the tests of whether the application uses the new value. */
+  /** Returns the checks that can prove that the application uses the new value. */
   private List<BooleanSupplier> track(PropertyChange change, List<PropertyBinding> all) {
-    List<BooleanSupplier> tests = new ArrayList<>();
+    List<BooleanSupplier> proofs = new ArrayList<>();
     if (needsRestart(change.name(), all)) {
       needingRestart.add(change);
       // An undo returns to the value that the reader has kept.
-      tests.add(() -> !needingRestart.contains(change));
+      proofs.add(() -> !needingRestart.contains(change));
     }
     for (PropertyBinding binding : all) {
       if (binding.dependsOn(change.name())) {
-        tests.add(binding.track(change));
+        proofs.add(binding.track(change));
       }
     }
-    return tests;
+    return proofs;
   }
 
+  /**
+   * Records changes that the starter could neither try nor apply, so all of them need a restart.
+   */
   synchronized void recordUnapplied(List<PropertyChange> changes) {
     changes.forEach(change -> evidence.put(change.key(), new Evidence(Use.LIVE, List.of())));
     changes.forEach(needingRestart::add);

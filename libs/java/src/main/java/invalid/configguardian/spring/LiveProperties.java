@@ -4,21 +4,24 @@ import invalid.configguardian.Live;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The {@code Live<T>} of a properties class, for one injection point. */
+/**
+ * The {@code Live<T>} of a properties class, for one injection point. Any thread reads it, and the
+ * client's listener thread calls its listeners.
+ */
 final class LiveProperties implements Live<Object> {
   private final PropertiesBean bean;
   private final ReadTracker tracker;
   private final List<Listener<Object>> listeners = new CopyOnWriteArrayList<>();
-  private volatile Object delivered;
+  private volatile Object lastNotified;
 
   LiveProperties(PropertiesBean bean, PropertyReads reads, StartupPeriod startup) {
     this.bean = bean;
-    tracker = new ReadTracker(reads, startup, this::isLostInCopy);
-    delivered = bean.current();
+    tracker = new ReadTracker(reads, startup, this::mayKeepOldValue);
+    lastNotified = bean.current();
   }
 
-  /** A bean with a listener is expected to update its copies. */
-  private boolean isLostInCopy(String name) {
+  /** A bean that reads at startup may keep the values, unless it has a listener to update them. */
+  private boolean mayKeepOldValue(String name) {
     return listeners.isEmpty() && bean.names().covers(name);
   }
 
@@ -39,9 +42,9 @@ final class LiveProperties implements Live<Object> {
   }
 
   void notifyListeners() throws Exception {
-    Object before = delivered;
+    Object before = lastNotified;
     Object after = bean.current();
-    delivered = after;
+    lastNotified = after;
     if (listeners.isEmpty()) {
       return;
     }

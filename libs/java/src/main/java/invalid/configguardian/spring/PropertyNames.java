@@ -8,9 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The names that a reader has looked up. {@link #contains} proves that it has read a property.
- * {@link #covers} tells that it may depend on one: a name then also stands for its other spellings,
- * and for all names below it, because Spring binds a map or a list only if it finds any such name.
+ * The property names that one reader, such as a bean, has looked up. It is thread-safe, and answers
+ * two questions:
+ *
+ * <ul>
+ *   <li>{@link #contains} proves that the reader has read a property, by its exact spelling.
+ *   <li>{@link #covers} tells that it may depend on one. A name then also stands for its other
+ *       spellings, and for all names below it, because Spring binds a map or a list only if it
+ *       finds any such name.
+ * </ul>
  */
 final class PropertyNames {
   /** Bounds the memory of an application that builds property names from its input. */
@@ -19,9 +25,9 @@ final class PropertyNames {
   private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
   private final Set<String> spellings = ConcurrentHashMap.newKeySet();
-  private final Set<String> names = ConcurrentHashMap.newKeySet();
+  private final Set<String> normalizedNames = ConcurrentHashMap.newKeySet();
   private final Set<String> scalars = ConcurrentHashMap.newKeySet();
-  private final Set<Predicate<String>> included = ConcurrentHashMap.newKeySet();
+  private final Set<Predicate<String>> includedReaders = ConcurrentHashMap.newKeySet();
 
   static boolean isAtOrBelow(String name, String prefix) {
     return prefix.isEmpty() || (normalize(name) + ".").startsWith(normalize(prefix) + ".");
@@ -39,17 +45,20 @@ final class PropertyNames {
 
   void add(String name) {
     if (!isFull() && spellings.add(name)) {
-      names.add(normalize(name));
+      normalizedNames.add(normalize(name));
     }
   }
 
   /** Adds whatever another reader depends on, now or later. */
   void include(Predicate<String> other) {
-    included.add(other);
+    includedReaders.add(other);
   }
 
   void removeIf(Predicate<String> filter) {
-    spellings.stream().filter(filter).map(PropertyNames::normalize).forEach(names::remove);
+    spellings.stream()
+        .filter(filter)
+        .map(PropertyNames::normalize)
+        .forEach(normalizedNames::remove);
     spellings.removeIf(filter);
   }
 
@@ -66,7 +75,7 @@ final class PropertyNames {
   boolean covers(String name) {
     return hasNameAtOrAbove(name, 0)
         || isFull()
-        || included.stream().anyMatch(other -> other.test(name));
+        || includedReaders.stream().anyMatch(other -> other.test(name));
   }
 
   /**
@@ -84,7 +93,7 @@ final class PropertyNames {
     String normalized = normalize(name);
     int end = normalized.length();
     while (end > ignoredLength) {
-      if (names.contains(normalized.substring(0, end))) {
+      if (normalizedNames.contains(normalized.substring(0, end))) {
         return true;
       }
       end = normalized.lastIndexOf('.', end - 1);

@@ -10,8 +10,22 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Attributes each read of a property to its reader. Unless the starter can update that reader, it
- * must assume that the reader keeps the value until a restart.
+ * Attributes each read of a property to its <em>reader</em>, which is represented by the set of
+ * names that it has read:
+ *
+ * <ul>
+ *   <li>A properties bean in creation has its own set, because the starter can update that bean.
+ *   <li>The <em>scoped</em> beans, those with {@code @RefreshScope}, share a set, because they are
+ *       created again after a change.
+ *   <li>All other reads go to {@link #kept}: the reader may keep the value until a restart.
+ * </ul>
+ *
+ * <p>Code that calls a properties bean while another bean is created, or during the startup, may
+ * <em>copy</em> its values, which counts as reading all its properties. Reads by Actuator and
+ * Spring Cloud that only list or compare the properties are <em>inspections</em>, and do not count.
+ *
+ * <p>Each read is recorded on the thread that makes it. The client's listener thread uses the
+ * results.
  */
 @SuppressWarnings("ThreadLocalUsage") // Each application has its own, and removes its entries.
 final class PropertyReads implements GuardianPropertySource.ReadListener {
@@ -157,7 +171,10 @@ final class PropertyReads implements GuardianPropertySource.ReadListener {
     }
   }
 
-  /** Ignores one read of each of the names by the bean in creation. */
+  /**
+   * Ignores one read of each of the names by the bean in creation. Spring makes those reads to
+   * inject {@code @Value} fields, which the starter can update.
+   */
   void expect(String beanName, List<String> names) {
     Creation creation = currentCreation();
     if (creation != null && creation.beanName.equals(beanName)) {

@@ -3,7 +3,10 @@ package invalid.configguardian.spring;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Lasts until a minute after the application has started. */
+/**
+ * Returns true until a minute after the application has started. Code that reads a value only in
+ * this period is assumed to keep it.
+ */
 final class StartupPeriod implements BooleanSupplier {
   private static final Duration LENGTH = Duration.ofMinutes(1);
 

@@ -7,11 +7,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The properties that differ from the values that a reader has. An undo removes its entry. */
+/**
+ * The properties whose current values differ from those that a reader has. An undo returns a
+ * property to the reader's value, and so removes its entry, unless the entry is <em>pinned</em>. It
+ * is thread-safe.
+ */
 final class UnappliedChanges {
   private record Property(String key, String name) {}
 
+  /** The {@code before} of a property's first change is the value that the reader has. */
   private final Map<Property, PropertyChange> firstChanges = new LinkedHashMap<>();
+
   private final Set<Property> pinned = new HashSet<>();
 
   synchronized void add(PropertyChange change) {
@@ -24,7 +30,10 @@ final class UnappliedChanges {
     }
   }
 
-  /** Keeps the entries that another reader has read since they changed: no value suits both. */
+  /**
+   * Pins the entries that a second reader has read since they changed. The two readers now have
+   * different values, so no undo suits both.
+   */
   synchronized void pin(PropertyNames readSinceChange) {
     firstChanges.keySet().stream()
         .filter(property -> readSinceChange.covers(property.name()))

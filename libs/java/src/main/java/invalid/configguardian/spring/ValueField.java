@@ -11,7 +11,9 @@ import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A field with {@code @Value}. A change sets it only if it still has the value that was injected.
+ * A field with {@code @Value}. A change sets it, on the client's listener thread, only if it still
+ * has the value that was injected. The change also needs a restart if {@code mayBeCopied} finds
+ * startup code that could have kept the old value.
  */
 final class ValueField implements PropertyBinding {
   private final ConfigurableListableBeanFactory beanFactory;
