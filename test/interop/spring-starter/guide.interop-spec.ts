@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../support/common/free-port';
@@ -9,12 +9,9 @@ import { describeUnless, itUnless, withoutTools } from '../../support/runner/ski
 import { springVersions } from '../clients/spring-boot-service';
 import { fastJvmStart, installFromCondaForge } from '../tools/install';
 import { Program, tryGet } from '../tools/program';
+import { codeBlock, page, pomWithDocumentedDependency } from './java-guide';
 
 jest.setTimeout(15 * 60_000);
-
-const page = 'docs/clients/java.md';
-const codeBlock = (language: string): string =>
-  new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'ms').exec(readGuide(page))?.[1] ?? 'missing';
 
 /** The guide leaves its service running. This lets it write the cache before the shell stops it, and keeps the key. */
 const prepareShell = shellStep(`
@@ -22,12 +19,6 @@ const prepareShell = shellStep(`
   trap 'echo "$CG_API_KEY" > api.key
     for _ in {1..600}; do grep -qs USD cache/shop.json && break; sleep 0.1; done
     kill $(jobs -p); wait' EXIT\n`);
-
-/** The page starts from a Spring Boot project, which the example's POM stands in for. */
-function pomWithDocumentedDependency(): string {
-  const pom = readFileSync('examples/spring/pom.xml', 'utf8');
-  return pom.replace(/<dependency>\s*<groupId>invalid\.configguardian.*?<\/dependency>/s, codeBlock('xml'));
-}
 
 const gradleProject = `plugins { id 'application' }
 application { mainClass = 'shop.Shop' }
