@@ -58,6 +58,8 @@ public class Launcher {
       case "/collect-garbage":
         System.gc();
         return "";
+      case "/threads":
+        return Thread.getAllStackTraces().keySet().stream().map(Thread::getName).collect(Collectors.joining("\n"));
       default:
         throw new IllegalArgumentException("Unknown command " + command);
     }
