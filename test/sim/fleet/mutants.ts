@@ -25,7 +25,7 @@ export const fleetMutants: readonly FleetMutant[] = [
   without('repeated losses', 'judging/losses.rules', '(isRepeated || ', '(', lateHalt),
   without('sudden losses', 'judging/losses.rules', ' || isSudden', '', 'every-holder: instant, not halted in 90 s'),
   without('permanent losses', 'judging/losses.rules', ' || isPermanent', '', lateHalt),
-  without('replacements', 'judging/losses.rules', 'position >= 0', 'false', 'good: blamed a redeployment'),
+  without('replacements', 'judging/losses.rules', 'replaced.has(process)', 'false', 'good: blamed a redeployment'),
   without(
     'the excuse of another rollout',
     'judging/losses.rules',
@@ -65,7 +65,7 @@ export const fleetMutants: readonly FleetMutant[] = [
   without(
     'judging each group',
     'judging/loss-comparison.rules',
-    'groupsOf(processes)',
+    'groupsOf(view.processes)',
     '[]',
     'group: not halted in stage 1',
   ),
@@ -77,7 +77,13 @@ export const fleetMutants: readonly FleetMutant[] = [
     'maxRank',
     'good: stage 1 reached half of a grown app',
   ),
-  without('picking young instances last', 'rollouts/rule/cuts.rules', 'now - startedAt < youthMs', 'false', crashLoop),
+  without(
+    'picking young instances last',
+    'rollouts/rule/stage-picks.rules',
+    'now - startedAt < youthMs',
+    'false',
+    crashLoop,
+  ),
   without('short-lived apps', 'judging/earlier-ends.rules', 'ended.length > running.length', 'false', crashLoop),
   without(
     'successors',
@@ -88,7 +94,7 @@ export const fleetMutants: readonly FleetMutant[] = [
   ),
   without('trying single instances', 'rollouts/rule/verdict.rules', 'view === joining', 'false', 'good: stuck'),
   without('ignoring an unreachable node', 'rollouts/conductor/unreachable-nodes', '75_000', 'Infinity', lateHalt),
-  without('naming losses', 'rollouts/rule/untried.rules', 'lostAt === undefined', 'true', 'fifth: losses not named'),
+  without('naming losses', 'rollouts/rule/untried.rules', 'lostAt !== undefined', 'false', 'fifth: losses not named'),
   without(
     'pools',
     'judging/pools.rules',
@@ -119,14 +125,14 @@ export const fleetMutants: readonly FleetMutant[] = [
   ),
   without(
     'the time to restart',
-    'rollouts/rule/holders.rules',
+    'rollouts/rule/successors.rules',
     'leaveGraceMs = 120_000',
     'leaveGraceMs = 5_000',
     secondPick,
   ),
   without(
     'telling cron jobs from new instances',
-    'rollouts/rule/holders.rules',
+    'rollouts/rule/successors.rules',
     '!olderInstances.has(instance)',
     'true',
     secondPick,

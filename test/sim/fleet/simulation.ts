@@ -2,10 +2,11 @@
 import { defaultStages } from '../../../apps/server/src/content/write-gate/stages.rules';
 import { holdsChange, silentAfterMs } from '../../../apps/server/src/delivery/judging/process.rules';
 import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/conductor/unreachable-nodes';
-import { cutStage, rolesOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
+import { rolesOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import type { Evidence } from '../../../apps/server/src/delivery/rollouts/rule/evidence.rules';
 import { openLedger, stepLedger } from '../../../apps/server/src/delivery/rollouts/rule/ledger.rules';
 import type { AppProgress, Progress } from '../../../apps/server/src/delivery/rollouts/rule/progress.rules';
+import { cutStage } from '../../../apps/server/src/delivery/rollouts/rule/stage-picks.rules';
 import { describeUntried } from '../../../apps/server/src/delivery/rollouts/rule/untried.rules';
 import { judge } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';
 import type { Outcome } from '../../../apps/server/src/delivery/rollouts/rule/verdict.rules';

@@ -1,6 +1,10 @@
-// Keeps the scorecards of one app: one for each signal of the whole app, and of each of its groups.
+// Updates all scorecards of one app, once per report interval (a step). There is one for each signal, such as failed
+// responses, in the whole app and in each group of its instances, such as a zone.
+//
+// A scorecard compares the holders (the processes that have the change) with the controls (those without it). Each side
+// has a debt: the seconds of work that it has recently lost. See scorecard.rules.ts.
 import type { Sample } from './debt.rules';
-import { groupsOf, wholeApp } from './groups.rules';
+import { groupsOf, isInScope, wholeApp } from './groups.rules';
 import { openScorecard, stepScorecard } from './scorecard.rules';
 import type { Scorecard, ScorecardStep } from './scorecard.rules';
 import type { AppFacts } from './trial.rules';
@@ -9,7 +13,7 @@ import { signalsIn } from './work.rules';
 /** The part of a step that is the same for all scorecards of an app. */
 type AppStep = Omit<ScorecardStep, 'baseline' | 'holders' | 'controls'>;
 
-/** Steps the scorecards of the whole app, and of each of its groups. */
+/** A sample is the work of one process in this step. Opens a scorecard for each new signal or group. */
 export function stepAppScorecards(
   app: AppFacts,
   scorecards: readonly Scorecard[],
@@ -26,7 +30,7 @@ export function stepAppScorecards(
   const baseline = { earlierShares: app.earlierShares, earlierRates: app.earlierRates };
   const next: Scorecard[] = [];
   for (const group of groupsToTrack(samples, scorecards)) {
-    const groupSamples = group === wholeApp ? samples : samples.filter((sample) => sample.group === group);
+    const groupSamples = samples.filter((sample) => isInScope(sample, group));
     const holders = groupSamples.filter(({ isHolder }) => isHolder);
     const controls = groupSamples.filter(({ isHolder }) => !isHolder);
     const step = { now, seconds, isWidened, hasMissedStart, mayUseChange, baseline, holders, controls };
@@ -47,8 +51,8 @@ function groupsToTrack(samples: readonly Sample[], scorecards: readonly Scorecar
 }
 
 /**
- * Removes the debt that the outlier caused. An episode lasts while the holders have a debt. It tracks the worst holder as
- * the `suspect`, and the debt of all others as `peers`. If the suspect is the outlier, only the peers' debt remains.
+ * Removes the debt that the outlier caused. An episode lasts while the holders have a debt. It tracks the worst holder
+ * as the `suspect`, and the debt of all others as `peers`. If the suspect is the outlier, only the peers' debt remains.
  */
 function withoutOutlier(scorecard: Scorecard, { outlier }: AppFacts): Scorecard {
   const suspect = scorecard.episode?.suspect;

@@ -1,6 +1,7 @@
-// Computes baselines: the failure share and the throughput of each signal before the change. There are two sources.
-// The app's baseline is taken once, at the start of the trial. Each process also reports its own counts from the ten
-// minutes before it became a holder or control, which may be in a later stage.
+// Computes baselines: the failure share and the throughput of each signal, such as responses, before a change.
+// There are two sources:
+// - the app's baseline, which is taken once, before any process has the change;
+// - each process's own counts from the ten minutes before it began to report, which may be in a later stage.
 import type { Count } from '../instances/counters.rules';
 import type { SignalBaseline, Work } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
@@ -39,7 +40,7 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
   const own = toSignalBaseline(signal, before);
   const appBadPerEvent = app.earlierShares?.[signal];
   const appRate = app.earlierRates?.[signal];
-  // The holders of an earlier stage can make other instances fail, for example by overloading a shared database.
+  // Instances that got the change earlier can make other instances fail, for example by overloading a shared database.
   // The cap keeps such an outage from becoming the baseline of those instances.
   const isShare = signal !== 'latency';
   const wasAppHealthy = appBadPerEvent !== undefined && appBadPerEvent < healthyShare;

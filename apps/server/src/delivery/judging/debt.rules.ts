@@ -2,6 +2,7 @@
 // In each step (one report interval), the good work that they achieved is compared with the amount that the signal
 // requires. A shortfall adds to the debt, by one each second if all work fails, and a surplus repays it.
 // DESIGN.md has the reason for every constant.
+// Holders are the processes that have the change, and controls are those that are compared with them.
 import { addCounts, noCount } from '../instances/counters.rules';
 import type { Count, Counters } from '../instances/counters.rules';
 import { baselineOf } from './baseline.rules';
@@ -12,9 +13,9 @@ import { sumWork } from './work.rules';
 
 /** The cap bounds the time that it takes to repay a long incident. */
 export const maxDebt = 25;
-/** From this debt on, the holders are failing, and the wait before a halt begins. */
+/** From this debt on, the holders are failing, and the wait before the change is blamed begins. */
 export const failingDebt = 20;
-/** From this debt on, the stage cannot pass. */
+/** From this debt on, the change cannot be called harmless. */
 export const suspiciousDebt = 5;
 /** Idle processes repay about as fast as healthy ones, so that they cannot block a stage permanently. */
 const idleDecayPerSecond = 0.05;

@@ -1,20 +1,33 @@
-// Describes how often the processes of an app ended before a trial.
+// Measures how often the processes of an app ended before a change, so that the change is not blamed for it.
 import { youthMs } from './process.rules';
 import type { Process } from './process.rules';
 import type { AppFacts } from './trial.rules';
 
+export const hourMs = 3_600_000;
+
+/**
+ * `ended` has the processes that ended young in the last ten minutes (`youthMs`), and `running` those that run now.
+ * The result has:
+ * - `earlierLossRate`: the crashes per hour of process time. A crash is an end without a clean shutdown (`hasLeft`).
+ * - `isShortLived`: whether processes keep ending, as those of a cron job or a crash loop do.
+ */
 export function summarizeEarlierEnds(
   ended: readonly Process[],
   running: readonly Process[],
   now: number,
 ): Pick<AppFacts, 'earlierLossRate' | 'isShortLived'> {
   if (ended.length === 0) return {};
-  const lifeOf = ({ startedAt, lastSeenAt }: Process): number => lastSeenAt - Math.max(startedAt, now - youthMs);
-  const totalMs = [...ended, ...running].reduce((sum, process) => sum + lifeOf(process), 1);
-  const maxLifeMs = ended.reduce((max, process) => Math.max(max, lifeOf(process)), 0);
-  return {
-    earlierLossRate: (ended.filter(({ hasLeft }) => !hasLeft).length * 3_600_000) / totalMs,
-    // One redeployment ends as many processes as there are, and those that it starts keep running.
-    isShortLived: ended.length > running.length && running.every(({ startedAt }) => now - startedAt < 2 * maxLifeMs),
-  };
+  const periodStart = now - youthMs;
+  const uptimeOf = ({ startedAt, lastSeenAt }: Process): number => lastSeenAt - Math.max(startedAt, periodStart);
+
+  const crashCount = ended.filter(({ hasLeft }) => !hasLeft).length;
+  // The sum starts at 1 ms to avoid a division by zero.
+  const totalUptimeMs = [...ended, ...running].reduce((sum, process) => sum + uptimeOf(process), 1);
+  const earlierLossRate = (crashCount * hourMs) / totalUptimeMs;
+
+  // One redeployment is not enough: it ends only as many processes as it starts, and the new ones keep running.
+  const haveMoreEnded = ended.length > running.length;
+  const longestEndedMs = ended.reduce((max, process) => Math.max(max, uptimeOf(process)), 0);
+  const hasLastingProcess = running.some(({ startedAt }) => now - startedAt >= 2 * longestEndedMs);
+  return { earlierLossRate, isShortLived: haveMoreEnded && !hasLastingProcess };
 }

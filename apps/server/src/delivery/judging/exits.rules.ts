@@ -1,27 +1,38 @@
-// A goodbye is no evidence against a change, unless every process that takes the change soon exits.
+// Detects a change that makes processes shut down cleanly, for example because it disables their only task.
+// A clean exit is normally no evidence against a change. It becomes evidence if every holder (a process that has the
+// change) exits soon after receiving it. The finding is conclusive if no holder has stayed up `replacementMs` later.
 import { listNames } from '../../common/problems/list-names';
 import { earlyLossMs, replacementMs } from './losses.rules';
 import { instancesOf } from './process.rules';
+import type { ObservedProcess } from './process.rules';
 import { scaleToStage } from './trial.rules';
 import type { AppView, Finding } from './trial.rules';
 
+/** A younger process that exits cleanly may be a job that has simply finished. */
 const establishedMs = 120_000;
 
+/** `roleSince` is when the holder received the change. */
+const hasExitedEarly = ({ hasLeft, lastSeenAt, roleSince }: ObservedProcess): boolean =>
+  hasLeft && lastSeenAt - roleSince <= earlyLossMs;
+
+/** Returns one finding, or none. */
 export function judgeExits({ trial, app, processes, now }: AppView): readonly Finding[] {
   const holders = processes.filter(({ role }) => role === 'holder');
-  const haveAllExited = holders.every(
-    ({ hasLeft, lastSeenAt, roleSince }) => hasLeft && lastSeenAt - roleSince <= earlyLossMs,
-  );
-  if (app.isShortLived || !haveAllExited) return [];
-  // A process that had only just started may be a job that has simply finished.
-  const established = holders.filter(
-    ({ startedAt, roleSince }) => roleSince - startedAt >= scaleToStage(establishedMs, trial),
-  );
+  // The processes of a short-lived app, such as a cron job, kept ending before the change too.
+  if (app.isShortLived || !holders.every(hasExitedEarly)) return [];
+  const minAgeMs = scaleToStage(establishedMs, trial);
+  const established = holders.filter(({ startedAt, roleSince }) => roleSince - startedAt >= minAgeMs);
   if (established.length === 0) return [];
-  // An older instance replaces the first holders after two minutes. If it exits too, the wait does not start again.
-  const firstPickAt = Math.min(...established.map(({ roleSince }) => roleSince));
-  const firstHolders = established.filter(({ roleSince }) => roleSince - firstPickAt <= earlyLossMs);
-  const conclusiveAt = Math.max(...firstHolders.map(({ lastSeenAt }) => lastSeenAt)) + replacementMs;
-  const text = `${app.app}: every instance that took the change exited within a minute: ${listNames(instancesOf(holders))}.`;
+
+  const conclusiveAt = findEndOfFirstHolders(established) + replacementMs;
+  const names = listNames(instancesOf(holders));
+  const text = `${app.app}: every instance that took the change exited within a minute: ${names}.`;
   return [{ isConclusive: now >= conclusiveAt, text, conclusiveAt }];
+}
+
+/** Another instance may get the change after the first holders have exited. Its exit must not prolong the wait. */
+function findEndOfFirstHolders(holders: readonly ObservedProcess[]): number {
+  const firstReceivedAt = Math.min(...holders.map(({ roleSince }) => roleSince));
+  const firstHolders = holders.filter(({ roleSince }) => roleSince - firstReceivedAt <= earlyLossMs);
+  return Math.max(...firstHolders.map(({ lastSeenAt }) => lastSeenAt));
 }

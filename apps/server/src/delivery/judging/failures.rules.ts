@@ -1,13 +1,13 @@
-// Decides whether the failed work of an app's holders delays the stage or halts the rollout.
+// Decides whether the failed work of an app is a reason to wait, and when it is conclusive evidence against the change.
+// Holders are the processes that have the change, and controls are those that are compared with them.
 // DESIGN.md has the reason for every constant.
 //
-// The input is one scorecard for each signal of the app, and of each group of its instances, such as a zone.
+// The input is a scorecard, which tracks one signal in the app or in a group of its instances, such as a zone.
 // - A scorecard has a debt for the holders and one for the controls. A debt is a leaky bucket of lost work, in seconds:
 //   it rises by one each second in a total outage, and drains while the work succeeds.
 // - An episode lasts while the holders have a debt. It counts the events `with` the change and `without` it.
 //
-// A small debt makes a scorecard suspicious, which only delays the stage.
-// A large one sets `failingSince`, and halts the rollout after a wait.
+// A small debt makes a scorecard suspicious. A large one sets `failingSince`, and becomes conclusive after a wait.
 // A single broken machine is an exception, which outlier.rules.ts decides.
 import { suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
@@ -19,9 +19,9 @@ import type { AppView, Finding } from './trial.rules';
 const minute = 60_000;
 
 /**
- * How long the holders must be failing before a halt. The wait is longer if the failure began well after the change,
- * if the controls do not confirm that the change is the cause, or if the signal is noisy. For example, latency is noisy,
- * because it also rises during a warm-up. Failed responses are reliable.
+ * How long the holders must be failing before that is conclusive. The wait is longer if the failure began well after
+ * the change, if the controls do not confirm that the change is the cause, or if the signal is noisy. For example,
+ * latency is noisy, because it also rises during a warm-up. Failed responses are reliable.
  * A failure that began under an earlier leader (`inherited`) counts as `later`, because its onset is unknown.
  */
 const waitsMs = {
@@ -38,6 +38,7 @@ const waitsMs = {
 /** An outage is an episode with at least this share and number of failures. */
 const outageShare = 0.8;
 const minOutageCount = 10;
+/** The shortest wait for a failure that is not an outage. */
 const minPartialWaitMs = 30_000;
 /** The controls' debt is not in the log, so a new leader needs this long to see whether they are failing too. */
 export const newLeaderWatchMs = minute;
@@ -47,7 +48,7 @@ const maxControlDebtShare = 0.25;
 const isOutage = (episode: Episode): boolean =>
   episode.with.bad >= Math.max(minOutageCount, outageShare * episode.with.all);
 
-/** Returns whether a scorecard holds the stage back. */
+/** Returns whether the holders have lost so much work that the change cannot be called harmless. */
 export function isSuspicious(
   scorecard: Scorecard,
   { trial, app }: Pick<AppView, 'trial' | 'app'>,
@@ -72,6 +73,7 @@ export function judgeFailure(
   return { isConclusive: isWaitOver && scorecard.episode.isWorsening, conclusiveAt };
 }
 
+/** Returns undefined if no wait has begun: the debt is still small, or only one instance fails. */
 function findEndOfWait(view: AppView, scorecard: SuspiciousScorecard): number | undefined {
   const { failingSince, onset } = scorecard.episode;
   if (failingSince === undefined || findIsolatedFailure(view, scorecard)) return undefined;

@@ -1,23 +1,38 @@
-// A group is the instances of an app that share a label, such as a zone. Each is also judged by itself.
+// A group is the instances of an app that share a label, such as a zone or a version. A change may harm only one group,
+// so the rules judge the whole app, and also each group by itself. Either is called a scope.
 import { groupBy } from '../../common/group-by';
+
+/** The label of a process that belongs to no group. */
+export const noGroup = '';
+/** The name of the scope that covers all instances of an app. Any other scope is named by its group's label. */
+export const wholeApp = '';
+/** The label of the processes that have restarted to use a published change. It is shown to users. */
+export const restartedGroup = 'restarted instances';
 
 const maxGroups = 20;
 
-/** Change health gives this label to the processes that have restarted with a pending change. */
-export const restartedGroup = 'restarted instances';
+interface GroupMember {
+  readonly group: string;
+  readonly instance: string;
+}
 
-/** Returns the members of an app's largest groups. A group needs at least two instances, unless it is the restarted. */
-export function groupsOf<Member extends { readonly group: string; readonly instance: string }>(
+/** A label that only one instance has is no group. But a single restarted instance must be judged by itself. */
+function isJudgedAsGroup(label: string, members: readonly GroupMember[]): boolean {
+  if (label === noGroup) return false;
+  return label === restartedGroup || members.some(({ instance }) => instance !== members[0]?.instance);
+}
+
+/** Takes processes, or anything else that belongs to an instance. Returns the largest groups, the largest first. */
+export function groupsOf<Member extends GroupMember>(
   members: readonly Member[],
 ): readonly (readonly [group: string, members: readonly Member[]])[] {
-  const labeled = members.filter(({ group }) => group !== '');
-  return [...groupBy(labeled, ({ group }) => group)]
-    .filter(([name, group]) => name === restartedGroup || group.some(({ instance }) => instance !== group[0].instance))
+  return [...groupBy(members, ({ group }) => group)]
+    .filter(([label, labeled]) => isJudgedAsGroup(label, labeled))
     .sort(([, a], [, b]) => b.length - a.length)
     .slice(0, maxGroups);
 }
 
-/** The group name of a comparison that covers all instances of an app. */
-export const wholeApp = '';
+export const isInScope = ({ group }: Pick<GroupMember, 'group'>, scope: string): boolean =>
+  scope === wholeApp || group === scope;
 
-export const describeScope = (app: string, group: string): string => (group === wholeApp ? app : `${app} (${group})`);
+export const describeScope = (app: string, scope: string): string => (scope === wholeApp ? app : `${app} (${scope})`);

@@ -1,6 +1,12 @@
-// Compares the losses of an app's holders with those of its controls.
+// Decides whether an app has lost more holders than chance explains. A loss is a process that crashed or hung, and
+// losses.rules.ts decides which losses are counted.
+// Holders are the processes that have the change, and controls are those that are compared with them.
+//
+// The expected number of losses comes from the controls, and from the app's crash rate before the change. The whole app
+// is one scope of this comparison, and each group of its instances, such as a zone, is another.
 import { listNames } from '../../common/problems/list-names';
-import { describeScope, groupsOf } from './groups.rules';
+import { hourMs } from './earlier-ends.rules';
+import { describeScope, groupsOf, isInScope, wholeApp } from './groups.rules';
 import { goodbyeAdvice, lossMemoryMs, overdueMs } from './losses.rules';
 import type { Loss } from './losses.rules';
 import { heardAtOf, instancesOf, isLive, reportsHealth, youthMs } from './process.rules';
@@ -8,90 +14,127 @@ import type { ObservedProcess } from './process.rules';
 import { scaleToStage } from './trial.rules';
 import type { AppView, Finding } from './trial.rules';
 
+/** The holders may have this multiple of the usual losses. */
 const toleratedFactor = 2;
+/** Large apps lose machines all the time, even if no control has been lost yet. */
 const toleratedLossesPerHolder = 0.02;
+/** With no usual losses, the loss of the only holder reaches this, and so do two of ten, but not one of ten. */
 const maxExcess = 2.5;
 
 /** Measures how unlikely so many events are by chance: the log-likelihood ratio of a Poisson count. */
-const excessOf = (count: number, expected: number): number =>
-  count > expected ? count * Math.log(count / expected) - (count - expected) : 0;
-
-/** Judges the whole app, and each of its groups. */
-export function judgeLosses(view: AppView, losses: readonly Loss[]): readonly Finding[] {
-  const { trial, app, processes, now } = view;
-  if (!losses.some(({ isHolder }) => isHolder)) return [];
-  const controlLosses = losses.filter(({ isHolder, isCounted }) => !isHolder && isCounted);
-  const groups = groupsOf(processes);
-  // The first finding is reported, so a group that has all the losses goes before its app.
-  const only = groups.filter(([group]) => losses.every((loss) => !loss.isHolder || loss.group === group));
-  return [...new Set([...only, ['', processes] as const, ...groups])].flatMap(([group, members]) => {
-    const isInScope = (loss: Loss): boolean => group === '' || loss.group === group;
-    const lost = losses.filter((loss) => loss.isHolder && isInScope(loss));
-    const counted = lost.filter(({ isCounted }) => isCounted);
-    // The successor of a recent loss has not had the time to fail in the same way.
-    const recent = lost.filter(({ at }) => now - at < scaleToStage(youthMs, trial));
-    const possibleCount = new Set([...counted, ...recent]).size;
-    if (possibleCount === 0) return [];
-
-    const holders = members.filter(({ role }) => role === 'holder');
-    const live = holders.filter((holder) => isLive(holder, now));
-    const unreplaced = lost.filter(({ isReplaced }) => !isReplaced);
-    const holderCount = Math.max(1, instancesOf([...live, ...unreplaced]).length);
-    const usual = Math.max(
-      ((app.earlierLossRate ?? 0) * totalMs(holders.map(holderPeriodOf), view)) / 3_600_000,
-      expectFromControls(view, holders, processes, controlLosses),
-      group === '' ? 0 : expectFromControls(view, holders, members, controlLosses.filter(isInScope)),
-    );
-    const expected = toleratedFactor * usual + toleratedLossesPerHolder * holderCount;
-    // One restart can be a coincidence, and the successor is about to show whether it was.
-    const isOneRestart = lost.length === 1 && unreplaced.length === 0;
-    const isConclusive = !isOneRestart && excessOf(counted.length, expected) >= maxExcess;
-    const isUndecided = recent.length > 0 && excessOf(possibleCount, expected) >= maxExcess;
-    if (!isConclusive && !isUndecided) return [];
-
-    const others = losses.filter((loss) => !loss.isHolder && isInScope(loss)).length;
-    const controlCount = members.filter(({ role }) => role === 'control').length;
-    const comparison = controlCount > 0 ? `, ${others} of ${Math.max(others, controlCount)} without` : '';
-    const evidence = `${lost.length} of ${holders.length} processes crashed or went silent with the change${comparison}`;
-    return {
-      isConclusive,
-      text: `${describeScope(app.app, group)}: ${evidence}: ${listNames(instancesOf(lost))}.`,
-      advice: lost.some((loss) => loss.mayBeSigterm) ? goodbyeAdvice : undefined,
-    };
-  });
+function excessOf(count: number, expected: number): number {
+  if (count <= expected) return 0;
+  return count * Math.log(count / expected) - (count - expected);
 }
 
-type Period = readonly [from: number, to: number];
+/** Returns a finding for each scope with too many losses, the most informative first. */
+export function judgeLosses(view: AppView, losses: readonly Loss[]): readonly Finding[] {
+  const holderLosses = losses.filter(({ isHolder }) => isHolder);
+  if (holderLosses.length === 0) return [];
+  const groups = groupsOf(view.processes).map(([group]) => group);
+  // A group that has all the losses tells the reader more than its app does.
+  const hasAllLosses = (group: string): boolean => holderLosses.every((loss) => loss.group === group);
+  const scopes = [...groups.filter(hasAllLosses), wholeApp, ...groups.filter((group) => !hasAllLosses(group))];
+  return scopes.flatMap((scope) => judgeScope(scope, view, losses) ?? []);
+}
 
-/** A hung process is no longer at risk. */
+function judgeScope(scope: string, view: AppView, losses: readonly Loss[]): Finding | undefined {
+  const { trial, now } = view;
+  const lost = losses.filter((loss) => loss.isHolder && isInScope(loss, scope));
+  const counted = lost.filter(({ isCounted }) => isCounted);
+  // A recent loss may yet turn out to be part of a crash loop: its successor has not had the time to fail.
+  const recent = lost.filter(({ at }) => now - at < scaleToStage(youthMs, trial));
+  const possibleCount = new Set([...counted, ...recent]).size;
+  if (possibleCount === 0) return undefined;
+
+  const live = holdersIn(scope, view).filter((holder) => isLive(holder, now));
+  const unreplaced = lost.filter(({ isReplaced }) => !isReplaced);
+  const holderCount = Math.max(1, instancesOf([...live, ...unreplaced]).length);
+  const expected = toleratedFactor * estimateUsualLosses(scope, view, losses) + toleratedLossesPerHolder * holderCount;
+
+  // One restart can be a coincidence, and the successor is about to show whether it was.
+  const isOneRestart = lost.length === 1 && unreplaced.length === 0;
+  const isConclusive = !isOneRestart && excessOf(counted.length, expected) >= maxExcess;
+  const mayBecomeConclusive = recent.length > 0 && excessOf(possibleCount, expected) >= maxExcess;
+  if (!isConclusive && !mayBecomeConclusive) return undefined;
+  const advice = lost.some((loss) => loss.mayBeSigterm) ? goodbyeAdvice : undefined;
+  return { isConclusive, text: describeLosses(scope, view, losses), advice };
+}
+
+const holdersIn = (scope: string, { processes }: AppView): readonly ObservedProcess[] =>
+  processes.filter((process) => process.role === 'holder' && isInScope(process, scope));
+
+function describeLosses(scope: string, view: AppView, losses: readonly Loss[]): string {
+  const lossesInScope = losses.filter((loss) => isInScope(loss, scope));
+  const lostHolders = lossesInScope.filter(({ isHolder }) => isHolder);
+  const holderCount = holdersIn(scope, view).length;
+  const withChange = `${lostHolders.length} of ${holderCount} processes crashed or went silent with the change`;
+
+  const lostControlCount = lossesInScope.length - lostHolders.length;
+  const controlCount = view.processes.filter((it) => it.role === 'control' && isInScope(it, scope)).length;
+  const without =
+    controlCount > 0 ? `, ${lostControlCount} of ${Math.max(lostControlCount, controlCount)} without` : '';
+  return `${describeScope(view.app.app, scope)}: ${withChange}${without}: ${listNames(instancesOf(lostHolders))}.`;
+}
+
+/** A time in which one process was running, and so could be lost. */
+interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A hung process stays connected, so its period ends when its next report was due. */
 const endOf = (process: ObservedProcess): number => Math.min(process.lastSeenAt, heardAtOf(process) + overdueMs / 2);
-const holderPeriodOf = (holder: ObservedProcess): Period => [holder.roleSince, endOf(holder)];
 
-/** Adds up the parts of the periods from which losses are still known. */
+/** `roleSince` is when a holder received the change. */
+const periodWithChange = (holder: ObservedProcess): Period => ({ from: holder.roleSince, to: endOf(holder) });
+
+const periodWithoutChange = (process: ObservedProcess): Period => ({
+  from: process.startedAt,
+  to: process.role === 'holder' ? process.roleSince : endOf(process),
+});
+
+/** Returns how many losses the holders in a scope would have without the change: the highest of three estimates. */
+function estimateUsualLosses(scope: string, view: AppView, losses: readonly Loss[]): number {
+  const withChange = holdersIn(scope, view).map(periodWithChange);
+  const lossesPerHour = view.app.earlierLossRate ?? 0;
+  return Math.max(
+    (lossesPerHour * totalMs(withChange, view)) / hourMs,
+    estimateFromControls(wholeApp, withChange, view, losses),
+    scope === wholeApp ? 0 : estimateFromControls(scope, withChange, view, losses),
+  );
+}
+
+/** Returns the losses that the holders would have in their periods if they fared like the controls in `scope`. */
+function estimateFromControls(
+  scope: string,
+  withChange: readonly Period[],
+  view: AppView,
+  losses: readonly Loss[],
+): number {
+  const controlLosses = losses.filter((loss) => !loss.isHolder && loss.isCounted && isInScope(loss, scope));
+  if (controlLosses.length === 0) return 0;
+  const withoutChange = view.processes
+    .filter((process) => reportsHealth(process.role) && isInScope(process, scope))
+    .map(periodWithoutChange);
+
+  // A burst, such as the failure of a machine, hits both sides in proportion to their sizes at that time.
+  const holdersPerControlAt = (at: number): number =>
+    countRunningAt(at, withChange) / Math.max(1, countRunningAt(at, withoutChange));
+  const inBursts = controlLosses.reduce((sum, { at }) => sum + holdersPerControlAt(at), 0);
+  // A steady rate also applies in the last stage, when no control is left.
+  const controlMs = Math.max(overdueMs, totalMs(withoutChange, view));
+  const atSteadyRate = (controlLosses.length * totalMs(withChange, view)) / controlMs;
+  return Math.max(inBursts, atSteadyRate);
+}
+
+/** The margin includes the processes that were lost in the same burst. */
+const countRunningAt = (at: number, periods: readonly Period[]): number =>
+  periods.filter(({ from, to }) => from <= at && at <= to + overdueMs).length;
+
+/** Adds up the periods, without the parts from before the trial or from which losses are no longer remembered. */
 function totalMs(periods: readonly Period[], { trial, now }: AppView): number {
   const earliest = Math.max(trial.startedAt, now - lossMemoryMs);
-  return periods.reduce((sum, [from, to]) => sum + Math.max(0, to - Math.max(from, earliest)), 0);
-}
-
-/** Returns the losses that the holders would have if they fared as the controls among `peers` did. */
-function expectFromControls(
-  view: AppView,
-  holders: readonly ObservedProcess[],
-  peers: readonly ObservedProcess[],
-  controlLosses: readonly Loss[],
-): number {
-  if (controlLosses.length === 0) return 0;
-  const withChange = holders.map(holderPeriodOf);
-  const without = peers
-    .filter(({ role }) => reportsHealth(role))
-    .map((peer): Period => [peer.startedAt, peer.role === 'holder' ? peer.roleSince : endOf(peer)]);
-  const countAt = (periods: readonly Period[], at: number): number =>
-    periods.reduce((count, [from, to]) => count + Number(from <= at && at <= to + overdueMs), 0);
-  // A burst hits both sides in proportion to their sizes at that time. A steady rate outlasts the last control.
-  const inBursts = controlLosses.reduce(
-    (sum, { at }) => sum + countAt(withChange, at) / (countAt(without, at) || 1),
-    0,
-  );
-  const atSteadyRate = (controlLosses.length * totalMs(withChange, view)) / Math.max(overdueMs, totalMs(without, view));
-  return Math.max(inBursts, atSteadyRate);
+  const lengthOf = ({ from, to }: Period): number => Math.max(0, to - Math.max(from, earliest));
+  return periods.reduce((sum, period) => sum + lengthOf(period), 0);
 }

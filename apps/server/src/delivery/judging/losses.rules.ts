@@ -1,5 +1,11 @@
-// Compares the losses of an app's holders with those of its controls. A loss is a process that ended without a goodbye
-// or went silent.
+// Finds the losses of an app, and decides which of them count as evidence. loss-comparison.rules.ts then weighs them.
+// Holders are the processes that have the change, and controls are those that are compared with them.
+//
+// A loss is a holder or control that crashed or hung: it stopped reporting without the goodbye of a clean shutdown.
+// Redeployments, scale-ins and reclaimed machines cause losses too, so a loss counts only if it is:
+// - sudden: it came right after the process received the change (`roleSince`);
+// - repeated: the process had only started during the trial, as in a crash loop; or
+// - permanent: no new process has replaced it, and it was not part of a scale-in.
 import { groupBy } from '../../common/group-by';
 import { hasDropped, heardAtOf, isLive, isSilent, reportsHealth, youthMs } from './process.rules';
 import type { ObservedProcess, Process } from './process.rules';
@@ -9,27 +15,30 @@ import type { AppView } from './trial.rules';
 export interface Loss {
   readonly instance: string;
   readonly group: string;
+  /** When the process last reported. */
   readonly at: number;
+  /** False for the loss of a control. */
   readonly isHolder: boolean;
   readonly isReplaced: boolean;
-  /** False if it looks like a redeployment, a scale-in or a reclaimed machine, or if another rollout explains it. */
   readonly isCounted: boolean;
   readonly mayBeSigterm: boolean;
 }
 
 /** The end of a process is evidence for this long. */
 export const lossMemoryMs = 1_800_000;
+/** An orchestrator replaces a lost process within this time. */
 export const replacementMs = 180_000;
-/** A loss this soon after taking the candidate counts until it is replaced. */
+/** A loss this soon after receiving the change is sudden, until it is replaced. */
 export const earlyLossMs = 60_000;
-/** A loss this soon counts even then: a change can crash running processes and spare new ones. */
+/** A loss this soon is sudden even if it is replaced: a change can crash running processes and spare new ones. */
 const immediateMs = 10_000;
 /** A restart can reach one node shortly before another node notices that the old connection has closed. */
 const overlapMs = 250;
 /** A supervisor replaces a worker immediately, so a busy node can see the successor before the goodbye. */
 const goodbyeGraceMs = 5_000;
-/** Two report intervals. */
+/** A report is overdue after two report intervals. */
 export const overdueMs = 10_000;
+
 /** No SDK installs a signal handler, so a process that SIGTERM kills looks like one that crashed. */
 export const goodbyeAdvice =
   'A plain process must turn SIGTERM into an ordinary exit, or stopping it counts as a crash.';
@@ -39,62 +48,107 @@ export const mayBeSigterm = ({ isConnected, hasLeft, handlesSigterm }: Process):
   !isConnected && !hasLeft && !handlesSigterm;
 
 /** Returns the losses of holders and controls, oldest first. */
-export function findLosses({ trial, app, processes, now }: AppView): readonly Loss[] {
-  const newcomers = processes.filter(({ startedAt }) => startedAt > trial.startedAt);
-  const unusedStarts = newcomers.map(({ startedAt }) => startedAt).sort((a, b) => a - b);
-  const lost = findLostProcesses(processes, now);
-  const closed = lost.filter(({ isConnected }) => !isConnected);
-  const hasHalfSurvived = processes.filter((it) => reportsHealth(it.role) && isLive(it, now)).length >= closed.length;
+export function findLosses(view: AppView): readonly Loss[] {
+  const { trial, app, now } = view;
+  const lost = findLostProcesses(view);
+  if (lost.length === 0) return [];
+  const replaced = findReplaced(lost, view);
+  const scaledIn = findScaledIn(lost, view);
   return lost.map((process) => {
-    const { instance, group, startedAt, roleSince, role, report } = process;
+    const { instance, group, startedAt, roleSince, role } = process;
     const at = heardAtOf(process);
-    // Any new process replaces one loss, whatever its name. A redeployment may start it before it stops the old one.
-    const position = unusedStarts.findIndex((start) => start > Math.max(startedAt, at - replacementMs));
-    const isReplaced = position >= 0;
-    if (isReplaced) unusedStarts.splice(position, 1);
-    const isRepeated = startedAt > trial.startedAt && at - startedAt < youthMs;
+    const isReplaced = replaced.has(process);
+
     const isSudden = at - roleSince < scaleToStage(isReplaced ? immediateMs : earlyLossMs, trial);
-    const isScaleIn = hasHalfSurvived && closed.some((other) => haveOtherCause(process, other));
-    const isPermanent = !isReplaced && !isScaleIn && now - at >= scaleToStage(replacementMs, trial);
-    // An unread candidate is no excuse by itself, because the first read can crash before it is reported.
+    const isRepeated = startedAt > trial.startedAt && at - startedAt < youthMs;
+    const isReplacementOverdue = !isReplaced && now - at >= scaleToStage(replacementMs, trial);
+    const isPermanent = isReplacementOverdue && !scaledIn.has(process);
+    // An unread change is no excuse by itself, because the first read can crash the process before it is reported.
     const isExcused = process.triesOtherChange && !app.isRead;
-    const wasLostAsControl = report?.role === 'control' && report.status !== 'dropped' && at - report.at > overdueMs;
-    const isHolder = role === 'holder' && !wasLostAsControl;
     const isCounted = (isRepeated || isSudden || isPermanent) && !isExcused;
+
+    const isHolder = role === 'holder' && !wasLostAsControl(process);
     return { instance, group, at, isHolder, isReplaced, isCounted, mayBeSigterm: mayBeSigterm(process) };
   });
 }
 
-/** A change does not explain why processes end together if they have had it for very different times, or not at all. */
-const haveOtherCause = (holder: ObservedProcess, other: ObservedProcess): boolean =>
-  holder.role === 'holder' &&
-  !holder.isConnected &&
-  Math.abs(holder.lastSeenAt - other.lastSeenAt) <= overdueMs &&
-  (other.role === 'control' || Math.abs(holder.roleSince - other.roleSince) > earlyLossMs);
+/** A control that hangs stays connected, and so can still be made a holder. Its report was already overdue by then. */
+function wasLostAsControl({ report, roleSince }: ObservedProcess): boolean {
+  if (report?.role !== 'control' || report.status === 'dropped') return false;
+  return roleSince - report.at > overdueMs;
+}
 
-function findLostProcesses(processes: readonly ObservedProcess[], now: number): readonly ObservedProcess[] {
-  const missing = processes.filter(
-    (process) =>
-      !isLive(process, now) &&
-      reportsHealth(process.role) &&
-      !process.hasLeft &&
-      now - process.lastSeenAt < lossMemoryMs,
-  );
+/** A process is lost once it is silent, or as soon as its instance has restarted. Returns the oldest first. */
+function findLostProcesses({ processes, now }: AppView): readonly ObservedProcess[] {
+  const missing = processes.filter((process) => isMissing(process, now));
   if (missing.length === 0) return [];
   const byInstance = groupBy(processes, ({ instance }) => instance);
-  const hasRestarted = ({ instance, isConnected, startedAt, lastSeenAt }: ObservedProcess): boolean =>
-    !isConnected &&
-    (byInstance.get(instance) ?? []).some((next) => next.startedAt > Math.max(startedAt, lastSeenAt - overlapMs));
-  const lastLostAt = new Map<string, number>();
-  return missing
-    .filter(({ pool, isConnected, lastSeenAt }) => !pool || isConnected || now - lastSeenAt >= goodbyeGraceMs)
-    .filter((process) => isSilent(process, now) || hasRestarted(process))
+  const lost = missing
+    .filter((process) => isSilent(process, now) || hasRestarted(process, byInstance.get(process.instance) ?? []))
+    // A control that reports `dropped` was only cut off from the nodes.
     .filter((process) => process.role === 'holder' || !hasDropped(process))
-    .sort((a, b) => heardAtOf(a) - heardAtOf(b))
-    .filter((process) => {
-      // Processes of one instance that ran side by side count once.
-      if (process.startedAt < (lastLostAt.get(process.instance) ?? -Infinity)) return false;
-      lastLostAt.set(process.instance, heardAtOf(process));
-      return true;
-    });
+    .sort((a, b) => heardAtOf(a) - heardAtOf(b));
+  return withoutConcurrentProcesses(lost);
+}
+
+/** Returns whether a process should be reporting, but is not. */
+function isMissing(process: ObservedProcess, now: number): boolean {
+  const { role, pool, isConnected, hasLeft, lastSeenAt } = process;
+  if (!reportsHealth(role) || hasLeft || isLive(process, now)) return false;
+  const absentMs = now - lastSeenAt;
+  const mayStillSayGoodbye = Boolean(pool) && !isConnected && absentMs < goodbyeGraceMs;
+  return !mayStillSayGoodbye && absentMs < lossMemoryMs;
+}
+
+function hasRestarted(process: ObservedProcess, processesOfInstance: readonly ObservedProcess[]): boolean {
+  if (process.isConnected) return false;
+  const endedAt = Math.max(process.startedAt, process.lastSeenAt - overlapMs);
+  return processesOfInstance.some(({ startedAt }) => startedAt > endedAt);
+}
+
+/** The processes of one instance that ran side by side are one loss, so this keeps only the first of them. */
+function withoutConcurrentProcesses(lost: readonly ObservedProcess[]): readonly ObservedProcess[] {
+  const kept: ObservedProcess[] = [];
+  const lastLossTimes = new Map<string, number>();
+  for (const process of lost) {
+    const lastLossAt = lastLossTimes.get(process.instance);
+    if (lastLossAt !== undefined && process.startedAt < lastLossAt) continue;
+    lastLossTimes.set(process.instance, heardAtOf(process));
+    kept.push(process);
+  }
+  return kept;
+}
+
+/** Each process that started during the trial replaces one lost process, whatever its instance name. */
+function findReplaced(lost: readonly ObservedProcess[], { trial, processes }: AppView): ReadonlySet<ObservedProcess> {
+  const unusedStarts = processes
+    .map(({ startedAt }) => startedAt)
+    .filter((startedAt) => startedAt > trial.startedAt)
+    .sort((a, b) => a - b);
+  const replaced = new Set<ObservedProcess>();
+  for (const process of lost) {
+    // A redeployment may start the new process before it stops the old one.
+    const earliestStart = Math.max(process.startedAt, heardAtOf(process) - replacementMs);
+    const position = unusedStarts.findIndex((start) => start > earliestStart);
+    if (position === -1) continue;
+    unusedStarts.splice(position, 1);
+    replaced.add(process);
+  }
+  return replaced;
+}
+
+/** Returns the holders that seem to have been stopped in a scale-in. At least half of the app survives one. */
+function findScaledIn(lost: readonly ObservedProcess[], { processes, now }: AppView): ReadonlySet<ObservedProcess> {
+  const ended = lost.filter(({ isConnected }) => !isConnected);
+  const survivors = processes.filter((process) => reportsHealth(process.role) && isLive(process, now));
+  if (survivors.length < ended.length) return new Set();
+  const endedHolders = ended.filter(({ role }) => role === 'holder');
+  return new Set(endedHolders.filter((holder) => ended.some((other) => haveOtherCause(holder, other))));
+}
+
+/** A change does not explain why two processes end together if one lacks it, or got it at a very different time. */
+function haveOtherCause(holder: ObservedProcess, other: ObservedProcess): boolean {
+  const haveEndedTogether = Math.abs(holder.lastSeenAt - other.lastSeenAt) <= overdueMs;
+  const haveSameExposure = other.role === 'holder' && Math.abs(holder.roleSince - other.roleSince) <= earlyLossMs;
+  return haveEndedTogether && !haveSameExposure;
 }

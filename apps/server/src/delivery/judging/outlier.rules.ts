@@ -1,17 +1,18 @@
-// Recognizes one instance that fails for its own reasons, such as a broken machine, so that it does not halt a good
-// change. A bad change can also fail after a delay, as a leak does, so the instance is first a suspect, then an
-// isolated failure, and only then an outlier:
+// Recognizes one instance that fails for its own reasons, such as a broken machine, so that a good change is not
+// blamed. A bad change can also fail after a delay, as a leak does, so the holder (an instance that has the change) is
+// first a suspect, then an isolated failure, and only then an outlier:
 //
 //   0:00  A gets the change, and works well.
 //   1:00  B gets the change.
 //   4:00  A begins to fail (`suspect.since`). As the worst holder, it is the suspect, and B is its peer.
-//   4:20  A has lost enough work to count as failing (`failingSince`). But it worked at first, and B still does, so this
-//         is an isolated failure: the stage waits instead of halting. If the change were the cause, B would follow at 5:20.
+//   4:20  A has lost enough work to count as failing (`failingSince`). But it worked at first, and B still does, so
+// this
+//         is an isolated failure: there is no verdict yet. If the change were the cause, B would follow at 5:20.
 //   8:20  B still works, `peerMarginMs` later. A becomes the app's outlier, and its work no longer counts.
 //
 // In stages of under ten minutes, `scaleToStage` shortens these periods.
 import { suspiciousDebt } from './debt.rules';
-import { wholeApp } from './groups.rules';
+import { isInScope } from './groups.rules';
 import { isLive, isPending } from './process.rules';
 import type { ObservedProcess } from './process.rules';
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
@@ -26,7 +27,7 @@ const peerMarginMs = goodStartMs;
 const minPeerCount = 30;
 
 const liveHoldersOf = ({ processes, now }: AppView, { group }: Scorecard): readonly ObservedProcess[] =>
-  processes.filter((it) => it.role === 'holder' && isLive(it, now) && (group === wholeApp || it.group === group));
+  processes.filter((it) => it.role === 'holder' && isLive(it, now) && isInScope(it, group));
 
 /**
  * Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests that the change
@@ -61,6 +62,7 @@ export function findOutlier(view: AppView, scorecards: readonly SuspiciousScorec
       return view.now - expectedFailureAt >= scaleToStage(peerMarginMs, view.trial);
     };
     const peers = liveHoldersOf(view, scorecard).filter(({ instance }) => instance !== isolated.instance);
+    // A pending peer still runs with the old value, so its good work proves nothing.
     if (peers.some((peer) => !isPending(peer) && hasOutlasted(peer))) return isolated.instance;
   }
   return view.app.outlier;

@@ -1,5 +1,9 @@
 // A pool is the worker processes of one supervisor, such as gunicorn, which may replace a worker every few seconds.
-// The rules judge a series of such workers as one process. A crash ends a series, so crash loops still show.
+// No single worker then lives long enough to prove that a change is harmless, so the rules judge a series of workers as
+// one process. In a series, each worker starts after its predecessor has exited cleanly (`hasLeft`). A crash ends a
+// series, so crash loops still show.
+//
+// process.rules.ts defines the roles and states of a process. A holder is a process that has the change.
 import { groupBy } from '../../common/group-by';
 import { isPending, processKeyOf, reportOf, reportsHealth } from './process.rules';
 import type { HealthReport, ObservedProcess, Process } from './process.rules';
@@ -17,48 +21,75 @@ function joinSeries<Worker extends Process>(processes: readonly Worker[], inheri
 }
 
 function joinPool<Worker extends Process>(pool: readonly Worker[], inherit: Inherit<Worker>): readonly Worker[] {
-  const series: Worker[] = [];
+  // Workers run side by side, so a pool has several series. This has the latest worker of each.
+  const latest: Worker[] = [];
   for (const worker of pool.toSorted((a, b) => a.startedAt - b.startedAt)) {
-    const predecessor = series.find(({ hasLeft, lastSeenAt }) => hasLeft && lastSeenAt <= worker.startedAt);
-    if (predecessor) series[series.indexOf(predecessor)] = inherit(worker, predecessor);
-    else series.push(worker);
+    const predecessor = latest.find(({ hasLeft, lastSeenAt }) => hasLeft && lastSeenAt <= worker.startedAt);
+    if (predecessor) latest[latest.indexOf(predecessor)] = inherit(worker, predecessor);
+    else latest.push(worker);
   }
-  return series;
+  return latest;
 }
 
-/** Gives the successor of a worker that exited cleanly its age, its time with the change, and its healthy time. */
+/** Replaces each series of workers with one process. Other processes stay as they are. */
 export const joinWorkers = <Worker extends ObservedProcess>(processes: readonly Worker[]): readonly Worker[] =>
-  joinSeries(processes, (successor, predecessor) => {
-    const { startedAt, role, roleSince } = predecessor;
-    if (role !== successor.role || !reportsHealth(role)) return { ...successor, startedAt };
-    // The time of a pending worker is no time with the change, so a successor that uses the change starts from zero.
-    if (isPending(predecessor) && reportOf(successor) && !isPending(successor)) return { ...successor, startedAt };
-    const earlier = reportOrStartOf(predecessor);
-    const own = reportOf(successor) ?? { ...reportOrStartOf(successor), unreadKeys: earlier.unreadKeys };
-    const report = { ...own, isUsed: own.isUsed || earlier.isUsed, healthySince: earlier.healthySince };
-    return { ...successor, startedAt, roleSince, report };
-  });
+  joinSeries(processes, inheritHistory);
 
-/** A worker that has not reported yet has been silent only since its own start. */
-function reportOrStartOf(worker: ObservedProcess): HealthReport {
-  const { role, roleSince: at } = worker;
-  return reportOf(worker) ?? { role, status: 'starting', isUsed: false, reason: null, at, healthySince: at };
+const inheritAge = <Worker extends Process>(successor: Worker, predecessor: Worker): Worker => ({
+  ...successor,
+  startedAt: predecessor.startedAt,
+});
+
+/** Gives the successor the age of its predecessor and, if possible, its time with the change and its healthy time. */
+function inheritHistory<Worker extends ObservedProcess>(successor: Worker, predecessor: Worker): Worker {
+  const aged = inheritAge(successor, predecessor);
+  if (predecessor.role !== successor.role || !reportsHealth(predecessor.role)) return aged;
+  // A pending worker still ran with the old value. The first one that uses the change must prove its health itself.
+  const ownReport = reportOf(successor);
+  const isFirstWithChange = isPending(predecessor) && ownReport !== undefined && !isPending(successor);
+  if (isFirstWithChange) return aged;
+
+  const earlier = reportOf(predecessor) ?? assumedReportOf(predecessor);
+  // Until the successor reports, it is as pending as its predecessor.
+  const own = ownReport ?? { ...assumedReportOf(successor), unreadKeys: earlier.unreadKeys };
+  const report = { ...own, isUsed: own.isUsed || earlier.isUsed, healthySince: earlier.healthySince };
+  return { ...aged, roleSince: predecessor.roleSince, report };
 }
+
+/**
+ * Stands in for a worker's first report, so that its silence counts from its own start and not from that of the series.
+ */
+const assumedReportOf = ({ role, roleSince }: ObservedProcess): HealthReport => ({
+  role,
+  status: 'starting',
+  isUsed: false,
+  reason: null,
+  at: roleSince,
+  healthySince: roleSince,
+});
 
 /** Separates running processes from ended ones. A pool's clean exits count as one end, once it has no worker left. */
 export function splitByEnd(processes: readonly Process[]): Readonly<Record<'running' | 'ended', readonly Process[]>> {
-  const joined = joinSeries(processes, (successor, { startedAt }) => ({ ...successor, startedAt }));
+  const joined = joinSeries(processes, inheritAge);
   const running = joined.filter(({ isConnected }) => isConnected);
-  const ends = groupBy(
-    joined.filter(({ isConnected }) => !isConnected),
-    (process) => (process.pool && process.hasLeft ? poolKeyOf(process) : processKeyOf(process)),
-  );
-  for (const process of running) ends.delete(poolKeyOf(process));
-  return { running, ended: Array.from(ends.values(), ([first]) => first) };
+  const runningPools = new Set(running.map(poolKeyOf));
+  const isCleanWorkerExit = ({ pool, hasLeft }: Process): boolean => Boolean(pool) && hasLeft;
+  const ended = joined
+    .filter(({ isConnected }) => !isConnected)
+    .filter((process) => !(isCleanWorkerExit(process) && runningPools.has(poolKeyOf(process))));
+  const endKeyOf = (process: Process): string =>
+    isCleanWorkerExit(process) ? poolKeyOf(process) : processKeyOf(process);
+  return { running, ended: firstOfEach(ended, endKeyOf) };
 }
 
-/** Takes processes in the order of their arrival. A pool's first holder shows how long the pool has had the change. */
+/**
+ * Takes processes in the order of their arrival, and returns each pool's first holder that has exited cleanly. A node
+ * must not forget that one, because it shows how long the pool has had the change.
+ */
 export function findFirstHolders(processes: readonly ObservedProcess[]): ReadonlySet<ObservedProcess> {
-  const holders = processes.filter(({ pool, role, hasLeft }) => pool && role === 'holder' && hasLeft);
-  return new Set(Array.from(groupBy(holders, poolKeyOf).values(), ([first]) => first));
+  const exitedHolders = processes.filter(({ pool, role, hasLeft }) => pool && role === 'holder' && hasLeft);
+  return new Set(firstOfEach(exitedHolders, poolKeyOf));
 }
+
+const firstOfEach = <Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly Item[] =>
+  Array.from(groupBy(items, keyOf).values(), ([first]) => first);

@@ -1,4 +1,8 @@
-// Describes the nodes' observations of the processes in a rollout. Times are in milliseconds.
+// Describes a process as the nodes observe it while a change is judged, and defines the terms for its states.
+// Times are in milliseconds.
+//
+// An app is a service, such as `checkout`. It runs as instances, such as pods, and an instance has one or more
+// processes. A process says goodbye when it shuts down cleanly: it tells a node, and then `hasLeft`.
 import type { Measurements } from '../instances/counters.rules';
 
 export interface InstanceName {
@@ -11,36 +15,51 @@ export const instanceKeyOf = ({ app, instance }: InstanceName): string => JSON.s
 export const processKeyOf = ({ app, instance, client }: InstanceName & { readonly client: string }): string =>
   JSON.stringify([app, instance, client]);
 
-/** Holders and controls report their health. In a large app they are a sample, and the rest have the other two roles. */
+/**
+ * - `holder`: has the change, and reports its health.
+ * - `control`: runs without the change, and reports its health for comparison.
+ * - `unjudged-holder`: has the change, but does not report, because only a sample of a large app does.
+ * - `none`: neither has the change nor reports.
+ */
 export type Role = 'holder' | 'control' | 'unjudged-holder' | 'none';
 
 export const holdsChange = (role: Role): boolean => role === 'holder' || role === 'unjudged-holder';
 export const reportsHealth = (role: Role): boolean => role === 'holder' || role === 'control';
 
+/**
+ * `rejected` means that the process could not apply the change. `dropped` means that it returned to the published
+ * values, because it reached no node for a minute.
+ */
 export const healthStatuses = ['healthy', 'starting', 'rejected', 'dropped'] as const;
 export type HealthStatus = (typeof healthStatuses)[number];
 
 export interface HealthReport extends Measurements {
+  /** The role that the process had when it reported. */
   readonly role: Role;
   readonly status: HealthStatus;
+  /** Whether the program has read a changed config. */
   readonly isUsed: boolean;
-  /** The rollout's configs that the process read only at startup, and that have changed since. */
+  /** The configs that the process read only at startup, and that have changed since. */
   readonly unreadKeys?: readonly string[] | undefined;
-  /** Set if that is all of them. The process may still use a part of each, as a Spring application does. */
+  /**
+   * Set if `unreadKeys` has every config of the change. The process may still use a part of each, as a Spring
+   * application does.
+   */
   readonly areAllUnread?: true;
+  /** Why it rejected the change. */
   readonly reason: string | null;
   readonly at: number;
   readonly healthySince: number;
 }
 
-/** Processes that share a name are one instance. */
 export interface Process extends InstanceName {
+  /** Distinguishes the processes of one instance. */
   readonly client: string;
-  /** Empty if the process has no group. */
+  /** A label such as a zone, or `noGroup`. See groups.rules.ts. */
   readonly group: string;
   /** Identifies the supervisor of a worker process. See pools.rules.ts. */
   readonly pool?: string | undefined;
-  /** Set if it restarts its instance's service in turns. See turns.rules.ts. */
+  /** Set for an agent that restarts its service when the cluster grants it a turn. See ../turns. */
   readonly takesTurns?: true | undefined;
   /** True for the agent and the JVM, which SIGTERM does not simply kill. */
   readonly handlesSigterm?: boolean | undefined;
@@ -55,25 +74,28 @@ export interface Process extends InstanceName {
 
 export interface ObservedProcess extends Process {
   readonly role: Role;
+  /** When it got this role. For a holder, that is when it received the change. */
   readonly roleSince: number;
-  /** Whether it has read the candidate of another rollout, or holds that of a newer one. */
+  /** Whether another unpublished change may explain its failure: one that it has read, or a newer one that it holds. */
   readonly triesOtherChange: boolean;
   readonly report: HealthReport | null;
 }
 
 /** A process is young for this long, and nodes remember the end of a young process for as long. */
 export const youthMs = 600_000;
+/** A holder or control is silent once it has not reported for this long. */
 export const silentAfterMs = 30_000;
 
 /** Ignores a report from before the process got its current role. */
 export const reportOf = ({ report, role }: ObservedProcess): HealthReport | undefined =>
   report?.role === role ? report : undefined;
 
+/** Returns when the process last reported or, if it has not yet, when it got its role. */
 export const heardAtOf = (process: ObservedProcess): number => reportOf(process)?.at ?? process.roleSince;
 
 export const hasReadChange = ({ report }: ObservedProcess): boolean => report?.role === 'holder' && report.isUsed;
 
-/** A pending holder needs a restart to use the whole change. After a halt, a pending process needs one to drop it. */
+/** A pending process read a config only at startup, so it needs a restart to use the config's current value. */
 export const isPending = (process: ObservedProcess): boolean => (reportOf(process)?.unreadKeys?.length ?? 0) > 0;
 
 export const hasDropped = (process: ObservedProcess): boolean => reportOf(process)?.status === 'dropped';
@@ -81,10 +103,11 @@ export const hasDropped = (process: ObservedProcess): boolean => reportOf(proces
 export const isSilent = (process: ObservedProcess, now: number): boolean =>
   reportsHealth(process.role) && now - heardAtOf(process) >= silentAfterMs;
 
+/** A live process is running, connected and reporting. A live holder also still has the change. */
 export const isLive = (process: ObservedProcess, now: number): boolean =>
   process.isConnected && !process.hasLeft && !isSilent(process, now) && !hasDropped(process);
 
-/** A current holder need not be live, because it may be reconnecting. */
+/** A current holder has neither said goodbye nor gone silent. It need not be live, because it may be reconnecting. */
 export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
   process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
 
@@ -94,12 +117,14 @@ export const isHealthy = (holder: ObservedProcess): boolean =>
 export const wasHealthyFor = ({ report }: ObservedProcess, ms: number): boolean =>
   report !== null && report.at - report.healthySince >= ms;
 
+/** Returns the distinct instance names. */
 export const instancesOf = (items: readonly { readonly instance: string }[]): readonly string[] => [
   ...new Set(items.map(({ instance }) => instance)),
 ];
 
 /** Merges two nodes' views of a process. Its stream can move, and a load balancer spreads its reports. */
 export function mergeProcess<View extends Process>(a: View, b: View): View {
+  // A node that still has the connection knows the latest state.
   const isFirstNewer = a.isConnected === b.isConnected ? a.lastSeenAt > b.lastSeenAt : a.isConnected;
   return {
     ...(isFirstNewer ? a : b),
@@ -112,13 +137,19 @@ export function mergeProcess<View extends Process>(a: View, b: View): View {
   };
 }
 
+/** A rejection outranks every other report, so that it is never lost. Otherwise, the newer report wins. */
+function priorityOf(report: HealthReport | null): number {
+  if (report === null) return -Infinity;
+  return report.status === 'rejected' ? Infinity : report.at;
+}
+
+/** Like `mergeProcess`, but also merges the roles and the reports. */
 export function mergeObserved(a: ObservedProcess, b: ObservedProcess): ObservedProcess {
-  const weightOf = ({ report }: ObservedProcess): number =>
-    report?.status === 'rejected' ? Infinity : (report?.at ?? -Infinity);
+  const merged = mergeProcess(a, b);
   return {
-    ...mergeProcess(a, b),
-    ...(a.role === b.role && { roleSince: Math.min(a.roleSince, b.roleSince) }),
+    ...merged,
+    roleSince: a.role === b.role ? Math.min(a.roleSince, b.roleSince) : merged.roleSince,
     triesOtherChange: a.triesOtherChange || b.triesOtherChange,
-    report: weightOf(a) > weightOf(b) ? a.report : b.report,
+    report: priorityOf(a.report) > priorityOf(b.report) ? a.report : b.report,
   };
 }

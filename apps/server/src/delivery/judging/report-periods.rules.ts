@@ -1,4 +1,5 @@
-// Defines how often clients report during a rollout, and the periods over which they count their work.
+// Defines how often clients report while a change is judged, and the periods over which they count their work.
+// `stageMs` is how long they must work with the change, by default ten minutes.
 import { scaleToStage } from './trial.rules';
 import type { Trial } from './trial.rules';
 

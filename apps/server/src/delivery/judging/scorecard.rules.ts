@@ -1,10 +1,12 @@
-// A scorecard tracks one signal of one app or group. It is updated in steps, one for each report interval.
+// A scorecard tracks one signal, such as failed responses, in one app or group. It is updated in steps, one for each
+// report interval. Holders are the processes that have the change, and controls are those that are compared with them.
+// A holder is pending if it read a changed config only at startup, and so needs a restart to use the whole change.
 //
 // The holders and the controls each have a balance: their total counts, and a debt in seconds of lost work. Each step
 // gives them a rating, which compares the good work that they achieved with what the signal requires. A shortfall adds
 // to the debt, and a surplus or idle time repays it. For example, a total outage adds 5 in each step of 5 s:
-// - after one step, the debt is 5 (`suspiciousDebt`), and the stage cannot pass;
-// - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait that ends in a halt.
+// - after one step, the debt is 5 (`suspiciousDebt`), and the change cannot be called harmless;
+// - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait after which it blames the change.
 import { addCounts, noCount } from '../instances/counters.rules';
 import type { Count } from '../instances/counters.rules';
 import {
@@ -40,7 +42,7 @@ export interface Scorecard {
   readonly episode: Episode | undefined;
 }
 
-/** A scorecard whose holders have enough debt to delay the stage. */
+/** A scorecard whose holders have enough debt to be a reason to wait. */
 export type SuspiciousScorecard = Scorecard & { readonly episode: Episode };
 
 /** A period in which the holders have a debt. */
@@ -52,7 +54,7 @@ export interface Episode {
   readonly without: Count;
   readonly peakControlDebt: number;
   readonly peakDebt: number;
-  /** Whether the last step missed its requirement and left the debt at its peak. Only such a step can halt. */
+  /** Whether the last step missed its requirement and left the debt at its peak. Only such a step is conclusive. */
   readonly isWorsening: boolean;
   /** When the debt reached `failingDebt`. Undefined before that, and after a recovery. */
   readonly failingSince: number | undefined;
@@ -71,7 +73,7 @@ export interface Suspect {
 export interface ScorecardStep {
   readonly now: number;
   readonly seconds: number;
-  /** Whether a new stage has just given the change to more instances. */
+  /** Whether more instances have just received the change, or the app has received a further one. */
   readonly isWidened: boolean;
   /** Whether an earlier leader watched the beginning of this stage. */
   readonly hasMissedStart: boolean;

@@ -1,5 +1,9 @@
-// Defines the signals, and how much good work each of them requires. A signal scores the work of the holders, or of the
-// controls, against their behavior before the change (the baseline). debt.rules.ts adds up the shortfalls over time.
+// Defines the signals, and how much good work each of them requires. A signal is one measure of a process's work:
+// responses (5xx fail), refusals (3xx and 4xx), latency, outgoing calls, health probes, stalls (the seconds in which
+// the process was blocked) and outcomes (the results of jobs, which a program records under names of its choice).
+//
+// A signal scores the work of the processes with a change (holders), or of those without it (controls), against their
+// behavior before the change (the baseline). debt.rules.ts adds up the shortfalls over time.
 // DESIGN.md has the reason for every constant.
 import { outcomePrefix } from '../instances/counters.rules';
 import type { builtInSignals, Count } from '../instances/counters.rules';
@@ -39,7 +43,7 @@ export interface Score {
 }
 
 interface SignalRule {
-  /** A noisy signal often fails by chance or during a warm-up, so it must fail for longer to halt a rollout. */
+  /** A noisy signal often fails by chance or during a warm-up, so it must fail for longer before a change is blamed. */
   readonly isNoisy: boolean;
   /** The words that follow the counts in a message. */
   readonly label: string;

@@ -1,9 +1,9 @@
-// A streak is the work that one process has done after a halt, for as long as that work as a whole meets the halting
-// rule's requirements. It proves a recovery once the same amount of work would have had 8 failures with the change. For
-// example, if a fifth of the responses failed with the change, it takes 40 responses.
+// Decides whether a process or an app has recovered from a failure that a change caused.
 //
-// For responses, the requirement is about 95% successes, so a single failure need not end a streak.
-// A signal is "harmed" if its counts stood out as bad at the halt.
+// A streak is the work since the failure, for as long as that work as a whole meets the requirement of every signal
+// (signals.rules.ts). For responses, that is about 95% successes, so a single failure need not end a streak.
+// A streak proves a recovery once the same amount of work would have had 8 failures with the change. For example, if a
+// fifth of the responses failed with the change, it takes 40 responses.
 import { noCounters, subtract } from '../instances/counters.rules';
 import type { Count, Counters } from '../instances/counters.rules';
 import { baselineOf } from './baseline.rules';
@@ -13,9 +13,9 @@ import type { AppBaseline } from './trial.rules';
 import { noWork, sumWork } from './work.rules';
 
 export interface Streak {
-  /** The process's totals when the streak began. */
+  /** The total counters when the streak began. */
   readonly start: Counters;
-  /** The number of reports since the halt that have ended a streak. */
+  /** The number of reports that have ended a streak. */
   readonly failedReports: number;
   /** When the streak first had events in every required signal. This is reported as the time of the recovery. */
   readonly firstGoodAt?: number | undefined;
@@ -53,10 +53,10 @@ const minAvoidedFailures = 8;
 const minCountWithoutHarm = minAvoidedFailures;
 /** A failure that began late has a low share in the totals. This floor keeps the required streak within reach. */
 const minAssumedShare = 0.1;
-/** The baseline is capped, so that an outage that began before the rollout does not count as recovered. */
+/** The baseline is capped, so that an outage that began before the change does not count as recovered. */
 const maxBaselineShare = 0.25;
 
-/** `total` is all work of the process since the halt. If the streak as a whole falls short, a new one starts. */
+/** `total` is all work since the failure. If the streak as a whole falls short, a new one starts. */
 export function extendStreak(streak: Streak, total: Counters, context: StreakContext): Streak {
   const counters = subtract(total, streak.start);
   const isFailing = Object.keys(counters.counts).some((signal) => isSignalFailing(signal, counters, context));
@@ -71,7 +71,7 @@ export function extendStreak(streak: Streak, total: Counters, context: StreakCon
   };
 }
 
-/** Scores the streak's work as the halting rule does: against the baseline, which is the level before the change. */
+/** Scores the streak's work against the baseline, which is the level before the change. */
 function isSignalFailing(signal: string, counters: Counters, { app, signals }: StreakContext): boolean {
   const { isNoisy, score } = signalRules[kindOf(signal)];
   const atFailure = signals.find((other) => other.signal === signal);

@@ -1,7 +1,8 @@
 // The inputs and the result that all rules of this folder share. Times are in milliseconds.
 //
 // A trial is the time in which the effects of a change on running processes are judged: a rollout, or the watch that
-// follows a publication. process.rules.ts defines holders and controls, and signals.rules.ts defines signals.
+// follows a publication. It compares the holders, which are the processes that have the change, with the controls,
+// which do not. A signal is one measure of their work, such as failed responses or latency.
 import type { ObservedProcess } from './process.rules';
 
 export interface Trial {
@@ -60,7 +61,9 @@ export interface Finding {
 const fullStageMs = 600_000;
 const minScale = 1 / 12;
 
-/** Shortens a period in proportion to a stage of under ten minutes. For example, 60 s become 30 s in a stage of five. */
+/**
+ * Shortens a period in proportion to a stage of under ten minutes. For example, 60 s become 30 s in a stage of five.
+ */
 export function scaleToStage(ms: number, { stageMs }: Pick<Trial, 'stageMs'>): number {
   const scale = Math.min(1, Math.max(minScale, stageMs / fullStageMs));
   return Math.round(ms * scale);

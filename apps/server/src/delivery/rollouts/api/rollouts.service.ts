@@ -42,9 +42,9 @@ import { RolloutChecks } from '../conductor/rollout-checks';
 import { RolloutConductor } from '../conductor/rollout-conductor';
 import { qualifyName } from '../conductor/rollout-parts';
 import { RolloutSurvey } from '../conductor/rollout-survey';
-import { cutStage } from '../rule/cuts.rules';
 import { comparingRollouts, stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
+import { cutStage } from '../rule/stage-picks.rules';
 import { DueChanges } from './due-changes';
 import { RolloutReader } from './rollout-reader';
 import type {

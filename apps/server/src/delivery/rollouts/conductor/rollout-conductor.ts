@@ -8,28 +8,28 @@ import { requirePendingRotation } from '../../../changes/change-requests/rules/r
 import type { ChangesetItem } from '../../../changes/changesets/changeset.rules';
 import { ItemValidator } from '../../../changes/changesets/item-validator';
 import { Rejected } from '../../../common/problems/rejected';
+import { hasTemplates } from '../../../content/secret-values/secret.rules';
+import { activeRolloutOf, isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
+import type { CandidateEntity, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
+import { candidates, rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
-import { hasTemplates } from '../../../content/secret-values/secret.rules';
+import { toPlainText } from '../../instances/reason.rules';
 import { finishRollout, haltOnEvidence, updateRollout } from '../commands/conduct-rollout.command';
 import type { UpdateRollout } from '../commands/conduct-rollout.command';
 import { finishRotation } from '../commands/roll-out-rotation.command';
 import type { PendingChangeset } from '../commands/start-rollout.command';
-import type { CandidateEntity, RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
-import { activeRolloutOf, isActive, keysOf } from '../../../content/write-gate/rollout.rules';
-import { candidates, rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { cutStage } from '../rule/cuts.rules';
+import { hasLostLinks } from '../rule/consumers.rules';
 import { appsOf, isLastStage, progressOf, stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
-import { toPlainText } from '../../instances/reason.rules';
-import { hasLostLinks } from '../rule/consumers.rules';
+import { cutStage } from '../rule/stage-picks.rules';
+import { judge } from '../rule/verdict.rules';
 import { EvidenceRecorder } from './evidence-recorder';
 import { RolloutChecks } from './rollout-checks';
 import { RolloutLedgers } from './rollout-ledgers';
 import { configsOf, RolloutSurvey } from './rollout-survey';
-import { judge } from '../rule/verdict.rules';
 
 /** The leader's task that judges each rollout, and then advances, halts or finishes it. */
 @Injectable()

@@ -1,5 +1,6 @@
-// Takes an app's baseline: the failure share and the throughput of each signal before the rollout. It is taken once,
-// from the first reports, because a later one could include damage that the first holders have done.
+// Takes an app's baseline: the failure share and the throughput of each signal, such as responses, before the rollout.
+// Each process that takes part reports its counters from the ten minutes `before` it joined (`roleSince`). The baseline
+// is taken once, from the first reports, because later ones could include damage that the change has done.
 import { countersOf } from '../../instances/counters.rules';
 import { toSignalBaseline } from '../../judging/baseline.rules';
 import { reportOf, silentAfterMs } from '../../judging/process.rules';
@@ -20,7 +21,7 @@ export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<
 /** Computes the app's baseline from the first reports. Returns undefined if it is already stored, or cannot be yet. */
 export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutAppView): AppBaseline | undefined {
   const isStored = app.earlierRates !== undefined;
-  // Processes report as soon as they get a role, so half an interval is enough to hear from all of them.
+  // Processes report as soon as they join, so half an interval is enough to hear from all of them.
   const isAwaitingReports = now - rollout.startedAt < reportIntervalOf(rollout) / 2;
   if (isStored || isAwaitingReports) return undefined;
 
@@ -34,7 +35,8 @@ export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutA
   const earlierRates: Record<string, number> = {};
   for (const signal of signalsIn(countersBefore)) {
     const { badPerEvent, goodRate } = toSignalBaseline(signal, sumWork(signal, countersBefore));
-    if (goodRate === undefined) continue;
+    const hasTooFewEvents = goodRate === undefined;
+    if (hasTooFewEvents) continue;
     earlierShares[signal] ??= badPerEvent;
     earlierRates[signal] = goodRate;
   }

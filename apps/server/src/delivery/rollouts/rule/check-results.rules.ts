@@ -1,3 +1,6 @@
+// A check is a Prometheus query with bounds, which a rollout runs repeatedly in each stage. This file prepares the
+// query, and judges one response. A result is `bad` if any value is out of bounds, and `good` only if the response is
+// complete.
 import type { Check } from '../../../content/write-gate/stages.rules';
 
 export const checkOutcomes = ['good', 'bad', 'unknown'] as const;
@@ -16,17 +19,24 @@ export type Evaluation = Omit<CheckResult, 'at'>;
 export const requiredResults = 3;
 
 /** Escapes a name for a regular expression. The result contains no quotes, so it cannot end a PromQL string. */
-const escapeName = (name: string): string =>
-  name.replaceAll(/[^\w:/@-]/gu, (character) =>
-    /[.+*?()|{}$ ,=]/.test(character) ? `[${character}]` : `\\x{${character.codePointAt(0)?.toString(16)}}`,
-  );
+const escapeName = (name: string): string => name.replaceAll(/[^\w:/@-]/gu, escapeCharacter);
+
+/** Brackets keep common punctuation readable, as in `[.]`. Any other character is written as its code point. */
+function escapeCharacter(character: string): string {
+  const isSafeInBrackets = /[.+*?()|{}$ ,=]/.test(character);
+  return isSafeInBrackets ? `[${character}]` : `\\x{${character.codePointAt(0)?.toString(16)}}`;
+}
+
+/** An empty expression would match every series that lacks the label. */
+const matchesNothing = 'a^';
 
 /** Comments are matched too, because a quote in a comment does not start a string. */
 const stringOrComment = /`[^`]*`|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|#.*/g;
 
+/** Replaces `$holders` in the query's strings with a regular expression for the instances that have the change. */
 export function expandQuery(query: string, instances: readonly string[]): string {
-  // An empty expression would match every series that lacks the label, so use one that matches nothing.
-  const pattern = `(?:${instances.length === 0 ? 'a^' : [...new Set(instances)].sort().map(escapeName).join('|')})`;
+  const names = [...new Set(instances)].sort().map(escapeName);
+  const pattern = `(?:${names.length === 0 ? matchesNothing : names.join('|')})`;
   // PromQL unescapes backslashes in all strings except those in backticks.
   return query.replaceAll(stringOrComment, (text) =>
     text.replaceAll('$holders', () => (text.startsWith('`') ? pattern : pattern.replaceAll('\\', '\\\\'))),
@@ -50,42 +60,58 @@ interface QueryResponse {
   readonly data?: { readonly resultType?: unknown; readonly result?: unknown };
 }
 
-/** Prometheus sends samples as strings, and `Number` does not know its spelling of infinity. */
+/** A sample is `[time, "value"]`, and `Number` does not know Prometheus's spelling of infinity. */
 function parseSample(sample: unknown): number {
   const text: unknown = Array.isArray(sample) ? sample[1] : undefined;
   return typeof text === 'string' && text !== '' ? Number(text.replace(/Inf$/, 'Infinity')) : NaN;
 }
 
 /** Judges a response of Prometheus's `/api/v1/query`. */
-export function evaluate({ max, min }: Check, response: unknown): Evaluation {
-  const { status, error, warnings, isPartial, data } = (response ?? {}) as QueryResponse;
-  if (status !== 'success')
-    return unknownResult(`Prometheus returned an error: ${typeof error === 'string' ? error : 'no details'}`);
-  const { resultType, result } = data ?? {};
-  if (!Array.isArray(result) || (resultType !== 'vector' && resultType !== 'scalar'))
-    return unknownResult('The query must return an instant vector or a scalar.');
-  const samples =
-    resultType === 'scalar' ? [result] : result.map((series: { value?: unknown } | null) => series?.value);
+export function evaluate(check: Check, body: unknown): Evaluation {
+  const response = (body ?? {}) as QueryResponse;
+  if (response.status !== 'success') {
+    const details = typeof response.error === 'string' ? response.error : 'no details';
+    return unknownResult(`Prometheus returned an error: ${details}`);
+  }
+  const samples = samplesOf(response);
+  if (!samples) return unknownResult('The query must return an instant vector or a scalar.');
+  if (samples.length === 0) return unknownResult('The query returned no series.');
   const values = samples.map(parseSample).filter((value) => !Number.isNaN(value));
-  const excessOf = (value: number): number =>
-    Math.max(max === undefined ? -Infinity : value - max, min === undefined ? -Infinity : min - value);
-  const [worst] = values.sort((a, b) => excessOf(b) - excessOf(a));
-  if (worst === undefined)
-    return unknownResult(samples.length === 0 ? 'The query returned no series.' : 'The query returned only NaN.');
+  const [worst] = values.sort((a, b) => distanceBeyondBounds(b, check) - distanceBeyondBounds(a, check));
+  if (worst === undefined) return unknownResult('The query returned only NaN.');
+
   const value = Number.isFinite(worst) ? worst : null;
-  if (excessOf(worst) > 0)
-    return {
-      outcome: 'bad',
-      value,
-      detail: max !== undefined && worst > max ? `${worst} is above ${max}.` : `${worst} is below ${min}.`,
-    };
-  if (isPartial === true) return unknownResult('Prometheus returned a partial result.');
+  if (distanceBeyondBounds(worst, check) > 0) return { outcome: 'bad', value, detail: describeViolation(worst, check) };
+  const incompleteness = describeIncompleteness(response);
+  if (incompleteness !== undefined) return unknownResult(incompleteness);
+  if (value === null) return unknownResult('The query returned no finite value.');
+  return { outcome: 'good', value, detail: `${value} is within the bounds.` };
+}
+
+/** Returns undefined for a result that is neither a scalar nor an instant vector. */
+function samplesOf({ data }: QueryResponse): readonly unknown[] | undefined {
+  const { resultType, result } = data ?? {};
+  if (!Array.isArray(result)) return undefined;
+  if (resultType === 'scalar') return [result];
+  if (resultType === 'vector') return result.map((series: { value?: unknown } | null) => series?.value);
+  return undefined;
+}
+
+/** The result is positive only for a value that is out of bounds. */
+function distanceBeyondBounds(value: number, { max, min }: Check): number {
+  const aboveMax = max === undefined ? -Infinity : value - max;
+  const belowMin = min === undefined ? -Infinity : min - value;
+  return Math.max(aboveMax, belowMin);
+}
+
+const describeViolation = (value: number, { max, min }: Check): string =>
+  max !== undefined && value > max ? `${value} is above ${max}.` : `${value} is below ${min}.`;
+
+/** Returns why series may be missing from the response, if there is a reason to think so. */
+function describeIncompleteness({ isPartial, warnings }: QueryResponse): string | undefined {
+  if (isPartial === true) return 'Prometheus returned a partial result.';
+  if (!Array.isArray(warnings)) return undefined;
   // Thanos lists informational annotations as warnings, although they do not affect the result.
-  const warning = Array.isArray(warnings)
-    ? warnings.map(String).find((text) => !text.startsWith('PromQL info:'))
-    : undefined;
-  if (warning !== undefined) return unknownResult(`Prometheus warned: ${warning}`);
-  return value === null
-    ? unknownResult('The query returned no finite value.')
-    : { outcome: 'good', value, detail: `${value} is within the bounds.` };
+  const warning = warnings.map(String).find((text) => !text.startsWith('PromQL info:'));
+  return warning === undefined ? undefined : `Prometheus warned: ${warning}`;
 }

@@ -1,9 +1,11 @@
-// A project that shares a config is its owner. A consumer is another project that links the config, and so has a
-// read-only copy of it. A rollout of shared configs also runs in their consumers.
+// Keeps a rollout of shared configs correct when a project stops using them in the middle of it.
 //
-// At its start, the rollout stores each consumer with its name and linked keys. The name prefixes the consumer's apps, as
-// in `checkout:web`, and is stored so that renaming the project does not rename apps during the rollout. A consumer has
-// lost a link if one of its stored keys is no longer a copy, because it was unlinked or the project was deleted.
+// The project that shares a config is its owner. A consumer is another project that links the config, and so has a
+// read-only copy of it. The owner's rollout also runs in the apps of its consumers.
+//
+// At its start, the rollout stores each consumer with its name and linked keys. The name prefixes the consumer's apps,
+// as in `checkout:web`, and is stored so that renaming the project does not rename apps during the rollout. A consumer
+// has lost a link if one of its stored keys is no longer a copy, because it was unlinked or the project was deleted.
 import { findCopy } from '../../../content/configs/copies/copy.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
@@ -25,16 +27,21 @@ export const hasLostLinks = (state: StateView, rollout: Rollout): boolean =>
   consumersOf(rollout).some((consumer) => !hasAllLinks(state, rollout.projectId, consumer));
 
 /**
- * Drops the apps of each consumer that has lost a link, whose holders would otherwise count as crashed. If it has other
- * links, its apps join again as new ones.
+ * Returns the rollout without the lost links, and without the apps of each consumer that has lost one. Their instances
+ * stop reporting, and would otherwise count as crashed. If the consumer has other links, its apps join again as new
+ * ones.
  */
 export function withoutLostLinks<Row extends Rollout>(state: StateView, rollout: Row): Row {
-  const stored = consumersOf(rollout);
-  const unlinked = stored.filter((consumer) => !hasAllLinks(state, rollout.projectId, consumer));
-  if (unlinked.length === 0) return rollout;
-  const consumers = stored
-    .map((consumer) => ({ ...consumer, keys: linkedKeysOf(state, rollout.projectId, consumer) }))
+  const ownerId = rollout.projectId;
+  const storedConsumers = consumersOf(rollout);
+  const consumersWithLostLinks = storedConsumers.filter((consumer) => !hasAllLinks(state, ownerId, consumer));
+  if (consumersWithLostLinks.length === 0) return rollout;
+
+  const remainingConsumers = storedConsumers
+    .map((consumer) => ({ ...consumer, keys: linkedKeysOf(state, ownerId, consumer) }))
     .filter(({ keys }) => keys.length > 0);
-  const apps = appsOf(rollout).filter(({ app }) => !findConsumerOf(unlinked, app));
-  return { ...rollout, consumers: JSON.stringify(consumers), apps: JSON.stringify(apps) };
+  const hasLostLink = (appName: string): boolean => findConsumerOf(consumersWithLostLinks, appName) !== undefined;
+  const remainingApps = appsOf(rollout).filter(({ app }) => !hasLostLink(app));
+  // The row stores both lists as JSON.
+  return { ...rollout, consumers: JSON.stringify(remainingConsumers), apps: JSON.stringify(remainingApps) };
 }

@@ -1,5 +1,8 @@
 // Finds out what a rollout could and could not measure in an app. A finished rollout lists the gaps as caveats.
-// It reads scorecards, each of which has the running statistics of one signal in the app or in one of its groups.
+//
+// Holders are the processes that have the change. A signal is one measure of their work, such as responses, or stalls
+// (the seconds in which a process was blocked). A scorecard has the running statistics of one signal, and the baseline
+// is that signal's level before the change.
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
@@ -31,19 +34,21 @@ export function findMeasured({
   processes,
 }: RolloutAppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked'> {
   const holders = processes.filter((process) => reportOf(process)?.role === 'holder');
-  // `since` has the counters since the process became a holder.
+  // A pending holder needs a restart to use the change. `since` has the counters since the process became a holder.
   const countersWithChange = holders
     .filter((holder) => !isPending(holder))
     .flatMap((holder) => countersOf(reportOf(holder))?.since ?? []);
   const isMeasured = (signal: ExpectedSignal): boolean =>
     app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
+  const isReporting = holders.length > 0;
+  // An agent without --metrics reports without counters.
+  const sendsCounts = holders.some((holder) => countersOf(reportOf(holder)) !== undefined);
+  const hasUnusableMetrics = holders.some((holder) => holder.hasUnusableMetrics) || undefined;
   return {
     measured: expectedSignals.filter(isMeasured),
-    // This is false if holders report without counters, as an agent without --metrics does.
-    // The last result stays while no holder reports.
-    sendsCounts: holders.length === 0 ? app.sendsCounts : holders.some((holder) => countersOf(reportOf(holder))),
-    hasUnusableMetrics:
-      holders.length === 0 ? app.hasUnusableMetrics : holders.some((holder) => holder.hasUnusableMetrics) || undefined,
+    // The stored results stay while no holder reports.
+    sendsCounts: isReporting ? sendsCounts : app.sendsCounts,
+    hasUnusableMetrics: isReporting ? hasUnusableMetrics : app.hasUnusableMetrics,
     hasWorked: app.hasWorked === true || countSuccesses(countersWithChange) >= minWorkCount,
   };
 }
@@ -76,8 +81,9 @@ function hasLostTraffic({ signal, idleSeconds }: Scorecard, app: AppProgress, { 
 }
 
 /**
- * A baseline comes from the holders' own earlier counts (`before`), or from the whole app's at the start of the rollout.
- * Only refusals (3xx and 4xx) and latency need one. They count the same responses, so checking refusals covers both.
+ * A baseline comes from the holders' own earlier counts (`before`), or from the whole app's at the start of the
+ * rollout. Only refusals (3xx and 4xx) and latency need one. They count the same responses, so checking refusals covers
+ * both.
  */
 function lacksBaseline({ signal, before, holders }: Scorecard, appBaseline: AppBaseline): boolean {
   const hasTraffic = holders.total.all >= minSampleSize;

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { holdsChange } from '../../judging/process.rules';
 import type { Process } from '../../judging/process.rules';
-import { cutStage, maxRank, rolesOf } from './cuts.rules';
+import { maxRank, rolesOf } from './cuts.rules';
 import type { AppProgress } from './progress.rules';
+import { cutStage } from './stage-picks.rules';
 
 const fleet = (app: string, count: number, fields: (n: number) => Partial<Process> = () => ({})): Process[] =>
   Array.from({ length: count }, (_, n) => ({

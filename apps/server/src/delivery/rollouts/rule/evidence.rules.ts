@@ -1,15 +1,19 @@
-// The inputs of a rollout's verdict, besides its stored progress. Times are in milliseconds.
+// What the leader has observed when it judges a rollout. Times are in milliseconds.
+// Holders are the processes that have the change, and controls are those that are compared with them.
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView } from '../../judging/trial.rules';
 import type { CheckResult } from './check-results.rules';
 import type { AppProgress, Progress } from './progress.rules';
 
-/** The restart turns of one app, as far as they concern the rollout. */
+/**
+ * The progress of an app whose agents restart its instances one after another to apply the change. See turns.rules.ts.
+ */
 export interface StageTurns {
-  /** The instances that are restarting with the candidates. */
+  /** The instances that are restarting with the change. */
   readonly restarting: readonly string[];
-  /** `isFailure` is true if the instance has reported that it failed with the candidates. */
+  /** Set if the restarts have stopped at an instance. `isFailure` means that it reported a failure with the change. */
   readonly stop?: { readonly instance: string; readonly cause: string; readonly isFailure: boolean } | undefined;
+  /** When an instance last finished its restart with the change. */
   readonly lastFinishedAt?: number | undefined;
 }
 
@@ -21,15 +25,15 @@ export interface Evidence {
   readonly gap: string | null;
   /** When the current leader took over, unless it has led since the start of the rollout. */
   readonly leaderChangedAt?: number | undefined;
-  /** By app. */
+  /** The restarts of each app that restarts in turns, by the app's name. */
   readonly turns?: ReadonlyMap<string, StageTurns>;
-  /** The results of each check in this stage, oldest first. */
+  /** The results of each Prometheus check in this stage, oldest first. */
   readonly checkResults: ReadonlyMap<string, readonly CheckResult[]>;
 }
 
 /** One app of a rollout at one point in time. */
 export interface RolloutAppView extends AppView {
-  /** The same object as `trial`, with the fields that only a rollout has. */
+  /** The same object as `trial`, which is the part of it that the rules in ../../judging need. */
   readonly rollout: Progress;
   readonly app: AppProgress;
   readonly turns?: StageTurns | undefined;

@@ -1,6 +1,9 @@
-// Turns the failed work of an app's holders into findings for the user, and into the summary that the log keeps.
-// A scorecard tracks one signal, such as failed responses, in the whole app or in one group of its instances.
-// It is suspicious while the holders have lost enough work to delay the stage. `judgeFailure` decides when that halts.
+// Turns the failed work of an app's holders (the processes that have the change) into findings for the user, and into
+// the summary that the log keeps.
+//
+// A scorecard tracks one signal, such as failed responses, in the whole app or in one group of its instances. It is
+// suspicious while the holders have lost enough work to delay the stage, and its `episode` has the counts of that time.
+// `judgeFailure` decides when that is conclusive.
 import { isSuspicious, judgeFailure } from '../../judging/failures.rules';
 import { describeScope, wholeApp } from '../../judging/groups.rules';
 import type { Scorecard, SuspiciousScorecard } from '../../judging/scorecard.rules';

@@ -1,6 +1,7 @@
-// Turns the health reports of a rollout into the scorecards that the halting rule judges. There is one scorecard for each
-// signal of each app, and of each group in an app, such as a zone. In it, the holders and the controls each have a
-// debt: the seconds of work that they have lost. It rises while they fail, and falls while they work well.
+// Turns the health reports of a rollout into the scorecards that the halting rule judges. There is one scorecard for
+// each signal of each app, and of each group in an app, such as a zone. In it, the holders (the processes that have the
+// change) and the controls (those without it) each have a debt: the seconds of work that they have lost. It rises while
+// they fail, and falls while they work well.
 //
 // Once per report interval, a step takes a sample of each process (its work since the previous step), and adds the
 // samples to the scorecards. The ledger is in the leader's memory, so a step writes no log entry.
@@ -97,9 +98,11 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   return { steppedAt: now, stage: rollout.stage, scorecards, lastReports };
 }
 
-function addStageWork([scorecard]: readonly StageScorecard[], samples: readonly Sample[]): number {
+/** A pending holder needs a restart to use the change, so its work does not count. */
+function addStageWork(previous: readonly StageScorecard[], samples: readonly Sample[]): number {
+  const countSoFar = previous[0]?.stageWorkCount ?? 0;
   const workWithChange = samples.filter((sample) => sample.isHolder && !sample.isPending).map(({ work }) => work);
-  return (scorecard?.stageWorkCount ?? 0) + countSuccesses(workWithChange);
+  return countSoFar + countSuccesses(workWithChange);
 }
 
 const isBeforeLeaderChange = (time: number, { leaderChangedAt }: Evidence): boolean =>
@@ -114,7 +117,7 @@ function pairReports(processes: readonly ObservedProcess[], { lastReports }: Led
   });
 }
 
-/** Returns the report to count, or undefined if the process measures nothing or has dropped the candidate. */
+/** Returns the report to count, or undefined if the process measures nothing or no longer has the change. */
 function chooseReport(process: ObservedProcess, previous: HealthReport | undefined): HealthReport | undefined {
   const report = reportOf(process);
   if (!report || !countersOf(report) || hasDropped(process)) return undefined;

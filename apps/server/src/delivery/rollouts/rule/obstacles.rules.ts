@@ -1,9 +1,12 @@
-// Finds the reason why a stage cannot pass yet. Time alone passes nothing: the holders must also prove healthy.
+// Finds the reason why a stage cannot pass yet. Time alone passes nothing: the holders (the processes that have the
+// change) must also prove healthy. Controls are the processes that are compared with them.
 //
-// An instance is one or more processes with the same name. The checks use three conditions:
+// An instance is one or more processes with the same name. A process can be:
 // - current: a holder that the stage waits for. It has neither shut down nor gone 30 s without a report.
-// - live: a holder or control that is connected and reports. A holder must also still have the candidate.
+// - live: a holder or control that is connected and reports. A holder must also still have the change.
 // - healthy: connected, and its last report has that status.
+// - pending: a holder that read a changed config only at startup, and so needs a restart to use it.
+// - a reader: a healthy holder that has read the change. `canVouch` decides whether that is enough for its app.
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
@@ -26,17 +29,19 @@ import { requiredResults } from './check-results.rules';
 import { minWorkCount } from './coverage.rules';
 import { waitsForLastStage } from './cuts.rules';
 import type { Evidence, RolloutAppView } from './evidence.rules';
-import { firstReadMs } from './holders.rules';
 import type { StageScorecard } from './ledger.rules';
-import type { Progress } from './progress.rules';
+import type { AppProgress, Progress } from './progress.rules';
 import { canVouch, describeRestartingHolders, findReaders } from './restarts.rules';
+import { firstReadMs } from './successors.rules';
 import { describeOpenTurns } from './turns.rules';
 
 /** The reason why a stage has not passed. */
 export interface Obstacle {
   readonly cause:
     | 'pause'
+    // Reports may be missing.
     | 'gap'
+    // There is evidence against the change, but it is not conclusive yet.
     | 'finding'
     | 'no-holder'
     | 'time'
@@ -50,7 +55,7 @@ export interface Obstacle {
   readonly haltsAt?: number | undefined;
 }
 
-/** An `RolloutAppView` holds one app's progress and processes, with the rollout and the current time. */
+/** One app's progress and processes, with the evidence against the change. */
 export interface JudgedApp extends RolloutAppView {
   /** Each scorecard tracks the recent failures of one signal. */
   readonly scorecards: readonly StageScorecard[];
@@ -136,7 +141,10 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
 export const lacksReader = ({ ignore }: Progress, apps: readonly RolloutAppView[]): boolean =>
   !ignore.includes('reads') && !apps.some((view) => findReaders(view).some((reader) => canVouch(reader, view)));
 
-/** Any one reader lets a stage pass. With `requireWork`, each app with pending holders needs one that is not pending. */
+/**
+ * Returns an obstacle if the stage depends on pending holders. Normally, one reader in any app is enough. With
+ * `requireWork`, each app that has pending holders needs a reader that has restarted.
+ */
 function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]): Obstacle | undefined {
   if (!rollout.requireWork && !lacksReader(rollout, apps)) return undefined;
   const restartedHoldersOf = (view: RolloutAppView): readonly ObservedProcess[] =>
@@ -149,13 +157,9 @@ function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]):
 
   const unrestartedApps = waitingApps.filter((view) => restartedHoldersOf(view).length === 0);
   // A further restart could take down the last instance that works.
-  const restarting = unrestartedApps.flatMap(({ app: { app, restartingHolders = [] } }) =>
-    restartingHolders.map((instance) => nameOf({ app, instance })),
-  );
+  const restarting = unrestartedApps.flatMap(({ app }) => fullNamesOf(app, app.restartingHolders));
   if (restarting.length > 0) return { cause: 'health', waitingFor: describeRestartingHolders(restarting) };
-  const names = unrestartedApps.flatMap(({ app: { app, pendingHolders = [] } }) =>
-    pendingHolders.map((instance) => nameOf({ app, instance })),
-  );
+  const names = unrestartedApps.flatMap(({ app }) => fullNamesOf(app, app.pendingHolders));
   if (names.length === 0) {
     const waitingFor = `No instance of ${first.app.app} has been healthy for a whole stage since it read the change.`;
     return { cause: 'health', waitingFor };
@@ -166,6 +170,9 @@ function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]):
     waitingFor: `These instances read the changed configs only at startup: ${listNames(names)}. ${advice}`,
   };
 }
+
+const fullNamesOf = ({ app }: AppProgress, instances: readonly string[] = []): readonly string[] =>
+  instances.map((instance) => nameOf({ app, instance }));
 
 function findMissingWork({ requireWork }: Progress, apps: readonly JudgedApp[]): string | undefined {
   if (!requireWork) return undefined;
@@ -199,8 +206,9 @@ function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): str
   for (const { name } of checks) {
     const latest = checkResults.get(name)?.slice(-requiredResults) ?? [];
     const notGood = latest.findLast(({ outcome }) => outcome !== 'good');
-    if (notGood || latest.length < requiredResults)
-      return `The check ${JSON.stringify(name)} needs ${requiredResults} good results in a row.${notGood ? ` ${notGood.detail}` : ''}`;
+    const requirement = `The check ${JSON.stringify(name)} needs ${requiredResults} good results in a row.`;
+    if (notGood) return `${requirement} ${notGood.detail}`;
+    if (latest.length < requiredResults) return requirement;
   }
   return undefined;
 }

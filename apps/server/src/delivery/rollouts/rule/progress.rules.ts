@@ -1,39 +1,43 @@
 // The state of a rollout in the log. Times are in milliseconds since the epoch.
+//
+// A rollout gives a change to a growing share of each app's instances, stage by stage. Holders are the instances that
+// have the change, and controls are those that are compared with them. An instance is a holder if it is picked by name,
+// or if its rank (a hash of its name) is low enough. A signal is one measure of their work, such as failed responses.
 import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import type { Check, IgnorableSignal, Stage } from '../../../content/write-gate/stages.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { VersionChain } from '../../../storage/consensus/command';
 import type { AppFacts, BySignal, Trial } from '../../judging/trial.rules';
 
-/** Older nodes know nothing of controls, groups and signals. */
+/** The cluster version from which rollouts have controls, groups and signals. */
 export const comparingRollouts = { since: 5 } as const satisfies VersionChain;
 
-/** An instance that holds the candidates, whatever its rank. */
+/** An instance that is a holder, whatever its rank. */
 export interface PickedInstance {
   readonly instance: string;
   readonly pickedAt: number;
   /** When it first crashed or went silent. */
   readonly lostAt?: number | undefined;
+  /** Set if a new process has started in place of the lost one. */
   readonly isReplaced?: true | undefined;
   /** Set if the loss may have been an ordinary stop by SIGTERM. */
   readonly mayBeSigterm?: true | undefined;
   /** When it shut down cleanly. It stays picked for a while, because it may return under the same name. */
   readonly leftAt?: number | undefined;
+  /** Set if it could not apply the change. */
   readonly hasRejected?: true | undefined;
 }
 
+/** The signals that every app should report. A finished rollout has a caveat if it has too little data for one. */
 export type ExpectedSignal = 'responses' | 'stalls';
 
-/** Release 0.4.0 wrote none of the optional fields except `raisedInStage`. */
+/** The state of one app. Release 0.4.0 wrote none of the optional fields except `raisedInStage`. */
 export interface AppProgress extends AppFacts {
-  /**
-   * Instances whose rank (a hash of their name) is at most this are holders. Null while the app waits for the last
-   * stage.
-   */
+  /** Instances up to this rank are holders. Null while the app waits for the last stage. */
   readonly cut: number | null;
   /** Holders above this rank report only rejections, unless they are picked. Null if all holders report. */
   readonly reportCut: number | null;
-  /** Instances from this rank up are controls, unless they hold the candidates. */
+  /** Instances from this rank up are controls, unless they are holders. */
   readonly controlCut?: number;
   readonly picked: readonly PickedInstance[];
   /** The number of instances that could not take part at the start of the stage. */
@@ -54,19 +58,26 @@ export interface AppProgress extends AppFacts {
   readonly sendsCounts?: boolean | undefined;
   /** Set if a holder's agent has a `--metrics` page without a usable request metric. */
   readonly hasUnusableMetrics?: true | undefined;
-  /** The signals of a consumer's outcomes, in the order in which users see them numbered. */
+  /**
+   * The signals whose names are hidden, in the order in which users see them numbered. See hidden-outcomes.rules.ts.
+   */
   readonly hiddenOutcomes?: readonly string[] | undefined;
+  /** When the holders began to fail in each signal that is failing now. A new leader continues from these times. */
   readonly failingSince?: BySignal<number>;
-  /** The group to which each time in `failingSince` belongs. Empty for the whole app. */
+  /** The group to which each time in `failingSince` belongs. It may be `wholeApp`. */
   readonly failingGroups?: BySignal<string>;
+  /** Set at the finish if the holders had stopped getting requests or jobs. */
   readonly hasStoppedWorking?: true | undefined;
+  /** Set at the finish if too few requests preceded the change to judge refusals and latency. */
   readonly lacksBaseline?: true | undefined;
+  /** Set at the finish if at least half of some work already failed before the change. */
   readonly wasFailingBefore?: true | undefined;
 }
 
 /** An active rollout, parsed for the rules. */
 export interface Progress extends Trial {
   readonly rolloutId: string;
+  /** The first stage is 1. */
   readonly stage: number;
   readonly percent: number;
   readonly stageEndsAt: number;
@@ -81,6 +92,7 @@ export interface Progress extends Trial {
 
 export const appsOf = ({ apps }: Pick<Rollout, 'apps'>): readonly AppProgress[] => JSON.parse(apps) as AppProgress[];
 
+/** A change that is published without stages counts as one stage of no length. */
 export const stageOf = (rollout: Pick<Rollout, 'stages' | 'stage'>): Stage =>
   stagesOf(rollout)?.[rollout.stage - 1] ?? { percent: 100, seconds: 0 };
 

@@ -1,5 +1,6 @@
-// Summarizes a rejection whose text must not be shown. The summary has only the rollout's keys and the fixed sentences
-// below, so it cannot quote a value. Clients send no code for a rejection, but their reasons read `KEY: SENTENCE`.
+// Summarizes why a process rejected a change, for cases in which its own text must not be shown because it may quote a
+// secret. The summary has only the changed configs' keys and the fixed sentences below. Clients send no code for a
+// rejection, but their reasons read `KEY: SENTENCE`.
 import { listNames } from '../../../common/problems/list-names';
 
 /** The first match counts. */
@@ -17,6 +18,12 @@ const kinds: readonly (readonly [pattern: RegExp, summary: string])[] = [
 export function summarizeRejection(reason: string, keys: readonly string[]): string {
   const key = keys.find((candidate) => reason.startsWith(`${candidate}: `));
   const sentence = key === undefined ? reason : reason.slice(`${key}: `.length);
-  const [, summary = 'The value could not be applied.'] = kinds.find(([pattern]) => pattern.test(sentence)) ?? [];
-  return `${key ?? listNames(keys)}: ${summary}`;
+  return `${key ?? listNames(keys)}: ${summarizeSentence(sentence)}`;
+}
+
+function summarizeSentence(sentence: string): string {
+  for (const [pattern, summary] of kinds) {
+    if (pattern.test(sentence)) return summary;
+  }
+  return 'The value could not be applied.';
 }

@@ -1,5 +1,9 @@
+// Decides which holders (the processes that have received the change) still need a restart to use it, and which ones
+// can show that it works.
+//
 // A process that reads a config only at startup keeps its old value when it becomes a holder. It is pending until it
-// restarts, and proves nothing about the change. A cron job of the same app does read the change, but runs other code.
+// restarts, and proves nothing about the change. A cron job beside it does read the change, but runs other code, so it
+// proves nothing about the service either. judging/process.rules.ts defines the other states, such as live and healthy.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
@@ -18,6 +22,7 @@ import {
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { RolloutAppView } from './evidence.rules';
 
+/** Returns whether the process has served a request or run a job. */
 const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.values(countersOf(reportOf(process)) ?? {}));
 
 /** Takes the processes of one instance, and returns whether the instance as a whole needs a restart. */
@@ -34,6 +39,7 @@ function isInstancePending(processes: readonly ObservedProcess[], { rollout, now
     doesWork: reportsWork(process),
     isLongRunning: isProvenService(process),
   }));
+  // An instance is pending if a process that does its work is, or if all its long-running ones are.
   return pendingKeysOf(reporting).length > 0;
 }
 
@@ -66,18 +72,21 @@ export const describeRestartingHolders = (names: readonly string[]): string =>
   `Not back from a restart with the change: ${listNames(names)}. ` +
   'Restart no other instance, unless these were removed on purpose. If they cannot start, halt the rollout.';
 
-/** Returns the healthy holders that have read the change, except those that only run beside a pending service. */
+/** A reader is a healthy holder that has read the change. An idle process beside a pending service does not count. */
 export function findReaders({ app, processes, now }: RolloutAppView): readonly ObservedProcess[] {
+  const pendingInstances = new Set(app.pendingHolders);
   const isBesideService = (process: ObservedProcess): boolean =>
-    app.pendingHolders?.includes(process.instance) === true && !isPending(process) && !reportsWork(process);
+    pendingInstances.has(process.instance) && !isPending(process) && !reportsWork(process);
   return processes.filter(
     (process) => isLive(process, now) && isHealthy(process) && hasReadChange(process) && !isBesideService(process),
   );
 }
 
-/**
- * A reader must use at least one config completely. While an app has pending holders, it must also last a whole stage,
- * which a cron job does not.
- */
-export const canVouch = (reader: ObservedProcess, { rollout, app }: RolloutAppView): boolean =>
-  !reportOf(reader)?.areAllUnread && (app.pendingHolders === undefined || wasHealthyFor(reader, rollout.stageMs));
+/** Returns whether a reader is enough proof that the app uses the change. */
+export function canVouch(reader: ObservedProcess, { rollout, app }: RolloutAppView): boolean {
+  const needsRestartForEveryConfig = reportOf(reader)?.areAllUnread;
+  if (needsRestartForEveryConfig) return false;
+  // Beside pending holders, the reader may be a cron job. A service shows itself by lasting a whole stage.
+  const hasPendingHolders = app.pendingHolders !== undefined;
+  return !hasPendingHolders || wasHealthyFor(reader, rollout.stageMs);
+}

@@ -1,5 +1,9 @@
-// An instance that takes turns restarts its service by itself, but only when it has a turn. Until then it is pending,
-// and the stage waits for it.
+// Tells a rollout how far the restarts of an app have come, if the app restarts in turns.
+//
+// An agent that `takesTurns` restarts its service to apply a change, but only when the cluster grants it a turn, so
+// that the instances do not all restart together (see ../../turns). Until then it is a pending holder: it has received
+// the change, but its service still runs with the old values, and the stage waits for it. If a restart fails or hangs,
+// its turn gets a `stop`, and no further instance restarts.
 import { listNames } from '../../../common/problems/list-names';
 import { instanceKeyOf, instancesOf, isCurrentHolder, isPending, nameOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
@@ -8,45 +12,53 @@ import { hasReportedFailure } from '../../turns/rule/turn.rules';
 import type { AppTurns, Change, Turn } from '../../turns/rule/turn.rules';
 import type { RolloutAppView, StageTurns } from './evidence.rules';
 
+/** `attempt` is the log index at which the rollout started. It identifies the rollout's change in a turn. */
 export function toStageTurns({ turns, round }: AppTurns, attempt: number): StageTurns {
-  const isCandidate = ({ index, rollout }: Change): boolean => rollout !== undefined && index === attempt;
-  const own = turns.filter(({ changes }) => changes.some(isCandidate));
-  const isStopped = ({ stop }: Turn): boolean => stop !== undefined;
-  const failed = own.find(hasReportedFailure);
-  // The stop of another change holds up the candidates too, unless they are a fix for it.
-  const stopped = failed ?? (own.length > 0 ? own : turns).find(isStopped);
+  const isRolloutChange = ({ index, rollout }: Change): boolean => rollout !== undefined && index === attempt;
+  const rolloutTurns = turns.filter(({ changes }) => changes.some(isRolloutChange));
+  const hasFinishedTurn = round.proven.some(isRolloutChange);
   return {
-    restarting: instancesOf(own.filter((turn) => !isStopped(turn))),
-    stop: stopped?.stop && {
-      instance: stopped.instance,
-      cause: describeCause(stopped.stop),
-      isFailure: stopped === failed,
-    },
-    lastFinishedAt: round.proven.some(isCandidate) ? round.lastFinishedAt : undefined,
+    restarting: instancesOf(rolloutTurns.filter((turn) => !isStopped(turn))),
+    stop: findStop(rolloutTurns, turns),
+    lastFinishedAt: hasFinishedTurn ? round.lastFinishedAt : undefined,
   };
 }
 
+const isStopped = ({ stop }: Turn): boolean => stop !== undefined;
+
+function findStop(rolloutTurns: readonly Turn[], allTurns: readonly Turn[]): StageTurns['stop'] {
+  const failed = rolloutTurns.find(hasReportedFailure);
+  // The stop of another change holds up the rollout too, unless the rollout got a turn anyway, as a possible fix.
+  const relevantTurns = rolloutTurns.length > 0 ? rolloutTurns : allTurns;
+  const stopped = failed ?? relevantTurns.find(isStopped);
+  if (!stopped?.stop) return undefined;
+  return { instance: stopped.instance, cause: describeCause(stopped.stop), isFailure: failed !== undefined };
+}
+
 /**
- * An agent's service may count its work with an SDK, which does not see the values that the agent has passed to it.
- * Such a process is pending while its agent is, and stays so if it ends without ever having run with the candidates.
+ * An agent's service may report its work with an SDK, which does not know the values that the agent has passed to it.
+ * This marks such a service as pending, by setting its `unreadKeys`. `keys` are the configs that the rollout changes.
  */
 export function withPendingServices(
   processes: readonly ObservedProcess[],
   keys: readonly string[],
 ): readonly ObservedProcess[] {
-  const takers = processes.filter(({ takesTurns, isConnected }) => takesTurns && isConnected);
-  if (takers.length === 0) return processes;
-  const takersByInstance = new Map(takers.map((taker) => [instanceKeyOf(taker), taker]));
+  const agents = processes.filter(({ takesTurns, isConnected }) => takesTurns && isConnected);
+  if (agents.length === 0) return processes;
+  const agentsByInstance = new Map(agents.map((agent) => [instanceKeyOf(agent), agent]));
   return processes.map((process) => {
-    const { report, role, takesTurns, hasLeft, startedAt } = process;
-    const taker = takersByInstance.get(instanceKeyOf(process));
-    if (!taker || takesTurns || !report || role !== taker.role) return process;
-    const wasReplaced = role === 'holder' && hasLeft && startedAt < taker.roleSince;
-    const unreadKeys = wasReplaced ? keys : reportOf(taker)?.unreadKeys;
-    return unreadKeys?.length ? { ...process, report: { ...report, unreadKeys } } : process;
+    const agent = agentsByInstance.get(instanceKeyOf(process));
+    const isServiceOfAgent = agent !== undefined && !process.takesTurns && process.role === agent.role;
+    if (!isServiceOfAgent || !process.report) return process;
+    // A service is pending while its agent is. It stays so if it has ended without ever running with the change.
+    const hasEndedWithOldValues = process.role === 'holder' && process.hasLeft && process.startedAt < agent.roleSince;
+    const unreadKeys = hasEndedWithOldValues ? keys : (reportOf(agent)?.unreadKeys ?? []);
+    if (unreadKeys.length === 0) return process;
+    return { ...process, report: { ...process.report, unreadKeys } };
   });
 }
 
+/** Returns the reason to halt if an instance has failed to start with the change. */
 export function describeFailedTurn({ app, turns }: RolloutAppView): string | undefined {
   if (!turns?.stop?.isFailure) return undefined;
   const { instance, cause } = turns.stop;

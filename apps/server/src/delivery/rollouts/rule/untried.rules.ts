@@ -1,11 +1,13 @@
-// Names what a finished rollout has not shown to be safe. The API and webhooks both return these sentences.
+// Writes the caveats of a finished rollout: what it has not shown to be safe. The API and webhooks both return them.
+// The input is the stored progress of each app, whose fields progress.rules.ts describes. A consumer is another project
+// that links the changed configs, and whose apps took part too.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { findConsumerOf } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
 import { goodbyeAdvice } from '../../judging/losses.rules';
-import { nameOf } from '../../judging/process.rules';
+import { instancesOf, nameOf } from '../../judging/process.rules';
 import { describeUnusableMetrics, minWorkCount } from './coverage.rules';
 import type { AppProgress, ExpectedSignal } from './progress.rules';
 
@@ -31,52 +33,67 @@ export interface Untried {
   readonly message: string;
 }
 
-const lacks = ({ isRead, sendsCounts, measured }: AppProgress, signal: ExpectedSignal): boolean =>
-  isRead === true && sendsCounts !== false && !measured?.includes(signal);
-
+/** The app read the change, but reports no counts, like an agent without `--metrics`. */
 const isUnmeasured = ({ isRead, sendsCounts }: AppProgress): boolean => isRead === true && sendsCounts === false;
 
-function listUnread({ app, isRead, size, picked, pendingHolders = [] }: AppProgress): readonly string[] {
-  if (isRead) return pendingHolders.map((instance) => nameOf({ app, instance }));
-  // Release 0.4.0 recorded neither reads nor sizes.
-  return size || (isRead === false && picked.length > 0) ? [app] : [];
+/** An app that is unread or unmeasured has a caveat for that instead. */
+const hasTooLittleData = (app: AppProgress, signal: ExpectedSignal): boolean =>
+  app.isRead === true && !isUnmeasured(app) && !app.measured?.includes(signal);
+
+const instanceNamesIn = ({ app }: AppProgress, instances: readonly string[]): readonly string[] =>
+  instances.map((instance) => nameOf({ app, instance }));
+
+function listLost(app: AppProgress): readonly string[] {
+  const lost = app.picked.filter(({ lostAt }) => lostAt !== undefined);
+  return instanceNamesIn(app, instancesOf(lost));
 }
 
-const kinds: Record<
-  (typeof appCodes)[number],
-  readonly [label: string, namesIn: (app: AppProgress) => readonly string[]]
-> = {
-  lost: [
-    'Crashed or went silent with the change',
-    ({ app, picked }) =>
-      picked.flatMap(({ instance, lostAt }) => (lostAt === undefined ? [] : nameOf({ app, instance }))),
-  ],
-  unhealthy: [
-    'Did not prove healthy',
-    ({ app, unhealthy = [], outlier = [] }) =>
-      [...new Set(unhealthy.concat(outlier))].map((instance) => nameOf({ app, instance })),
-  ],
-  unread: ['Never read the change', listUnread],
-  'short-lived': [
-    'Restarted too often to compare',
-    ({ app, isRead, isShortLived }) => (isRead && isShortLived ? [app] : []),
-  ],
-  bystanders: ['Could not take part', ({ app, bystanders }) => (bystanders ? [`${bystanders} of ${app}`] : [])],
-  'few-responses': ['Too few responses to compare', (app) => (lacks(app, 'responses') ? [app.app] : [])],
-  'no-stall-data': ['Stalls not measured', (app) => (lacks(app, 'stalls') ? [app.app] : [])],
-  'not-measured': [
+/** The outlier is an instance that failed for its own reasons, so that its failures were not counted. */
+function listUnhealthy(app: AppProgress): readonly string[] {
+  const instances = new Set(app.unhealthy);
+  if (app.outlier !== undefined) instances.add(app.outlier);
+  return instanceNamesIn(app, [...instances]);
+}
+
+/** Lists the app if it never read the change, and otherwise the instances that need a restart to read it. */
+function listUnread(app: AppProgress): readonly string[] {
+  if (app.isRead) return instanceNamesIn(app, app.pendingHolders ?? []);
+  // Release 0.4.0 recorded neither reads nor sizes, so its apps get no caveat.
+  const hadInstances = (app.size ?? 0) > 0;
+  const hadUnreadHolders = app.isRead === false && app.picked.length > 0;
+  return hadInstances || hadUnreadHolders ? [app.app] : [];
+}
+
+interface CaveatRule {
+  readonly label: string;
+  /** Returns the names to list after the label, or none if the caveat does not apply to the app. */
+  readonly namesIn: (app: AppProgress) => readonly string[];
+}
+
+/** Builds the rule for a caveat that names whole apps. */
+const forApps = (label: string, applies: (app: AppProgress) => boolean | undefined): CaveatRule => ({
+  label,
+  namesIn: (app) => (applies(app) ? [app.app] : []),
+});
+
+const caveatRules: Record<(typeof appCodes)[number], CaveatRule> = {
+  lost: { label: 'Crashed or went silent with the change', namesIn: listLost },
+  unhealthy: { label: 'Did not prove healthy', namesIn: listUnhealthy },
+  unread: { label: 'Never read the change', namesIn: listUnread },
+  'short-lived': forApps('Restarted too often to compare', (app) => app.isRead && app.isShortLived),
+  bystanders: {
+    label: 'Could not take part',
+    namesIn: ({ app, bystanders }) => (bystanders ? [`${bystanders} of ${app}`] : []),
+  },
+  'few-responses': forApps('Too few responses to compare', (app) => hasTooLittleData(app, 'responses')),
+  'no-stall-data': forApps('Stalls not measured', (app) => hasTooLittleData(app, 'stalls')),
+  'not-measured': forApps(
     'Not measured (needs `cg agent --metrics`, or a current SDK with signals on)',
-    (app) => (isUnmeasured(app) && !app.hasUnusableMetrics ? [app.app] : []),
-  ],
-  'stopped-working': [
-    'Stopped handling requests or jobs during the rollout',
-    (app) => (app.hasStoppedWorking ? [app.app] : []),
-  ],
-  'no-baseline': [
-    'Too few earlier requests to judge refusals and latency',
-    (app) => (app.lacksBaseline ? [app.app] : []),
-  ],
-  'failing-before': ['Already failing before the change', (app) => (app.wasFailingBefore ? [app.app] : [])],
+    (app) => isUnmeasured(app) && !app.hasUnusableMetrics,
+  ),
+  'stopped-working': forApps('Stopped handling requests or jobs during the rollout', (app) => app.hasStoppedWorking),
+  'no-baseline': forApps('Too few earlier requests to judge refusals and latency', (app) => app.lacksBaseline),
+  'failing-before': forApps('Already failing before the change', (app) => app.wasFailingBefore),
 };
 
 export const describeUntried = (
@@ -97,14 +114,19 @@ function describeAgentsWithoutMetrics(apps: readonly AppProgress[]): readonly Un
 /** The work of one app passes a stage, even with `requireWork`, and says nothing about the other consumers. */
 function describeIdleConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
   const appsByConsumer = groupBy(apps, ({ app }) => findConsumerOf(consumers, app));
-  const idle = [...appsByConsumer].flatMap(([consumer, own]) =>
-    consumer && !own.some(({ isRead, hasWorked }) => isRead && hasWorked) ? { name: consumer.name, apps: own } : [],
-  );
-  if (idle.length === 0) return [];
-  const names = listNames(idle.map(({ name }) => name));
-  const message = `No app of these consumers completed ${minWorkCount} requests or jobs with the change: ${names}.`;
-  return [{ code: 'idle-consumers', apps: idle.flatMap((consumer) => consumer.apps.map(({ app }) => app)), message }];
+  const idleNames: string[] = [];
+  const idleApps: string[] = [];
+  for (const [consumer, consumerApps] of appsByConsumer) {
+    if (!consumer || consumerApps.some(hasWorkedWithChange)) continue;
+    idleNames.push(consumer.name);
+    idleApps.push(...consumerApps.map(({ app }) => app));
+  }
+  if (idleNames.length === 0) return [];
+  const message = `No app of these consumers completed ${minWorkCount} requests or jobs with the change: ${listNames(idleNames)}.`;
+  return [{ code: 'idle-consumers', apps: idleApps, message }];
 }
+
+const hasWorkedWithChange = ({ isRead, hasWorked }: AppProgress): boolean => isRead === true && hasWorked === true;
 
 function describeAbsentConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
   const present = new Set(apps.map(({ app }) => findConsumerOf(consumers, app)));
@@ -115,11 +137,12 @@ function describeAbsentConsumers(apps: readonly AppProgress[], consumers: readon
 
 const describeApps = (apps: readonly AppProgress[]): readonly Untried[] =>
   appCodes.flatMap((code) => {
-    const [label, namesIn] = kinds[code];
+    const { label, namesIn } = caveatRules[code];
     const affected = apps.filter((app) => namesIn(app).length > 0);
     if (affected.length === 0) return [];
     const needsAdvice = code === 'lost' && affected.some(({ picked }) => picked.some((it) => it.mayBeSigterm));
-    const message = `${label}: ${listNames(affected.flatMap(namesIn))}.${needsAdvice ? ` ${goodbyeAdvice}` : ''}`;
+    const sentence = `${label}: ${listNames(affected.flatMap(namesIn))}.`;
+    const message = needsAdvice ? `${sentence} ${goodbyeAdvice}` : sentence;
     return { code, apps: affected.map(({ app }) => app), message };
   });
 
@@ -129,10 +152,11 @@ export function describeUntested(
   { requireWork, reason }: Pick<Rollout, 'requireWork' | 'reason'>,
 ): string | null {
   // With `requireWork`, every stage that passed has tried the change. Only an early finish has a reason.
-  if (requireWork && reason === null && apps.length > 0) return null;
+  const hasPassedAllStages = reason === null;
+  if (requireWork && hasPassedAllStages && apps.length > 0) return null;
   const pendingApps = apps.filter(({ pendingHolders }) => pendingHolders !== undefined).map(({ app }) => app);
   if (pendingApps.length > 0) return `Instances of ${listNames(pendingApps)} will use the change only after a restart.`;
   // Earlier releases did not record the work, so their rollouts are not called untested.
-  const mayHaveWorked = apps.some(({ isRead, hasWorked }) => hasWorked === undefined || (isRead && hasWorked));
+  const mayHaveWorked = apps.some((app) => app.hasWorked === undefined || hasWorkedWithChange(app));
   return mayHaveWorked ? null : `No app was seen to complete ${minWorkCount} requests or jobs with the change.`;
 }

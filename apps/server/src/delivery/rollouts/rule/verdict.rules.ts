@@ -1,12 +1,13 @@
-// Decides whether a stage has passed, must wait, or halts the rollout. `judge` does this in four steps:
+// Decides whether a stage has passed, must wait, or halts the rollout. Holders are the processes that have the change.
+// `judge` takes four steps:
 // 1. It updates each app's progress, and collects findings: evidence against the change, such as holders that crash.
 // 2. It halts on a rejection, a cluster outage, a conclusive finding or a failed check.
 // 3. Otherwise, the stage passes if its time is up, nothing suggests harm, and the holders have proved healthy. Until
 //    then it waits, and it halts after an extra hour.
 // 4. It picks instances to replace lost holders.
 //
-// `Progress` is the stored state of the rollout, and `AppProgress` that of one app. An `RolloutAppView` has an app's progress as
-// `app`, together with its processes, and a `JudgedApp` adds the findings.
+// `Progress` is the stored state of the rollout, and `AppProgress` that of one app. A `RolloutAppView` has an app's
+// progress as `app`, together with its processes, and a `JudgedApp` adds the findings.
 import { groupBy } from '../../../common/group-by';
 import { judgeExits } from '../../judging/exits.rules';
 import { isSuspicious } from '../../judging/failures.rules';
@@ -34,12 +35,13 @@ import { joinEarly, maxApps, newApp } from './cuts.rules';
 import type { Evidence, RolloutAppView } from './evidence.rules';
 import { judgeFailedWork, summarizeFailures } from './failed-work.rules';
 import { listHiddenOutcomes } from './hidden-outcomes.rules';
-import { limitControls, nextWaitingApp, pickSuccessors, updatePicked, withMissingHolders } from './holders.rules';
+import { limitControls, updatePicked, withMissingHolders } from './holders.rules';
 import type { StageScorecard } from './ledger.rules';
 import { findObstacle, joinSentences, lacksReader } from './obstacles.rules';
 import type { JudgedApp, Obstacle } from './obstacles.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { findPendingHolders, findRestartingHolders } from './restarts.rules';
+import { nextWaitingApp, pickSuccessors } from './successors.rules';
 import { describeFailedTurn } from './turns.rules';
 
 export type Outcome =
@@ -99,8 +101,8 @@ function needsAnotherApp(rollout: Progress, judged: readonly RolloutAppView[], o
 }
 
 /**
- * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if the stage needs
- * another app, one such app joins early.
+ * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if the stage
+ * needs another app, one such app joins early.
  */
 function pickHolders(judged: readonly RolloutAppView[], isAppNeeded: boolean): readonly AppProgress[] {
   const joining = isAppNeeded ? nextWaitingApp(judged) : undefined;
@@ -126,8 +128,11 @@ function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readon
   });
 }
 
-/** Collects findings from three sources: losses (processes that crashed or went silent), failed work and clean exits. */
+/**
+ * Collects findings from three sources: losses (processes that crashed or went silent), failed work and clean exits.
+ */
 function judgeApp(observed: RolloutAppView, scorecards: readonly StageScorecard[]): JudgedApp {
+  // A supervisor such as gunicorn replaces its workers often, so each series of workers is judged as one process.
   const view = { ...observed, processes: joinWorkers(observed.processes) };
   const losses = findLosses(view);
   const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, view));
@@ -138,7 +143,7 @@ function judgeApp(observed: RolloutAppView, scorecards: readonly StageScorecard[
   return { ...view, app, scorecards, findings };
 }
 
-/** Needs every worker of a pool, because each has its own counts. */
+/** Takes the view from before `joinWorkers`, because each worker has its own counts. */
 function summarizeCounts(view: RolloutAppView): Partial<AppProgress> {
   // The failure shares and the throughput from before the change are measured once, and then kept.
   const storedBaseline: AppBaseline = view.app;
@@ -190,7 +195,7 @@ function findHaltReason(
   return findFailedCheck(checks, checkResults);
 }
 
-/** A holder drops the candidate if it reaches no node for a minute. It never takes it again, so waiting cannot help. */
+/** A holder drops the change if it reaches no node for a minute. It never takes it again, so waiting cannot help. */
 function haveMostHoldersDropped(processes: readonly ObservedProcess[], now: number): boolean {
   const holders = processes.filter(({ role, hasLeft }) => role === 'holder' && !hasLeft);
   const dropped = holders.filter(hasDropped);

@@ -1,0 +1,117 @@
+// Picks new holders (the instances that get the change) in the middle of a stage, when earlier ones are gone.
+//
+// A newcomer, which is an instance that has just started, takes the place of a holder that is gone. That shows whether
+// a crash repeats. An app or a group (such as a zone) with neither a holder nor a newcomer gets an older instance, but
+// only once in a stage: a bad change must not take the working instances down one by one.
+import { groupsOf, isInScope, wholeApp } from '../../judging/groups.rules';
+import { replacementMs } from '../../judging/losses.rules';
+import { heardAtOf, holdsChange, instancesOf, isLive, isPending, silentAfterMs } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import { scaleToStage } from '../../judging/trial.rules';
+import { holderCountAt, reporterLimitOf, waitsForLastStage } from './cuts.rules';
+import type { RolloutAppView } from './evidence.rules';
+import type { AppProgress } from './progress.rules';
+
+/** An instance that shuts down often returns under the same name, so no older one takes its place while it restarts. */
+const leaveGraceMs = 120_000;
+/** A new holder gets this long to read the change. */
+export const firstReadMs = 60_000;
+
+interface Candidates {
+  /** The processes that are connected and reporting. */
+  readonly live: readonly ObservedProcess[];
+  /** The live processes of instances that have just started, the newest first. */
+  readonly newcomers: readonly ObservedProcess[];
+  /** Includes the instances that have been picked in this call. */
+  readonly isHolder: (process: ObservedProcess) => boolean;
+}
+
+/** Returns the app with the successors added to its picked instances, or the same app if it needs none. */
+export function pickSuccessors(view: RolloutAppView): AppProgress {
+  const { rollout, app, processes, now } = view;
+  if (waitsForLastStage(app) || rollout.percent === 100) return app;
+  const live = processes.filter((process) => isLive(process, now));
+  const newcomers = findNewcomers(live, view);
+  const earlierPicks = new Set(instancesOf(app.picked));
+  const newPicks = new Set<string>();
+  const isHolder = ({ role, instance }: ObservedProcess): boolean =>
+    holdsChange(role) || earlierPicks.has(instance) || newPicks.has(instance);
+  const candidates = { live, newcomers, isHolder };
+
+  let hasPickedOlder = false;
+  const groups = groupsOf(live).map(([group]) => group);
+  for (const scope of [...groups, wholeApp]) {
+    const successor = findHolderFor(scope, candidates, view);
+    if (!successor) continue;
+    newPicks.add(successor.instance);
+    if (!newcomers.includes(successor)) hasPickedOlder = true;
+  }
+  for (const instance of fillVacancies(candidates, view)) newPicks.add(instance);
+  if (newPicks.size === 0) return app;
+
+  const added = [...newPicks].map((instance) => ({ instance, pickedAt: now }));
+  const raisedInStage = hasPickedOlder ? rollout.stage : app.raisedInStage;
+  return { ...app, raisedInStage, picked: [...app.picked, ...added] };
+}
+
+function findNewcomers(live: readonly ObservedProcess[], { rollout, now }: RolloutAppView): readonly ObservedProcess[] {
+  const newSince = Math.max(rollout.startedAt, now - replacementMs);
+  // A cron job that starts beside a running service does not make their instance new.
+  const olderInstances = new Set(instancesOf(live.filter(({ startedAt }) => startedAt <= newSince)));
+  return live.filter(({ instance }) => !olderInstances.has(instance)).sort((a, b) => b.startedAt - a.startedAt);
+}
+
+/** Returns the process to pick if a group, or the whole app, has no live holder. */
+function findHolderFor(
+  scope: string,
+  { live, newcomers, isHolder }: Candidates,
+  view: RolloutAppView,
+): ObservedProcess | undefined {
+  const members = live.filter((process) => isInScope(process, scope));
+  if (members.some(isHolder)) return undefined;
+  const newcomer = newcomers.find((process) => isInScope(process, scope));
+  if (newcomer) return newcomer;
+
+  const absentHolders = view.processes.filter((process) => isInScope(process, scope) && isHolder(process));
+  const wasOlderPickedInStage = view.app.raisedInStage === view.rollout.stage;
+  if (wasOlderPickedInStage || absentHolders.some((holder) => mayReturn(holder, view))) return undefined;
+  const [oldest] = members.toSorted((a, b) => a.startedAt - b.startedAt);
+  return oldest;
+}
+
+/** Returns whether an absent holder may still be restarting, or be replaced by its orchestrator. */
+function mayReturn(holder: ObservedProcess, { rollout, turns, now }: RolloutAppView): boolean {
+  if (turns?.restarting.includes(holder.instance)) return true;
+  const hasCrashed = !holder.hasLeft;
+  if (hasCrashed) return now - heardAtOf(holder) < silentAfterMs + scaleToStage(replacementMs, rollout);
+  // A pending holder was asked to restart to use the change, and that takes no less time in a short stage.
+  const graceMs = isPending(holder) ? leaveGraceMs : scaleToStage(leaveGraceMs, rollout);
+  return now - holder.lastSeenAt < graceMs;
+}
+
+/** Returns the names of the newcomers that bring the holders back to the stage's share of the app. */
+function fillVacancies({ live, newcomers, isHolder }: Candidates, { rollout, app }: RolloutAppView): readonly string[] {
+  if (newcomers.length === 0) return [];
+  const size = Math.min(app.size ?? 0, instancesOf(live).length);
+  const targetCount = Math.min(holderCountAt(size, rollout.percent), reporterLimitOf(rollout.apps));
+  const holderCount = instancesOf(live.filter(isHolder)).length;
+  const vacancyCount = Math.max(0, targetCount - holderCount);
+  const available = instancesOf(newcomers.filter((newcomer) => !isHolder(newcomer)));
+  return available.slice(0, vacancyCount);
+}
+
+/**
+ * An app with one instance normally waits for the last stage, but joins early if no other app reads the change. Returns
+ * the next such app, once the previous one has had time to read it.
+ */
+export function nextWaitingApp(views: readonly RolloutAppView[]): RolloutAppView | undefined {
+  if (views.some(isAwaitingFirstRead)) return undefined;
+  const hasLiveProcess = ({ processes, now }: RolloutAppView): boolean => processes.some((it) => isLive(it, now));
+  return views.find((view) => waitsForLastStage(view.app) && hasLiveProcess(view));
+}
+
+function isAwaitingFirstRead({ rollout, app, now }: RolloutAppView): boolean {
+  const hasSeveralInstances = (app.size ?? 0) > 1;
+  if (hasSeveralInstances || app.isShortLived) return false;
+  return app.picked.some(({ pickedAt }) => now - pickedAt < scaleToStage(firstReadMs, rollout));
+}
