@@ -19,6 +19,7 @@ const httpLogin = parseSessionSteps(readGuide(httpTutorial)).slice(0, 2);
 const guides = [
   // The README comes first: its example names no project, so there must be only one.
   ...['README.md', quickstart, httpTutorial].map((path) => ({ path, before: [] })),
+  { path: 'docs/clients/http.md', before: httpLogin },
   ...[
     'docs/guides/command-line.md',
     'docs/guides/schemas.md',
