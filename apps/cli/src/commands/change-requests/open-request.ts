@@ -6,13 +6,10 @@ import { errorMessage, isPolicyError } from '../../api/policy-errors';
 import { confirm } from '../../terminal/prompt';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
-import { FormatError } from '../../files/file-format';
 import { loadProjectLabels } from '../projects/project-labels';
 import { formatRequiredApprovals } from './approval-progress';
 import { warnAboutMissingApprovers } from './approvers';
 import { rollOut, toRolloutFields } from './stages/start-rollout';
-import { inferredTypeHint, isTypeError } from '../shared/type-hint';
-import { missingSecretHints } from '../shared/missing-secrets';
 import { checkPendingRequests, findSchedules, reportSchedules } from './affected-requests';
 import type { PendingWrite } from './affected-requests';
 import { opensChangeRequest, parseSchedule } from './change-options';
@@ -22,6 +19,7 @@ import type { ChangeRequestDetails } from './change-request';
 import { warnAboutFailedCheck } from './failed-checks';
 import { confirmPartialUndo } from './partial-undo';
 import { formatTime } from '../../terminal/time-arguments';
+import { type WriteErrorDetails, explainWriteError } from './write-error';
 import { type WarningPolicy, confirmWarnings, findWarnings } from './write-warnings';
 import type { StoredConfig } from '../shared/stored-config';
 
@@ -116,14 +114,10 @@ export function approvalHint(
   return [...new Map(policyErrors.map((error) => [error.keyword, error])).values()].map(hintFor).join('');
 }
 
-interface ConfigChange extends RequestSummary, PendingWrite {
+interface ConfigChange extends RequestSummary, PendingWrite, WriteErrorDetails {
   /** The config that an update replaces. */
   readonly current?: Pick<StoredConfig, 'version' | 'content'>;
   readonly warningPolicy?: WarningPolicy;
-  /** The name of an inferred schema that a type error suggests widening. */
-  readonly inferredSchema?: string | undefined;
-  /** Returns the file and line that a value of the content came from, if they are known. */
-  readonly locate?: ((pointer: string) => string | undefined) | undefined;
 }
 
 /**
@@ -150,31 +144,11 @@ export async function applyOneOrOpenRequest<Result>(
       : await findSchedules(context, config).catch(warnAboutFailedCheck(context, 'scheduled changes'));
   const result = await applyOrOpenRequest(context, options, buildDraft, applyDirectly).catch((error: unknown) => {
     if (!(error instanceof ApiError)) throw error;
-    const typeHints = inferredSchema && error.errors.some(isTypeError) ? [inferredTypeHint(inferredSchema)] : [];
-    error.advice = [...typeHints, ...missingSecretHints(error.errors, context.targetFlags)];
-    const withLocation = (line: string, index: number): string => {
-      const [, pointer] = /^(?:\/items\/0)?\/content(\/.*)$/s.exec(error.errors[index]?.pointer ?? '') ?? [];
-      const location = pointer && locate?.(pointer);
-      return location ? `${line} (${location})` : line;
-    };
-    if (error.errors.some(({ pointer }) => pointer?.startsWith(contentPointer)))
-      throw new FormatError([
-        ...error.errors
-          .map(({ pointer = '', message }) => `${pointer.replace(contentPointer, '')} ${message}`.trim())
-          .map(withLocation),
-        ...error.advice,
-      ]);
-    if (locate && error.code === 'content-invalid') throw new FormatError(error.lines.map(withLocation));
-    // Drop the item index, which means nothing to a user who changed one config.
-    const [first] = error.errors;
-    if (first?.pointer === '/items/0') error.message = first.message;
-    throw error;
+    throw explainWriteError(error, { inferredSchema, locate }, context.targetFlags);
   });
   await reportSchedules(context, config, schedules ?? []);
   return result;
 }
-
-const contentPointer = '/items/0/content';
 
 async function openChangeRequest(
   context: ChangeRequestContext,

@@ -1,48 +1,57 @@
 import type { KeyboardEvent } from 'react';
-import { useEffect, useId, useMemo, useState } from 'react';
-import { flushSync } from 'react-dom';
-import { pointerOf } from '@config-guardian/values';
-import { insertItem, removeValue, swapItems } from '../../../json/json-edits';
-import { textOf, valueOf, fieldOf } from '../../../json/json-tree';
+import { useMemo, useState } from 'react';
+import { textOf, valueOf } from '../../../json/json-tree';
+import type { JsonNode } from '../../../json/json-tree';
 import { UserText } from '../../../ui/user-text';
 import { titleOf } from '../fields/field-frame';
 import { childSubschema, subschemaForValue } from '../../schema/subschema';
-import { useForm, useErrorsIn } from '../form-context';
 import type { ItemsProps } from '../fields/item-fields';
-import type { OpenedBy } from './entry-panel';
 import { EntryPanel } from './entry-panel';
-import { useRowKeys } from '../fields/row-keys';
-import { columnsFor, summarize } from './entry-columns';
-import type { Path, JsonNode } from '../../../json/json-tree';
-import { useIsPlainData } from '../../../ui/plain-data-context';
+import { columnsFor } from './entry-columns';
+import { EntryRow } from './entry-row';
+import { useEntries } from './use-entries';
 
 /** Lists with at least this many entries get a search box. */
 const minEntriesForSearch = 8;
 
+const directionByKey: Readonly<Record<string, 1 | -1>> = { ArrowUp: -1, ArrowDown: 1 };
+
 /**
- * A list of objects, one row per entry. The selected entry opens next to the table, or replaces it on narrow screens.
+ * Shows a JSON list of objects as a searchable table, with one row per entry. The open entry is edited in a panel next
+ * to the table, which replaces the table on narrow screens.
+ *
+ * An `index` is an entry's position in the whole list, and a `matchIndex` its position among the search results. A row
+ * key identifies an entry wherever it moves.
  */
 export function EntryTable({ path, name, items, subschema, value, visibleCount }: ItemsProps) {
   const [query, setQuery] = useState('');
-  const entries = useEntries({ path, items }, () => setQuery(''));
-  const { id, keys, openRowKey, openedBy, rowElement, openRow, closeEntry, move, duplicate, remove } = entries;
+  // The search could hide an entry that has just been added.
+  const clearSearch = (): void => setQuery('');
+  const entries = useEntries({ path, items }, clearSearch);
+  const { rowKeys, openRowKey } = entries;
+  const openIndex = rowKeys.findIndex((rowKey) => rowKey === openRowKey);
+  const openItem = items[openIndex];
+
   // oxlint-disable-next-line react/exhaustive-deps -- Keep the columns stable while the user edits an entry.
   const columns = useMemo(() => columnsFor(items), [items.length]);
-  const [first] = items;
-  const firstItemSchema = first && subschemaForValue(childSubschema(subschema, 0, value), valueOf(first));
-  const openIndex = keys.indexOf(openRowKey ?? -1);
-  const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
-  const matches = items.flatMap((item, index) => {
-    const text = terms.length > 0 ? textOf(item).toLowerCase() : '';
-    return terms.every((word) => text.includes(word)) ? { item, index, row: keys[index] ?? 0 } : [];
-  });
+  // The schema of the first entry provides the titles of the columns.
+  const [firstItem] = items;
+  const firstItemSchema = firstItem && subschemaForValue(childSubschema(subschema, 0, value), valueOf(firstItem));
+  const titleOfColumn = (column: string): string =>
+    titleOf(firstItemSchema && childSubschema(firstItemSchema, column, {})) ?? column;
 
-  const onRowKeyDown = (event: KeyboardEvent, matchIndex: number): void => {
-    const direction = event.key === 'ArrowUp' ? -1 : event.key === 'ArrowDown' ? 1 : undefined;
-    if (direction === undefined) return;
+  const searchWords = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const matches = items
+    .map((item, index) => ({ item, index, rowKey: rowKeys[index] }))
+    .filter(({ item }) => containsAll(item, searchWords));
+
+  /** An arrow key moves the focus to the next visible row. With Alt, it moves the entry itself. */
+  const onRowKeyDown = (event: KeyboardEvent, index: number, matchIndex: number): void => {
+    const direction = directionByKey[event.key];
+    if (!direction) return;
     event.preventDefault();
-    if (event.altKey) move(matches[matchIndex]?.index ?? 0, direction);
-    else rowElement(matches[matchIndex + direction]?.row)?.focus();
+    if (event.altKey) entries.move(index, direction);
+    else entries.focusRow(matches[matchIndex + direction]?.rowKey);
   };
 
   return (
@@ -67,44 +76,42 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
                 </th>
                 {columns.map((column) => (
                   <th key={column}>
-                    <UserText>
-                      {titleOf(firstItemSchema && childSubschema(firstItemSchema, column, {})) ?? column}
-                    </UserText>
+                    <UserText>{titleOfColumn(column)}</UserText>
                   </th>
                 ))}
               </tr>
             </thead>
             <tbody>
-              {matches.slice(0, visibleCount).map(({ item, index, row }, matchIndex) => (
+              {matches.slice(0, visibleCount).map(({ item, index, rowKey }, matchIndex) => (
                 <EntryRow
-                  key={row}
-                  id={`${id}${row}`}
+                  key={rowKey}
+                  id={entries.rowId(rowKey)}
                   path={[...path, index]}
                   name={name}
                   item={item}
                   columns={columns}
-                  isOpen={row === openRowKey}
-                  onOpen={() => openRow(row)}
-                  onKeyDown={(event) => onRowKeyDown(event, matchIndex)}
+                  isOpen={rowKey === openRowKey}
+                  onOpen={() => entries.open(rowKey, 'press')}
+                  onKeyDown={(event) => onRowKeyDown(event, index, matchIndex)}
                 />
               ))}
             </tbody>
           </table>
           {matches.length === 0 && <p role="status">No matches</p>}
         </div>
-        {items[openIndex] && (
+        {openItem && (
           <EntryPanel
             key={openRowKey}
             path={[...path, openIndex]}
             name={name}
-            item={items[openIndex]}
+            item={openItem}
             subschema={childSubschema(subschema, openIndex, value)}
             count={items.length}
-            openedBy={openedBy}
-            onMove={(direction) => move(openIndex, direction)}
-            onDuplicate={() => duplicate(openIndex)}
-            onRemove={() => remove(openIndex)}
-            onClose={() => closeEntry(openRowKey)}
+            openedBy={entries.openedBy}
+            onMove={(direction) => entries.move(openIndex, direction)}
+            onDuplicate={() => entries.duplicate(openIndex)}
+            onRemove={() => entries.remove(openIndex)}
+            onClose={() => entries.close(openRowKey)}
           />
         )}
       </div>
@@ -112,111 +119,8 @@ export function EntryTable({ path, name, items, subschema, value, visibleCount }
   );
 }
 
-/** Tracks the open entry, and keeps it and the focus with their row while the list is edited. */
-function useEntries({ path, items }: Pick<ItemsProps, 'path' | 'items'>, onAdded: () => void) {
-  const { edit, isReadOnly, justAdded } = useForm();
-  const { keys, reorder } = useRowKeys(items.map(textOf));
-  const [openRowKey, setOpenRowKey] = useState(items.length === 1 ? keys[0] : undefined);
-  const [openedBy, setOpenedBy] = useState<OpenedBy>('start');
-  const id = useId();
-  const rowElement = (row: number | undefined) => document.getElementById(`${id}${row}`);
-  useEffect(() => {
-    const row = keys.find((_row, index) => pointerOf([...path, index]) === justAdded.pointer);
-    if (row === undefined) return;
-    justAdded.pointer = undefined;
-    onAdded();
-    setOpenRowKey(row);
-    setOpenedBy('adding');
-    // oxlint-disable-next-line react/exhaustive-deps -- Look for an added entry only when the number of entries changes.
-  }, [items.length]);
-
-  const openRow = (row: number): void => {
-    setOpenRowKey(row);
-    setOpenedBy('press');
-  };
-  const move = (index: number, direction: 1 | -1): void => {
-    const [upperIndex, row] = [Math.min(index, index + direction), keys[index]];
-    if (isReadOnly || upperIndex < 0 || upperIndex + 1 >= items.length) return;
-    const focused = document.activeElement;
-    flushSync(() => {
-      reorder((rows) => rows.toSpliced(upperIndex, 2, ...rows.slice(upperIndex, upperIndex + 2).toReversed()));
-      edit((text) => swapItems(text, path, [upperIndex, upperIndex + 1]));
-    });
-    // The browser drops the focus when a row moves in the DOM.
-    if (focused?.closest('tr')) rowElement(row)?.focus();
-  };
-  const duplicate = (index: number): void => {
-    const item = items[index];
-    justAdded.pointer = pointerOf([...path, index + 1]);
-    if (item) edit((text) => insertItem(text, [...path, index + 1], textOf(item)));
-  };
-  const closeEntry = (next: number | undefined): void => {
-    flushSync(() => setOpenRowKey(undefined));
-    rowElement(next)?.focus();
-  };
-  const remove = (index: number): void => {
-    const next = keys[index + 1] ?? keys[index - 1];
-    flushSync(() => {
-      reorder((rows) => rows.toSpliced(index, 1));
-      edit((text) => removeValue(text, [...path, index]));
-    });
-    closeEntry(next);
-  };
-  return { id, keys, openRowKey, openedBy, rowElement, openRow, closeEntry, move, duplicate, remove };
-}
-
-interface EntryRowProps {
-  readonly id: string;
-  readonly path: Path;
-  /** The name of the list. */
-  readonly name: string;
-  readonly item: JsonNode;
-  /** The fields shown as columns. */
-  readonly columns: readonly string[];
-  readonly isOpen: boolean;
-  readonly onOpen: () => void;
-  readonly onKeyDown: (event: KeyboardEvent) => void;
-}
-
-/** The table row for one list entry. */
-function EntryRow({ id, path, name, item, columns, isOpen, onOpen, onKeyDown }: EntryRowProps) {
-  const error = useErrorsIn(path);
-  const isPlainData = useIsPlainData();
-  const position = Number(path.at(-1)) + 1;
-  const cells = columns.map((column) => {
-    const value = fieldOf(item, column);
-    return value ? summarize(value, isPlainData) : '';
-  });
-  const [first, ...others] = columns.length > 0 ? cells : [summarize(item, isPlainData)];
-  return (
-    <tr data-open={isOpen || undefined} onClick={onOpen}>
-      <td>{position}</td>
-      <td>
-        <button
-          id={id}
-          type="button"
-          className="clipped"
-          data-entry
-          aria-expanded={isOpen}
-          aria-keyshortcuts="Alt+ArrowUp Alt+ArrowDown"
-          onKeyDown={onKeyDown}
-        >
-          {error !== undefined && (
-            <span className="error" title={error}>
-              <span aria-hidden="true">●</span>
-              <span className="sr-only">Invalid:</span>{' '}
-            </span>
-          )}
-          <UserText>{first || `${name} ${position}`}</UserText>
-        </button>
-      </td>
-      {others.map((text, index) => (
-        <td key={columns[index + 1]}>
-          <span className="clipped">
-            <UserText>{text}</UserText>
-          </span>
-        </td>
-      ))}
-    </tr>
-  );
+function containsAll(item: JsonNode, lowercaseWords: readonly string[]): boolean {
+  if (lowercaseWords.length === 0) return true;
+  const text = textOf(item).toLowerCase();
+  return lowercaseWords.every((word) => text.includes(word));
 }
