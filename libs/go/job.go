@@ -41,7 +41,7 @@ func (j job) wait(ctx context.Context) bool {
 func (j job) serve(ctx context.Context, clk clock.Clock, delay func() time.Duration, work func() error) {
 	for j.wait(ctx) {
 		for pause := delay(); clock.Sleep(ctx, clk, pause); pause = jobRetryDelay {
-			j.discardRequest()
+			j.discardRequest() // This run also serves the requests that arrived during the pause.
 			if work() == nil {
 				break
 			}

@@ -1,5 +1,12 @@
 package guardian
 
+// This file calls the service's listeners after a change, and decides what a listener's failure counts against.
+//
+// A failure on a candidate, a new value that a rollout is trying, rejects this instance's trial and halts the rollout.
+// A failure on a published value is reported to the nodes. A binding is a config that is decoded into a Go type.
+//
+// notify runs inside Client.update. It queues the rest, and listeners run one at a time on a background goroutine.
+
 import (
 	"fmt"
 	"slices"
@@ -72,6 +79,7 @@ func (c *Client) notify(old, next *state, changes []change) {
 		c.listeners.add(c.saveCacheBeforeReplay)
 		c.listeners.add(apply)
 	} else {
+		// This must still wait for the listeners of earlier updates.
 		c.listeners.then(apply)
 	}
 }
@@ -141,6 +149,7 @@ func (c *Client) handleListenerError(ch change, err error) {
 	})
 }
 
+// markApplied records that the listeners of an update have returned, and requests the reports that this changes.
 func (c *Client) markApplied(old, next *state, failedKeys map[string]bool) {
 	c.applied.clearFailures(func(key string) bool { return !failedKeys[key] && hasChanged(old, next, key) })
 	c.applied.index.Store(next.index)

@@ -1,5 +1,10 @@
 package guardian
 
+// This file holds the values that reads return, and the one function that changes them: Client.update.
+//
+// A read returns a config's candidate, a new value that a rollout is trying, if the instance holds one. Otherwise it
+// returns the published value or the default. Values are JSON text, so an empty text can only mean a missing config.
+
 import (
 	"fmt"
 	"maps"
@@ -30,15 +35,15 @@ func (s settings) toConfig(i item) config {
 // of a changeset switch together.
 type state struct {
 	configs, defaults map[string]config
-	offers            []offer
-	bindings          []binding
+	offers            []offer      // The rollouts that have picked this instance.
+	bindings          []binding    // The configs that the service has bound to Go types.
 	values            []boundValue // One for each binding.
 
-	index       int64
-	scope       string
+	index       int64  // The log index up to which the configs are complete.
+	scope       string // Identifies the project that the configs belong to.
 	source      Source
-	currentAt   time.Duration
-	unavailable []string
+	currentAt   time.Duration // The clock's time at which the configs were last known to be current.
+	unavailable []string      // The configs that no node can decrypt.
 	// revision counts the updates of configs, which need a report and a write of the cache file.
 	revision int
 	// generation counts all updates.

@@ -209,7 +209,7 @@ class Session implements ConfigSession {
     if (this.#cache && this.values.source === 'live') steps.push(this.#cacheAndReplay(this.#cache, missedChanges));
     if (initialValues?.isConfirmed) {
       // A service that reads its configs only at startup must get the candidates and the warnings too.
-      if (this.#candidates) steps.push(this.#candidates.firstStatement);
+      if (this.#candidates) steps.push(this.#candidates.firstResponse);
       steps.push(this.#defaultsCheck.run(this.#shutdown.signal));
     }
     if (steps.length > 0) await this.#waitBriefly(Promise.all(steps), deadline - clock.now());

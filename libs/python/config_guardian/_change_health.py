@@ -1,4 +1,11 @@
-"""Reports this instance's work while the cluster watches the effects of a published change."""
+"""Reports the service's work during a window: the time after a published change in which the cluster watches the app.
+
+The cluster compares the work before the window opened with the work since then. The `recent` work, just before the
+window's latest change, shows whether the service was already failing.
+
+The watch thread, which follows a node's event stream, calls `offer` and `confirm`. A background job sends the reports.
+They need no lock, because a `Window` is immutable and is replaced as a whole.
+"""
 
 import math
 from dataclasses import dataclass
@@ -16,7 +23,9 @@ from ._store import Store
 @dataclass(frozen=True)
 class Window:
     id: int
+    # The log index of the latest change.
     change_index: int
+    # The changed configs.
     keys: list[str]
     report_interval: float
     comparison: Comparison
@@ -39,31 +48,27 @@ class ChangeHealth:
         self._job = Job("health", clock, self._report)
 
     def offer(self, offered: dict[str, Any] | None) -> None:
-        """Takes the `window` of a `health` event."""
+        """Takes the `window` of a `health` event, which is None if the node wants no reports."""
         if offered is None:
             self._is_offered = False
             return
         now = self._clock.now()
-        periods, change = offered["counters"], offered["change"]
-        known = self._window if self._window and self._window.id == offered["id"] else None
-        if known:
-            comparison = known.comparison
+        same_window = self._window if self._window and self._window.id == offered["id"] else None
+        change_index = offered["change"]["index"]
+        comparison = same_window.comparison if same_window else self._start_comparison(offered, now)
+        if same_window and same_window.change_index == change_index:
+            recent = same_window.recent
         else:
-            split = self._history.last_sample_until(now - offered["ageMs"] / 1000)
-            warm_at = self._reporter.warming_since + periods["warmUpMs"] / 1000
-            comparison = Comparison(self._history, split, warm_at, periods["beforeMs"] / 1000)
-        if known and known.change_index == change["index"]:
-            recent = known.recent
-        else:
-            at_change = self._history.last_sample_until(now - change["ageMs"] / 1000)
-            recent = self._history.count_until(at_change.at - periods["recentMs"] / 1000, at_change)
+            recent = self._count_recent(offered, now)
         interval = offered["reportMs"] / 1000
-        self._window = Window(offered["id"], change["index"], offered["keys"], interval, comparison, recent)
+        self._window = Window(offered["id"], change_index, offered["keys"], interval, comparison, recent)
         self._is_offered = True
         self.confirm(now)
-        self._job.schedule(interval if known else 0)
+        # A new window is reported immediately.
+        self._job.schedule(interval if same_window else 0)
 
     def confirm(self, at: float) -> None:
+        """Records that the last offer was still current at this time."""
         self._confirmed_at = max(self._confirmed_at, at)
 
     def stop(self) -> None:
@@ -71,7 +76,8 @@ class ChangeHealth:
 
     def send(self, deadline: float | None = None) -> None:
         window = self._window
-        if not window or not self._is_offered or self._clock.now() - self._confirmed_at >= MAX_UNCONFIRMED_TIME:
+        may_have_closed = self._clock.now() - self._confirmed_at >= MAX_UNCONFIRMED_TIME
+        if not window or not self._is_offered or may_have_closed:
             return
         report = {
             "window": window.id,
@@ -83,6 +89,17 @@ class ChangeHealth:
             **window.comparison.describe(recent=window.recent),
         }
         self._reporter.send("counters", report, deadline)
+
+    def _start_comparison(self, offered: dict[str, Any], now: float) -> Comparison:
+        periods_ms = offered["counters"]
+        sample_at_opening = self._history.last_sample_until(now - offered["ageMs"] / 1000)
+        warm_up_ends_at = self._reporter.warm_up_started_at + periods_ms["warmUpMs"] / 1000
+        return Comparison(self._history, sample_at_opening, warm_up_ends_at, periods_ms["beforeMs"] / 1000)
+
+    def _count_recent(self, offered: dict[str, Any], now: float) -> Counters:
+        sample_at_change = self._history.last_sample_until(now - offered["change"]["ageMs"] / 1000)
+        starts_at = sample_at_change.at - offered["counters"]["recentMs"] / 1000
+        return self._history.count_until(starts_at, sample_at_change)
 
     def _report(self) -> None:
         if self._window and self._is_offered:

@@ -1,4 +1,8 @@
-"""The running totals of this process's good and bad work."""
+"""The running totals of this process's good and bad work, by which the cluster judges a change.
+
+A signal is a measure that the SDK takes itself, such as `responses` or `calls`. An outcome is work that the service
+records under a name, such as a job. A refusal is a redirect or a client error. Durations are in seconds.
+"""
 
 import threading
 from typing import NamedTuple
@@ -28,7 +32,7 @@ class Sample(NamedTuple):
 
 
 class Counts:
-    """Writers take the lock. Readers only copy, so a signal handler can report while the main thread is writing."""
+    """Any thread may write, with `lock`. `sample` only copies, so that it cannot deadlock in a SIGTERM handler."""
 
     def __init__(self) -> None:
         self.lock = threading.RLock()

@@ -1,4 +1,10 @@
-"""Keeps a sample of the totals for each second, so that reports can compare periods."""
+"""Keeps a sample of the running totals of the service's work for each second.
+
+The work in a period is the difference between two samples. Reports omit the warm-up, the time just after the process's
+start, in which a service is often slow or failing.
+
+The timer thread appends the samples. Other threads search a copy, so there is no lock.
+"""
 
 from collections import deque
 
@@ -26,38 +32,47 @@ class History:
         self._samples.append(self.sample())
 
     def first_sample_from(self, at: float) -> Sample | None:
+        """Returns the first sample at or after this time."""
         return next((sample for sample in self._samples.copy() if sample.at >= at), None)
 
     def last_sample_until(self, at: float) -> Sample:
+        """Returns the last sample at or before this time, or else the oldest one."""
         samples = self._samples.copy()
         return next((sample for sample in reversed(samples) if sample.at <= at), samples[0])
 
     def count_until(self, start: float, last: Sample) -> Counters:
+        """Counts the work from `start` up to a sample. The period is empty if `start` is later."""
         first = self.first_sample_from(start)
-        return count_between(first if first and first.at <= last.at else last, last)
+        if first is None or first.at > last.at:
+            first = last
+        return count_between(first, last)
 
-    def describe_baseline(self, warm_at: float, length: float) -> dict[str, object]:
-        """Returns the `baseline` field of a report, unless nothing is measured."""
+    def describe_baseline(self, warm_up_ends_at: float, length: float) -> dict[str, object]:
+        """Returns a report's `baseline` field: the work of the last `length` seconds, if any is measured."""
         now = self.sample()
-        return {"baseline": self.count_until(max(warm_at, now.at - length), now)} if now.is_measured else {}
+        if not now.is_measured:
+            return {}
+        starts_at = max(warm_up_ends_at, now.at - length)
+        return {"baseline": self.count_until(starts_at, now)}
 
 
 class Comparison:
-    """The work before and since a point in time. Both periods leave out the warm-up."""
+    """The work before and since `split`, the sample at which a rollout or a change began. Both omit the warm-up."""
 
-    def __init__(self, history: History, split: Sample, warm_at: float, before_length: float) -> None:
-        self.starts_at = max(warm_at, split.at - before_length)
+    def __init__(self, history: History, split: Sample, warm_up_ends_at: float, before_length: float) -> None:
+        self.starts_at = max(warm_up_ends_at, split.at - before_length)
         self.before = history.count_until(self.starts_at, split)
         self._history = history
-        self._warm_at = warm_at
+        self._warm_up_ends_at = warm_up_ends_at
         # The second period begins with this sample, which does not exist until the warm-up is over.
-        self._first = split if split.at >= warm_at else None
+        self._first_since = split if split.at >= warm_up_ends_at else None
 
     def describe(self, **other_periods: Counters) -> dict[str, object]:
         """Returns the `counters` field of a report, unless nothing is measured."""
         # The sample is kept here, because the history drops it after ten minutes.
-        self._first = self._first or self._history.first_sample_from(self._warm_at)
+        self._first_since = self._first_since or self._history.first_sample_from(self._warm_up_ends_at)
         now = self._history.sample()
         if not now.is_measured:
             return {}
-        return {"counters": {"before": self.before, "since": count_between(self._first or now, now), **other_periods}}
+        since = count_between(self._first_since or now, now)
+        return {"counters": {"before": self.before, "since": since, **other_periods}}

@@ -1,4 +1,7 @@
-"""Counts outgoing calls and Celery tasks, without depending on their libraries."""
+"""Counts outgoing HTTP calls and Celery tasks as good or failed work, by which the cluster judges a change.
+
+It imports neither requests nor httpx, and Celery only on demand. Everything runs on the thread that does the work.
+"""
 
 import importlib
 import inspect
@@ -19,7 +22,7 @@ from ._stalls import STALL_TIME
 MIN_TIMEOUT = 1
 SPEED_TABLE_BYTES = 65_536
 
-# requests calls `send` again for each redirect.
+# requests calls `send` again for each redirect, and only the outermost call is counted.
 _is_sending = ContextVar("config_guardian_is_sending", default=False)
 
 
@@ -36,6 +39,7 @@ class _Call:
 def track_calls(session: Any, lifecycle: Lifecycle) -> None:
     if not callable(getattr(session, "send", None)):
         raise invalid_option("track", "a requests.Session, an httpx.Client or an httpx.AsyncClient")
+    # This is None unless something has replaced the method on this instance.
     own_send = vars(session).get("send") if hasattr(type(session), "send") else session.send
 
     def send(*args: object, **kwargs: object) -> Any:
@@ -94,13 +98,18 @@ class _Speed(IntEnum):
     SLOW = 2
 
 
+def _speed_position(task_name: str) -> int:
+    return hash(task_name) % SPEED_TABLE_BYTES
+
+
 class CeleryTasks:
-    """Many tasks are slow by nature, so only those that have always been quick can stall."""
+    """Counts each task. Many are slow by nature, so only one that has always been quick can count as hung."""
 
     def __init__(self, lifecycle: Lifecycle) -> None:
         self._lifecycle = lifecycle
         self._running: dict[str, Work] = {}
-        # Forks share this table, so that a new worker notices if its very first task hangs.
+        # One `_Speed` byte for each hash of a task's name. Forked workers share this memory, so that a new one notices
+        # if its very first task hangs.
         self._speeds = mmap.mmap(-1, SPEED_TABLE_BYTES)
 
     def subscribe(self) -> None:
@@ -114,7 +123,7 @@ class CeleryTasks:
         self._lifecycle.ensure_running(counts_work=True)
         # An eager retry runs inside the first attempt, with the same ID.
         if task_id not in self._running:
-            can_stall = self._speeds[hash(name) % SPEED_TABLE_BYTES] == _Speed.QUICK
+            can_stall = self._speeds[_speed_position(name)] == _Speed.QUICK
             self._running[task_id] = self._lifecycle.signals.begin_task(name, can_stall)
 
     def end(self, task_id: str, state: str | None) -> None:
@@ -124,6 +133,7 @@ class CeleryTasks:
         signals = self._lifecycle.signals
         signals.end_task(work, ok=state in ("SUCCESS", "IGNORED"))
         if state == "SUCCESS":
-            position = hash(work.name) % SPEED_TABLE_BYTES
+            position = _speed_position(work.name)
             speed = _Speed.SLOW if signals.clock.now() - work.started_at >= STALL_TIME else _Speed.QUICK
+            # A task that was slow once stays slow.
             self._speeds[position] = max(speed, self._speeds[position])

@@ -1,4 +1,8 @@
-"""Gives each process its own session, and ends it when the process exits."""
+"""Decides when a process needs a new session, and ends it when the process exits.
+
+A session is the threads and sockets of one client, which do not survive a fork. The service's threads call these
+methods. A session that takes part in rollouts reports to the nodes, and ends with a goodbye unless the process crashed.
+"""
 
 import os
 import sys
@@ -28,6 +32,7 @@ class Lifecycle:
         self._store = store
         self._session = session
         self._pid = os.getpid()
+        # The token of the thread that is starting a session, by process ID.
         self._claims: dict[int, object] = {}
         self._resume_at = 0.0
         self._enter("running" if session else "closed")

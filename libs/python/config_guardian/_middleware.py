@@ -1,4 +1,7 @@
-"""WSGI and ASGI middleware that counts each request once: when it ends, or after 30 s."""
+"""WSGI and ASGI middleware that counts each request once: when it ends, or after 30 s.
+
+The cluster judges a change by these counts. The code runs on the thread or event loop that serves the request.
+"""
 
 from collections.abc import Awaitable, Callable, Iterable, Iterator, MutableMapping
 from contextlib import suppress
@@ -46,6 +49,8 @@ def wrap_wsgi(app: WsgiApp, lifecycle: Lifecycle) -> WsgiApp:
 
 
 class _WsgiExchange:
+    """Runs one request, and wraps the response body in order to see when it ends or fails."""
+
     __slots__ = ("_body", "_lifecycle", "_signals", "_start_response", "_status", "_work")
 
     def __init__(self, lifecycle: Lifecycle, work: Work, start_response: Callable[..., object]) -> None:
@@ -111,6 +116,7 @@ class AsgiMiddleware:
         self._lifecycle = lifecycle
         self._get_running_loop = get_running_loop
         self._factory = factory
+        # True once another instance has taken over at the front of Starlette's stack. This one then counts nothing.
         self._has_moved = False
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
@@ -169,7 +175,7 @@ class AsgiMiddleware:
             self._has_moved = True
 
     async def _run_lifespan(self, scope: Message, receive: Receive, send: Send) -> None:
-        """Uvicorn ends by raising SIGTERM again, so the end of the lifespan is the last chance for a goodbye."""
+        """Uvicorn ends by raising SIGTERM again, so the lifespan's end is the last chance to report a shutdown."""
         has_received = False
 
         async def receive_and_note() -> Message:

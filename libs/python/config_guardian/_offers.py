@@ -1,4 +1,8 @@
-"""Parses the `candidates` event, and finds this instance's role in each rollout."""
+"""Parses the `candidates` event, and decides which of its rollouts have picked this instance.
+
+A candidate is a new value that a rollout tries. Each instance has a rank in a rollout, which is a hash of their names.
+The event has a cut for each app: the highest rank that is picked.
+"""
 
 import json
 from dataclasses import dataclass
@@ -7,11 +11,14 @@ from typing import Literal, NamedTuple
 from ._settings import Settings, sha256
 from ._wire import split_array, split_object, to_json
 
-# A control reports its work without the candidates. After a halt, a former holder reports whether it recovers.
+# A holder gets the candidates. A control keeps the published values, and reports its work for comparison.
+# After a halt, a former holder reports whether it recovers.
 Role = Literal["holder", "control", "former-holder"]
 
 
 class Attempt(NamedTuple):
+    """One run of a rollout. The number differs when a halted rollout is started again."""
+
     rollout: str
     number: int
 
@@ -22,11 +29,12 @@ class Offer:
 
     attempt: Attempt
     role: Role
+    # The JSON text of each candidate, by key.
     candidates: dict[str, str]
     # In a large fleet only some holders report regularly. The others report only a rejection.
     is_reporter: bool
     report_interval: float
-    # None if the cluster is too old to compare counts.
+    # The lengths of the periods to count, or None if the cluster is too old to compare counts.
     periods_ms: dict[str, int] | None
 
 
@@ -38,19 +46,33 @@ def parse_offers(data: str, settings: Settings) -> list[Offer]:
 def _parse_offer(text: str, settings: Settings) -> Offer | None:
     """Returns None unless the rollout has picked this instance."""
     fields = split_object(text)
-    items = map(split_object, split_array(fields.pop("candidates")))
+    # The candidates stay JSON text, which keeps every digit.
+    candidate_items = map(split_object, split_array(fields.pop("candidates")))
     rollout = {name: json.loads(value) for name, value in fields.items()}
-    rank = int(sha256(to_json([rollout["id"], settings.app, settings.instance]))[:12], 16)
-    cut = next((cut for cut in rollout["cuts"] if cut["app"] == settings.app), None)
-    if not rollout["everyone"] and (cut is None or rank > cut["cut"]):
+    rank = _compute_rank(rollout["id"], settings)
+    app_cuts = next((cuts for cuts in rollout["cuts"] if cuts["app"] == settings.app), None)
+    is_picked = rollout["everyone"] or (app_cuts is not None and rank <= app_cuts["cut"])
+    if not is_picked:
         return None
-    candidates = {json.loads(item["key"]): item["content"] for item in items}
-    role: Role = "holder" if candidates else "control"
+    candidates = {json.loads(item["key"]): item["content"] for item in candidate_items}
+    report_cut = app_cuts.get("reportCut") if app_cuts else None
     return Offer(
         attempt=Attempt(rollout["id"], rollout["attempt"]),
-        role="former-holder" if rollout.get("halted") else role,
+        role=_find_role(is_halted=bool(rollout.get("halted")), has_candidates=bool(candidates)),
         candidates=candidates,
-        is_reporter=cut is None or cut.get("reportCut") is None or rank <= cut["reportCut"],
+        is_reporter=report_cut is None or rank <= report_cut,
         report_interval=rollout["reportMs"] / 1000,
         periods_ms=rollout.get("counters"),
     )
+
+
+def _compute_rank(rollout_id: str, settings: Settings) -> int:
+    """This must equal the server's function, because the server derives the cuts from the same ranks."""
+    hex_digest = sha256(to_json([rollout_id, settings.app, settings.instance]))
+    return int(hex_digest[:12], 16)
+
+
+def _find_role(is_halted: bool, has_candidates: bool) -> Role:
+    if is_halted:
+        return "former-holder"
+    return "holder" if has_candidates else "control"

@@ -1,7 +1,14 @@
-"""Finds the configs that this process read only at startup, and whose new values therefore wait for a restart."""
+"""Decides what the reports to the cluster say about configs whose new values wait for a restart.
+
+- A startup config is one that the service has read only in its first minute, and has no listener for.
+- It is pending while its current text differs from the one that was read. Reports list these as `unreadKeys`.
+- It is overdue once it has been pending for `REPORT_DELAY`. The applied report lists only those.
+
+The timer thread runs `_check` every second. The threads that send reports call the `describe` methods, which return
+fields for a report and omit empty lists. There is no lock, because `_check` replaces its collections as a whole.
+"""
 
 from collections.abc import Iterable
-from itertools import accumulate
 
 from ._clock import Action, Clock, Ticker
 from ._store import Store
@@ -16,15 +23,14 @@ MAX_KEY_BYTES = 8192
 
 
 class PendingRestarts:
-    """Its `describe` methods return fields for reports, and omit empty lists."""
-
     def __init__(self, store: Store, clock: Clock) -> None:
-        # Older nodes reject these fields.
+        # Whether the node accepts these fields. Older ones reject them.
         self.is_accepted = False
         self.on_report_due: Action = lambda: None
         self._store = store
         self._clock = clock
         self._started_at = clock.now()
+        # When a check first found each config pending.
         self._pending_since: dict[str, float] = {}
         self._reported_keys: list[str] = []
         self._reported_at = clock.now()
@@ -51,7 +57,9 @@ class PendingRestarts:
     def describe_pending(self, keys: Iterable[str] | None = None) -> dict[str, object]:
         """Describes those of the keys that are pending now, or else all pending configs."""
         pending = self._store.find_pending_keys()
-        return self._describe("unreadKeys", _limit(pending if keys is None else pending.intersection(keys)))
+        if keys is not None:
+            pending = pending.intersection(keys)
+        return self._describe("unreadKeys", _limit(pending))
 
     def describe_startup(self, keys: Iterable[str]) -> dict[str, object]:
         if self._store.is_starting:
@@ -64,9 +72,8 @@ class PendingRestarts:
     def _find_overdue_keys(self) -> list[str]:
         now = self._clock.now()
         pending_since = self._pending_since
-        return _limit(
-            key for key in self._store.find_pending_keys() if now >= pending_since.get(key, now) + REPORT_DELAY
-        )
+        pending = self._store.find_pending_keys()
+        return _limit(key for key in pending if key in pending_since and now >= pending_since[key] + REPORT_DELAY)
 
     def _check(self) -> None:
         now = self._clock.now()
@@ -74,13 +81,20 @@ class PendingRestarts:
             self._store.end_startup()
         self._pending_since = {key: self._pending_since.get(key, now) for key in self._store.find_pending_keys()}
         keys = self._find_overdue_keys() if self._pending_since and self.is_accepted else []
-        if keys != self._reported_keys or (keys and now >= self._reported_at + REPEAT_INTERVAL):
+        is_repeat_due = bool(keys) and now >= self._reported_at + REPEAT_INTERVAL
+        if keys != self._reported_keys or is_repeat_due:
             self._reported_keys = keys
             self._reported_at = now
             self.on_report_due()
 
 
 def _limit(keys: Iterable[str]) -> list[str]:
-    """Config keys are ASCII, so their lengths are their sizes."""
-    first = sorted(keys)[:MAX_KEYS]
-    return [key for key, size in zip(first, accumulate(map(len, first)), strict=True) if size <= MAX_KEY_BYTES]
+    """Sorts the keys, and keeps as many as nodes accept. Keys are ASCII, so their lengths are their sizes."""
+    fitting = []
+    total_bytes = 0
+    for key in sorted(keys)[:MAX_KEYS]:
+        total_bytes += len(key)
+        if total_bytes > MAX_KEY_BYTES:
+            break
+        fitting.append(key)
+    return fitting

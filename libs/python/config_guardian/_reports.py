@@ -1,4 +1,9 @@
-"""Identifies this client to the cluster, and reports what it has applied."""
+"""Identifies this client to the cluster, and sends its reports.
+
+`Reporter` delivers any report, from any thread. `AppliedReports` builds the applied report: up to which log index the
+service has applied the published values, which of them have failed, and which wait for a restart. A background job
+sends it after each change. The last one is the goodbye, which tells an orderly shutdown from a crash.
+"""
 
 import os
 from collections.abc import Mapping
@@ -16,6 +21,7 @@ APPLIED_TIMEOUT = 5
 APPLIED_RETRY_DELAY = 10
 MAX_FAILURES = 20
 MAX_LEAVE_ATTEMPTS = 3
+# The baseline is the work of the last BASELINE_LENGTH seconds, without the first WARM_UP seconds of the process.
 WARM_UP = 30
 BASELINE_LENGTH = 600
 
@@ -25,8 +31,9 @@ class Reporter:
         self.client_id = os.urandom(8).hex()
         self.identity = {"app": settings.app, "instance": settings.instance, "client": self.client_id}
         self.started_at = clock.now()
-        # A worker that is recycled often would never finish a warm-up of its own.
-        self.warming_since = pool.started_at if pool else self.started_at
+        # Reports omit the work of a process's first seconds, the warm-up. For a pool of workers, that begins with their
+        # supervisor, because a worker that is recycled often would never finish its own.
+        self.warm_up_started_at = pool.started_at if pool else self.started_at
         names = {**self.identity, "group": settings.group, "pool": pool.id if pool else None}
         self.headers = {f"X-Config-{name.title()}": encode_name(value) for name, value in names.items() if value}
         if settings.rollouts:
@@ -40,7 +47,10 @@ class Reporter:
         return round((self._clock.now() - self.started_at) * 1000)
 
     def send(self, route: str, report: Mapping[str, object], deadline: float | None = None) -> bool:
-        """Returns whether any node accepted the report. The node that accepted the last one is tried first."""
+        """Returns whether any node accepted the report. The node that accepted the last one is tried first.
+
+        Only a client that is closing passes a deadline. The next few nodes then share the remaining time.
+        """
         nodes = sorted(self._transport.nodes, key=lambda node: node is not self._last_node)
         for position, node in enumerate(nodes):
             timeout = REPORT_TIMEOUT
@@ -102,8 +112,11 @@ class AppliedReports:
         failures = [{"key": key, "kind": kind} for key, kind in self._store.failures.copy().items()]
         if failures and self.node_accepts_failures:
             report["failures"] = failures[-MAX_FAILURES:]
-        if unread := self._restarts.describe_overdue():
-            # The process that replaces this one has no work from before the change to be compared with.
-            report |= unread | {"uptimeMs": self._reporter.uptime_ms}
-            report |= self._history.describe_baseline(self._reporter.warming_since + WARM_UP, BASELINE_LENGTH)
+        unread_keys_field = self._restarts.describe_overdue()
+        if unread_keys_field:
+            report.update(unread_keys_field)
+            report["uptimeMs"] = self._reporter.uptime_ms
+            # After the restart, the cluster compares the new process with this one's recent work.
+            warm_up_ends_at = self._reporter.warm_up_started_at + WARM_UP
+            report.update(self._history.describe_baseline(warm_up_ends_at, BASELINE_LENGTH))
         return report

@@ -1,4 +1,14 @@
-"""Takes the candidates of staged rollouts, and gives them up if they fail or the cluster is unreachable."""
+"""Decides which candidates this process uses. A candidate is a new value that a rollout tries on some instances.
+
+An offer is a rollout that has picked this instance, and a trial is this process's part in it. A trial holds the
+candidates until the offer is withdrawn, or until it ends in one of two ways:
+
+- rejected: a parser or a listener has failed on a candidate. This halts the rollout.
+- dropped: no node has confirmed the offer for a minute.
+
+The watch thread passes in the offers, a background job drops them, and any thread can reject one. All changes to the
+trials happen inside `Store.updating`, which holds the store's lock.
+"""
 
 import math
 from functools import partial
@@ -26,28 +36,31 @@ class LastCandidate(NamedTuple):
 
 
 class Rollouts:
-    def __init__(self, store: Store, history: History, reports: TrialReports, clock: Clock, started_at: float) -> None:
-        """The warm-up begins at `started_at`."""
+    def __init__(
+        self, store: Store, history: History, reports: TrialReports, clock: Clock, warm_up_started_at: float
+    ) -> None:
         self._store = store
         self._history = history
         self._reports = reports
         self._clock = clock
-        self._started_at = started_at
+        self._warm_up_started_at = warm_up_started_at
         self._trials: dict[Attempt, Trial] = {}
         # A node that lags behind may offer an ended attempt again.
         self._ended: dict[Attempt, Ended] = {}
         self._confirmed_at = -math.inf
         self._last_candidate: LastCandidate | None = None
-        self._expiry = Job("expiry", clock, self._drop_if_unconfirmed)
+        self._drop_job = Job("expiry", clock, self._drop_if_unconfirmed)
         store.on_candidate_read = reports.job.schedule
         store.on_candidate_failed = self._reject
 
     def inherit(self, parent: "Rollouts", keeps_candidates: bool) -> None:
         """Keeps the candidates of the parent process, so that a new worker's first requests use them too."""
         self._ended = parent._ended.copy()
+        # The worker needs time to open its own stream before the candidates would be dropped.
         is_current = self._clock.now() - parent._confirmed_at < MAX_UNCONFIRMED_TIME / 2
         read_keys = self._store.candidates.keys() - self._store.unread_candidates
         self.offer([trial.offer for trial in parent._trials.values() if keeps_candidates and is_current])
+        # `offer` has marked all candidates as unread, but the worker runs with those that its parent has read.
         self._store.unread_candidates -= read_keys
         self.confirm(parent._confirmed_at)
 
@@ -57,25 +70,28 @@ class Rollouts:
             for trial in self._trials.values():
                 if trial.comparison and not self._store.are_published(trial.offer.candidates):
                     self._last_candidate = LastCandidate(self._clock.now(), trial.comparison.before)
-            self._trials = {offer.attempt: self._take(offer) for offer in offers}
-            self._apply()
+            self._trials = {offer.attempt: self._update_trial(offer) for offer in offers}
+            self._pass_on_trials()
 
     def confirm(self, at: float) -> None:
+        """Records that the offers were still current at this time."""
         self._confirmed_at = max(self._confirmed_at, at)
         if self._trials:
-            self._expiry.schedule(self._confirmed_at + MAX_UNCONFIRMED_TIME - self._clock.now())
+            self._drop_job.schedule(self._confirmed_at + MAX_UNCONFIRMED_TIME - self._clock.now())
 
     def stop(self) -> None:
         self._reports.job.stop()
-        self._expiry.stop()
+        self._drop_job.stop()
 
-    def _take(self, offer: Offer) -> Trial:
+    def _update_trial(self, offer: Offer) -> Trial:
+        """Returns the offer's trial, which is created if necessary. An invalid candidate rejects it."""
         trial = self._trials.get(offer.attempt)
-        # A control can become a holder in a later stage.
+        # An instance that has only reported so far can get the candidates in a later stage.
         if trial is None or trial.offer.role != "holder":
             self._store.expect_candidate_reads(offer.candidates)
         if trial is None:
-            trial = Trial(offer, self._ended.get(offer.attempt, Starting()), next_report_at=self._clock.now())
+            state = self._ended.get(offer.attempt, Starting())
+            trial = Trial(offer, state, next_report_at=self._clock.now())
         trial.offer = offer
         if offer.periods_ms and trial.comparison is None:
             trial.comparison = self._start_comparison(offer.periods_ms)
@@ -85,9 +101,9 @@ class Rollouts:
         return trial
 
     def _start_comparison(self, periods_ms: dict[str, int]) -> Comparison:
-        warm_at = self._started_at + periods_ms["warmUpMs"] / 1000
-        comparison = Comparison(self._history, self._history.sample(), warm_at, periods_ms["beforeMs"] / 1000)
-        # The failures of an earlier candidate must not look normal now.
+        warm_up_ends_at = self._warm_up_started_at + periods_ms["warmUpMs"] / 1000
+        comparison = Comparison(self._history, self._history.sample(), warm_up_ends_at, periods_ms["beforeMs"] / 1000)
+        # The failures under an earlier candidate must not look normal, so the counts from before it are reused.
         if self._last_candidate and self._last_candidate.offered_until > comparison.starts_at:
             comparison.before = self._last_candidate.counts_before
         return comparison
@@ -95,7 +111,8 @@ class Rollouts:
     def _held_trials(self) -> list[Trial]:
         return [trial for trial in self._trials.values() if trial.holds_candidates]
 
-    def _apply(self) -> None:
+    def _pass_on_trials(self) -> None:
+        """Gives the held candidates to the store, and all trials to the reports."""
         held = self._held_trials()
         candidates = {key: text for trial in held for key, text in trial.offer.candidates.items()}
         if candidates != self._store.candidates:
@@ -117,22 +134,23 @@ class Rollouts:
             for trial in self._held_trials():
                 if key in trial.offer.candidates:
                     self._end(trial, Ended("rejected", f"{key}: {reason}"))
-            self._apply()
+            self._pass_on_trials()
 
     def _drop_if_unconfirmed(self) -> None:
         with self._store.updating():
             remaining = self._confirmed_at + MAX_UNCONFIRMED_TIME - self._clock.now()
             if remaining > 0:
-                self._expiry.schedule(remaining)
+                self._drop_job.schedule(remaining)
                 return
             for trial in self._held_trials():
                 self._end(trial, Ended("dropped", f"No node has confirmed it for {MAX_UNCONFIRMED_TIME} s."))
-            self._apply()
+            self._pass_on_trials()
 
     def _end(self, trial: Trial, end: Ended) -> None:
         trial.state = end
         self._ended[trial.offer.attempt] = end
         if len(self._ended) > MAX_ENDED_ATTEMPTS:
-            del self._ended[next(iter(self._ended))]
+            oldest_attempt = next(iter(self._ended))
+            del self._ended[oldest_attempt]
         keys = ", ".join(trial.offer.candidates)
         log.warning("Using the published value of %s, because its candidate was %s: %s", keys, end.status, end.reason)

@@ -1,4 +1,9 @@
-"""The threads, sockets and counters of one client in one process. A forked worker gets a new session."""
+"""Creates, starts and stops the threads, sockets and counters of one client in one process.
+
+A forked worker gets a new session, which continues with the same values. A session takes part if it identifies itself
+to the nodes, sends reports and gets candidates, the new values that rollouts try. It ends with a goodbye, a last report
+without which the nodes assume a crash. A session that does not take part only follows the published values.
+"""
 
 import threading
 from functools import partial
@@ -31,7 +36,6 @@ CHECK_RETRY_DELAY = 30
 
 class Session:
     def __init__(self, settings: Settings, store: Store, clock: Clock, pool: Pool | None, takes_part: bool) -> None:
-        """A session that does not take part follows the published values anonymously, so its end is never a loss."""
         self.takes_part = takes_part
         self.signals = Signals(clock)
         self.transport = transport = Transport(settings, clock)
@@ -44,8 +48,9 @@ class Session:
         self._restarts = restarts = PendingRestarts(store, clock)
         self._applied = applied = AppliedReports(store, history, restarts, reporter, transport, clock)
         self._trial_reports = TrialReports(store, restarts, reporter, clock)
-        self._rollouts = rollouts = Rollouts(store, history, self._trial_reports, clock, reporter.warming_since)
+        self._rollouts = rollouts = Rollouts(store, history, self._trial_reports, clock, reporter.warm_up_started_at)
         self._health = health = ChangeHealth(store, history, restarts, reporter, clock)
+        # This is set once the first stream has caught up, or has failed.
         self._settled = threading.Event()
         headers = reporter.headers if takes_part else {}
         stream = Stream(settings, store, transport, headers, applied, rollouts, health, restarts, clock, self._settled)
@@ -53,7 +58,9 @@ class Session:
         self._cache = CacheFile(settings.cache_file, settings, store, clock) if settings.cache_file else None
         self._defaults_check = Job("defaults", clock, self._check_defaults)
         self._accepted_key: str | None = None
+        # True from a start with cached values until a node's values are applied.
         self._is_catching_up = False
+        # This lock is never released, so that only the first call of `close` does the work.
         self._closing = threading.Lock()
         self._closed = threading.Event()
 
@@ -93,7 +100,7 @@ class Session:
             self._clock.wait(self._settled, min(MAX_CANDIDATE_WAIT, deadline - self._clock.now()))
 
     def create_successor(self, is_forked: bool, takes_part: bool) -> "Session":
-        pool = Pool(self._reporter.client_id, self._reporter.warming_since) if is_forked else self._pool
+        pool = Pool(self._reporter.client_id, self._reporter.warm_up_started_at) if is_forked else self._pool
         return Session(self._settings, self._store, Clock(), pool, takes_part)
 
     def resume(self, previous: "Session") -> None:

@@ -1,4 +1,12 @@
-"""Follows the requests and tasks of this process, and turns them into the signals that the cluster compares."""
+"""Follows the requests and tasks of this process, and counts them as the signals by which the cluster judges a change.
+
+- `responses`, `refusals` and `latency` count requests, except for health probes.
+- `probes` counts seconds. They are bad shortly after a failed health probe.
+- `stalls` counts seconds. They are bad while the process makes no progress.
+
+The service's threads begin and end their work, and the timer thread runs `_tick` every second. `counts.lock` makes
+sure that only one of them counts a request. The set of open work has no lock, so `_tick` iterates over a copy.
+"""
 
 from dataclasses import dataclass
 from typing import Literal
@@ -22,6 +30,7 @@ class Work:
     kind: Literal["request", "probe", "task"]
     name: str
     started_at: float
+    # False for work that may take long without anything being wrong, such as a long poll.
     can_stall: bool
     # None until the response begins.
     status: int | None = None
@@ -51,7 +60,8 @@ class Signals:
     def end_request(self, work: Work) -> None:
         duration = self._finish(work)
         self._count_request(work, duration)
-        if duration >= STALL_TIME and (work.status or UNANSWERED) < 500:
+        has_succeeded = (work.status or UNANSWERED) < 500
+        if has_succeeded and duration >= STALL_TIME:
             self._long_polls.add(work.name)
 
     def begin_task(self, name: str, can_stall: bool) -> Work:
@@ -90,8 +100,9 @@ class Signals:
         for work in open_work:
             if work.kind != "task" and now - work.started_at >= MAX_OPEN_TIME:
                 self._count_request(work, None)
-        # The healthy seconds of a process that has had no work would dilute stalls, and make its app look measured.
-        if open_work or self._last_finished_at is not None:
+        # Seconds count only after the first work. Otherwise an idle process would look like evidence of health.
+        has_had_work = bool(open_work) or self._last_finished_at is not None
+        if has_had_work:
             # This timer is late if code holds the interpreter's lock, or blocks gevent's loop.
             is_late = elapsed >= 2 * SAMPLE_INTERVAL
             is_stalled = self.loop_monitor.ping() or is_late or self._is_hung(open_work, now)
@@ -102,6 +113,7 @@ class Signals:
         self.history.save_sample()
 
     def _is_hung(self, open_work: set[Work], now: float) -> bool:
+        """Returns whether some work has waited for `STALL_TIME`, and none has finished in that time."""
         since = now - STALL_TIME
         if self._last_finished_at is not None and self._last_finished_at > since:
             return False

@@ -1,4 +1,7 @@
-"""Notices that a process has stopped making progress."""
+"""Helps to recognize a stall: a time in which the process makes no progress, which counts against a recent change.
+
+A request that waits for `STALL_TIME` seconds suggests one, unless it is a long poll. So does a blocked asyncio loop.
+"""
 
 import re
 from contextlib import suppress
@@ -26,7 +29,7 @@ class LongPolls:
 
 
 class LoopMonitor:
-    """Pings the event loop from another thread."""
+    """The SDK's timer thread calls `ping` every second, and the service's loop answers unless it is blocked."""
 
     def __init__(self) -> None:
         self.loop: AbstractEventLoop | None = None

@@ -1,6 +1,13 @@
-"""The values of one client: published configs, candidates, and their parsed forms.
+"""Holds the values of one client, decides which one each read returns, and records the reads.
 
-Writers build a new view and swap it in, so readers need no lock and see a changeset atomically.
+- A candidate is a new value that a rollout is trying. A read returns it instead of the published value.
+- A binding is a config with a parser and listeners. It keeps its last good value if a new one cannot be parsed.
+- A view is an immutable snapshot of all that a read can return.
+- A startup config is one that the service has read only in its first minute, and has no listener for. It is pending
+  while its current text differs from the one that was read, because only a restart will apply that.
+
+Writers run inside `updating`, which holds the lock. They build a new view and swap it in, so readers on any thread need
+no lock, and see a changeset atomically. Listeners are queued, and run on a writer's thread after it has unlocked.
 """
 
 import json
@@ -43,7 +50,7 @@ class Parsed(NamedTuple):
 
 
 class Slot:
-    """The state behind a binding."""
+    """The parser, listeners and parsed values of one binding."""
 
     def __init__(self, key: str, parser: Callable[[Any], object]) -> None:
         self.key = key
@@ -63,6 +70,7 @@ class Slot:
 
 @dataclass(frozen=True, slots=True)
 class View:
+    # The JSON text of each config, by key, and the parsed value of each binding.
     texts: Mapping[str, str]
     bound: Mapping[Slot, Parsed]
     # Only the first read of each config in a view is recorded, so that all others stay fast.
@@ -90,6 +98,7 @@ class Store:
         # This lags behind the published index until the listeners have returned.
         self.applied_index = 0
         self.failures: dict[str, Literal["parse", "listener"]] = {}
+        # The configs that the service has ever read or bound.
         self.used_keys: set[str] = set()
         self.unread_candidates: set[str] = set()
         # A closed client keeps its listeners, because its last reports depend on them.
@@ -108,7 +117,9 @@ class Store:
     def renew_locks(self) -> None:
         """After a fork, a thread that no longer exists may hold the old ones."""
         self._lock = threading.RLock()
+        # This is held while a queued action runs, so that they run one at a time.
         self._notifying = threading.Lock()
+        # The number of nested `updating` blocks.
         self._depth = 0
 
     @contextmanager
@@ -131,16 +142,17 @@ class Store:
         self._notifications.append(action)
 
     def note_read(self, view: View, key: str, slot: Slot | None) -> None:
-        """It takes no lock. The key is marked first, so that a concurrent reset of the marks is never lost."""
+        """Records a read, on the reader's thread and without a lock."""
         if not self._note_use(key):
             return
+        # The key is added first. If another thread then clears the set, the next read is recorded again.
         view.noted_keys.add(key)
         text = view.find_text(key, slot)
         if self.is_starting:
             self._startup_reads[key] = Read(slot, text)
         else:
             self._startup_reads.pop(key, None)
-        # This may have overwritten the record of another thread, which has read a newer view.
+        # This may have overwritten another thread's read of a newer view, so the next read must be recorded again.
         if view is not self.view:
             self.view.noted_keys.discard(key)
         if key in self.unread_candidates and text == self.candidates.get(key):
@@ -240,6 +252,7 @@ class Store:
                     self.on_applied()
                     raise ConfigError("invalid-value", f"Cannot parse {slot.key}: {describe(error)}") from None
                 self.on_candidate_failed(slot.key, f"Validation failed: {describe(error)}")
+                # The rejection has removed the candidate, so this binds the published value.
                 self.bind(slot)
                 return
             if not self._is_candidate(slot.key, text):
@@ -249,17 +262,16 @@ class Store:
     def refresh(self) -> None:
         """Rebuilds the view from the published configs and the candidates. Call it while `updating`."""
         old = self.view
-        texts = {**self.defaults, **{key: config.text for key, config in self.published.configs.items()}}
-        if self.overrides:
-            self.overrides.apply(texts)
-        texts.update(self.candidates)
+        texts = self._merge_texts()
         for key in list(self.failures):
             if texts.get(key) != old.texts.get(key):
                 del self.failures[key]
         bound = dict(old.bound)
         for slot in old.bound:
             if texts.get(slot.key) != old.texts.get(slot.key):
-                bound[slot] = self._parse(slot, texts.get(slot.key)) or slot.last_good_published or bound[slot]
+                parsed = self._parse(slot, texts.get(slot.key))
+                fallback = slot.last_good_published or bound[slot]
+                bound[slot] = parsed or fallback
             if not self._is_candidate(slot.key, bound[slot].text):
                 slot.last_good_published = bound[slot]
         self.view = View(texts, {**self.view.bound, **bound})
@@ -269,6 +281,15 @@ class Store:
                 self._notifications.append(partial(self._call_listeners, slot, before, bound[slot]))
         self.after_listeners(partial(self._mark_applied, self.published.index))
         self.after_listeners(lambda: self.on_applied())
+
+    def _merge_texts(self) -> dict[str, str]:
+        """In rising precedence: defaults, published values, local overrides and candidates."""
+        published_texts = {key: config.text for key, config in self.published.configs.items()}
+        texts = {**self.defaults, **published_texts}
+        if self.overrides:
+            self.overrides.apply(texts)
+        texts.update(self.candidates)
+        return texts
 
     def _note_use(self, key: str) -> bool:
         """Returns False if too many missing configs are known. A service may build keys from its callers' input."""
@@ -295,6 +316,7 @@ class Store:
         self.applied_index = index
 
     def _notify(self) -> None:
+        """Runs the queued actions in order, unless another call is already doing that."""
         notifying = self._notifying
         while self._notifications and notifying.acquire(blocking=False):
             try:

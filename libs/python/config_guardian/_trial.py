@@ -1,7 +1,9 @@
-"""This process's part in one attempt of a rollout.
+"""A trial is this process's part in one attempt of a rollout, which tries new values: the candidates.
 
-A holder is `Starting` until its listeners have run with the candidates, and is then `Healthy`. From either state it
-can become `Ended`, which is final: it has rejected the candidates, or has dropped them after losing the cluster.
+A trial is `Starting` until the listeners have run with the candidates, and is then `Healthy`. From either state it can
+become `Ended`, which is final: it has rejected the candidates, or has dropped them after losing the cluster.
+
+`Rollouts` changes a trial with the store's lock held. Only `TrialReports` writes `next_report_at` and `delivered`.
 """
 
 from dataclasses import dataclass
@@ -29,7 +31,7 @@ class Ended:
 
 
 class Summary(NamedTuple):
-    """The part of a report whose change is sent immediately."""
+    """The part of a report that is sent immediately when it changes, instead of at the next interval."""
 
     status: str
     is_used: bool
@@ -40,9 +42,9 @@ class Trial:
     offer: Offer
     state: Starting | Healthy | Ended
     next_report_at: float
-    # None if the cluster is too old to compare counts.
+    # The service's work before and since the trial began, or None if the cluster is too old to compare them.
     comparison: Comparison | None = None
-    # None until a node has accepted a report.
+    # The last report that a node has accepted.
     delivered: Summary | None = None
 
     @property
@@ -51,6 +53,7 @@ class Trial:
 
     @property
     def needs_reports(self) -> bool:
+        # A final status is reported only once.
         if isinstance(self.state, Ended) and self.delivered and self.delivered.status == self.state.status:
             return False
         return self.offer.is_reporter or self.state.status == "rejected"

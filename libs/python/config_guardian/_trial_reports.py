@@ -1,4 +1,9 @@
-"""Reports this process's health in each rollout: at its interval, and immediately if there is news."""
+"""Decides when to report each trial, which is this process's part in a rollout of new values (the candidates).
+
+A report is sent when the trial's status changes, when the service first uses a candidate, and at the interval that the
+node asks for. One background job sends them all, and the thread that closes the client sends the last ones. Neither
+takes a lock: `Rollouts` replaces the list of trials, and each trial's state, as a whole.
+"""
 
 from ._clock import Clock, Job
 from ._pending_restarts import PendingRestarts
@@ -20,38 +25,50 @@ class TrialReports:
         self._clock = clock
 
     def send_last(self, deadline: float) -> bool:
-        """Returns False if a rejection is still undelivered."""
+        """Sends a last report for each trial. Returns False if a rejection is still undelivered."""
         undelivered = [trial for trial in self.trials if trial.needs_reports and not self._send(trial, deadline)]
         return all(trial.state.status != "rejected" for trial in undelivered)
 
     def _send_due(self) -> None:
         for trial in self.trials:
-            if not trial.needs_reports:
-                continue
-            now = self._clock.now()
-            is_due = now >= trial.next_report_at
-            has_news = trial.delivered != Summary(trial.state.status, self._is_used(trial))
-            if (is_due or has_news) and not self._send(trial):
+            if trial.needs_reports:
+                self._send_if_due(trial)
+
+    def _send_if_due(self, trial: Trial) -> None:
+        """Also schedules the job for the retry, or for the next interval."""
+        now = self._clock.now()
+        is_due = now >= trial.next_report_at
+        has_changed = trial.delivered != Summary(trial.state.status, self._is_used(trial))
+        if is_due or has_changed:
+            is_accepted = self._send(trial)
+            if not is_accepted:
                 self.job.schedule(RETRY_DELAY)
-            elif trial.offer.is_reporter:
-                if is_due:
-                    trial.next_report_at = now + trial.offer.report_interval
-                self.job.schedule(trial.next_report_at - self._clock.now())
+                return
+        if trial.offer.is_reporter:
+            if is_due:
+                trial.next_report_at = now + trial.offer.report_interval
+            self.job.schedule(trial.next_report_at - self._clock.now())
 
     def _send(self, trial: Trial, deadline: float | None = None) -> bool:
+        """Returns whether a node accepted the report."""
         offer, state = trial.offer, trial.state
         is_used = self._is_used(trial)
         healthy_time = self._clock.now() - state.since if isinstance(state, Healthy) else 0
-        report = {
+        report: dict[str, object] = {
             "rollout": offer.attempt.rollout,
             "attempt": offer.attempt.number,
             "status": state.status,
             "used": is_used,
             "uptimeMs": self._reporter.uptime_ms,
             "healthyMs": round(healthy_time * 1000),
-            **(trial.comparison.describe() if trial.comparison else {}),
-            **self._restarts.describe_pending(None if offer.role == "former-holder" else offer.candidates),
         }
+        if trial.comparison:
+            report.update(trial.comparison.describe())
+        if offer.role == "former-holder":
+            # A halted rollout no longer lists its candidates, so any config may matter.
+            report.update(self._restarts.describe_pending())
+        else:
+            report.update(self._restarts.describe_pending(offer.candidates))
         if isinstance(state, Ended):
             report["reason"] = _fit_reason(state.reason)
         if not self._reporter.send("health", report, deadline):
@@ -60,6 +77,7 @@ class TrialReports:
         return True
 
     def _is_used(self, trial: Trial) -> bool:
+        """Returns whether the service has read a candidate, or listens to one."""
         candidates = trial.offer.candidates
         # If the candidates equal the published values, there is nothing new to read.
         if candidates and self._store.are_published(candidates):

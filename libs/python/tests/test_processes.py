@@ -77,7 +77,7 @@ class ForkTest(ProcessCase):
 
     def test_a_worker_warms_up_from_the_start_of_its_supervisor(self) -> None:
         script = """
-            def work(): assert connect()._lifecycle._session._reporter.warming_since < before_fork + 0.1
+            def work(): assert connect()._lifecycle._session._reporter.warm_up_started_at < before_fork + 0.1
             before_fork = time.monotonic()
             time.sleep(0.2)
             worker = Process(target=work)

@@ -1,3 +1,10 @@
+// The agent's main loop. It writes each change to the service's files, reloads or restarts the service, and decides
+// what to report to the cluster: that the values are applied, or that they have failed.
+//
+// - A candidate is a value that a rollout is trying. Rejecting it halts the rollout.
+// - A marked file may hold a candidate, so the agent must restore it before it exits.
+// - A turn is the cluster's permission to restart. A change is untried while it waits for one.
+// - Positions are the log indexes, one for each watched project, that the values are complete up to.
 import { setTimeout as wait } from 'node:timers/promises';
 import { Backoff } from '@config-guardian/values';
 import { type Signal, withSignalHandler, isStopSignal } from '../terminal/signals';
@@ -95,6 +102,7 @@ class Agent {
   #mayRunStaleCandidate = false;
   #hasReportedFailedProbe = false;
   #hasFailedValidation = false;
+  /** Whether a config has changed since the last write began. */
   #hasUpdates = false;
   #hasSpringClient = false;
   /** When the service was last started or reloaded. */
@@ -102,7 +110,8 @@ class Agent {
 
   constructor(private readonly settings: AgentSettings) {
     const { service, restart, stopTimeoutMs, spreadMs, health, metrics, turns } = settings;
-    const log = (this.#log = new AgentLog(settings.log));
+    const log = new AgentLog(settings.log);
+    this.#log = log;
     const findUnreadKeys = (): readonly string[] => this.#turns?.unreadKeys ?? [];
     this.#projects = new WatchedProjects(settings, log, (keys) => this.#onChange(keys), findUnreadKeys);
     this.#served = new ServedValues(this.#projects);
@@ -125,7 +134,8 @@ class Agent {
         onUnhealthy: (reason) => this.#onUnhealthy(reason),
       });
     this.#metrics = metrics && new ServiceMetrics(metrics, log, this.#health);
-    const actions = (this.#actions = this.#createActions());
+    const actions = this.#createActions();
+    this.#actions = actions;
     this.#files = new FileSync(settings, actions.length > 0, log);
     if (turns && this.#health) {
       const hadFiles = this.#files.allFilesExist;
@@ -276,20 +286,19 @@ class Agent {
       for (const problem of problems) this.#log.warn(`${problem} Retrying in ${formatSeconds(retryInMs)}.`);
       if (problems.length > 0) continue;
       if (retryInMs === Infinity) backoff.reset();
-      // After a rejection, the next write has the values to start with.
-      if (
-        !this.#service ||
-        this.#service.isStarted ||
-        hasMissingConfig ||
-        (this.#hasFailedValidation && this.#hasUpdates)
-      )
-        continue;
-      this.#service.start();
-      this.#loadedAt = performance.now();
-      this.#health?.expectStart();
-      this.#turns?.onFirstStart();
-      this.#reportApplied();
+      // After a rejected candidate, the next write has the values to start with.
+      const awaitsValidValues = this.#hasFailedValidation && this.#hasUpdates;
+      if (!hasMissingConfig && !awaitsValidValues) this.#startServiceOnce();
     }
+  }
+
+  #startServiceOnce(): void {
+    if (!this.#service || this.#service.isStarted) return;
+    this.#service.start();
+    this.#loadedAt = performance.now();
+    this.#health?.expectStart();
+    this.#turns?.onFirstStart();
+    this.#reportApplied();
   }
 
   async #write(): Promise<WriteResult> {
@@ -305,28 +314,12 @@ class Agent {
     const result = await this.#files.write(this.#projects, this.#validate);
     this.#mayRunStaleCandidate ||= wasMarked && result.hasChanged;
     const { problems, validationError, rejectedKeys = [] } = result;
-    const [problem] = problems;
-    if (problem !== undefined || result.hasKeptNewerFile) for (const key of changedKeys) this.#unwrittenKeys.add(key);
-    if (!this.#isStopping) this.#projects.failures.onWrite([...rejectedKeys, ...result.unrenderableKeys]);
-    this.#hasFailedValidation = validationError !== undefined;
-    if (validationError !== undefined) {
-      // Stopping the agent terminates a validation, which says nothing about the candidate.
-      if (!this.#isStopping) this.#projects.rejectCandidates(validationError, [...rejectedKeys]);
-      this.#log.warn(validationError, { keys: rejectedKeys });
-      this.#projects.reportFailure(validationFailure);
-    }
-    if (problem !== undefined && !this.#isStopping) this.#projects.rejectCandidates(problem, [...this.#unwrittenKeys]);
+    const isComplete = problems.length === 0 && !result.hasKeptNewerFile;
+    if (!isComplete) for (const key of changedKeys) this.#unwrittenKeys.add(key);
+    this.#reportWriteFailures(result);
     if (this.#served.holdBack(this.#files.lastValidConfigs)) this.#consulPort?.notifyChange();
     const hasUpdates = wasUpdated && !rejectedKeys.some((key) => changedKeys.has(key));
-    const candidates = this.#projects.candidatesInUse;
-    // Changes to other configs must not buy time for a candidate under which the service fails.
-    const mayBeFix = candidates.length === 0 || candidates.some((key) => changedKeys.has(key));
-    if ((result.hasChanged || hasUpdates) && mayBeFix) this.#health?.expectChange();
-    // The service may have read any field from the agent's ports when it started.
-    if (result.hasChanged || (hasUpdates && (this.settings.port ?? this.settings.consul)))
-      this.#service?.markOutdated();
-    const needsReload = this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
-    if (result.hasChanged || (hasUpdates && needsReload)) this.#reloads.schedule();
+    this.#scheduleReloadIfNeeded(result, changedKeys, hasUpdates);
     this.#turns?.onWritten({
       configs: selectDelivered(this.#served.inspect(), this.settings, this.#reloadsAfterEveryChange),
       index: positions[0] ?? 0,
@@ -336,12 +329,39 @@ class Agent {
       needsReload: !this.#reloads.isDone(),
       hasFailedValidation: this.#hasFailedValidation,
     });
-    if (problem === undefined && validationError === undefined && !result.hasKeptNewerFile) {
+    if (isComplete && validationError === undefined) {
       const write = { positions, startedAt, reload: this.#reloads.latestSequence };
       this.#unreportedWrites = [...this.#unreportedWrites, write];
       this.#reportApplied();
     }
     return result;
+  }
+
+  #reportWriteFailures(result: WriteResult): void {
+    const { problems, validationError, rejectedKeys = [] } = result;
+    const [problem] = problems;
+    if (!this.#isStopping) this.#projects.failures.onWrite([...rejectedKeys, ...result.unrenderableKeys]);
+    this.#hasFailedValidation = validationError !== undefined;
+    if (validationError !== undefined) {
+      // Stopping the agent terminates a validation, which says nothing about the candidate.
+      if (!this.#isStopping) this.#projects.rejectCandidates(validationError, [...rejectedKeys]);
+      this.#log.warn(validationError, { keys: rejectedKeys });
+      this.#projects.reportFailure(validationFailure);
+    }
+    if (problem !== undefined && !this.#isStopping) this.#projects.rejectCandidates(problem, [...this.#unwrittenKeys]);
+  }
+
+  /** `hasUpdates` is true if configs have changed and passed validation, even if no file has changed. */
+  #scheduleReloadIfNeeded(result: WriteResult, changedKeys: ReadonlySet<string>, hasUpdates: boolean): void {
+    const candidates = this.#projects.candidatesInUse;
+    // Changes to other configs must not buy time for a candidate under which the service fails.
+    const mayBeFix = candidates.length === 0 || candidates.some((key) => changedKeys.has(key));
+    if ((result.hasChanged || hasUpdates) && mayBeFix) this.#health?.expectChange();
+    // The service may have read any field from the agent's ports when it started.
+    if (result.hasChanged || (hasUpdates && (this.settings.port ?? this.settings.consul)))
+      this.#service?.markOutdated();
+    const needsReload = this.#reloadsAfterEveryChange || (this.settings.restart && this.#service?.isOutdated());
+    if (result.hasChanged || (hasUpdates && needsReload)) this.#reloads.schedule();
   }
 
   #onReloaded(sequence: number): void {
@@ -414,7 +434,7 @@ class Agent {
 
   /** Reports to the server only versions that the service really has: written, reloaded and healthy, where that applies. */
   #reportApplied(): void {
-    // The report also vouches for the candidates, which a service that has not started has not tried.
+    // The report would also mark the candidates as healthy, although the service has not started with them.
     if (this.#service && !this.#service.isStarted && this.#projects.candidatesInUse.length > 0) return;
     const writes = this.#unreportedWrites;
     for (const write of writes) if (this.#reloads.isDone(write.reload)) write.reloadedAt ??= performance.now();

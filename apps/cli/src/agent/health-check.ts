@@ -1,3 +1,5 @@
+// Decides from the probes of `--health` when the agent's service is unhealthy. That halts a rollout whose candidates
+// (the values that it tries) the service runs with. A probe's `error` is a code such as `ECONNREFUSED`, or `HTTP 503`.
 import { get as httpGet } from 'node:http';
 import { get as httpsGet } from 'node:https';
 import { formatSeconds, sleep } from './delays';
@@ -134,10 +136,12 @@ export class HealthCheck {
 
   async run(signal: AbortSignal): Promise<void> {
     this.expectStart();
-    for (await sleep(2 * settleMs, signal); !signal.aborted; await sleep(intervalMs, signal)) {
+    await sleep(2 * settleMs, signal);
+    while (!signal.aborted) {
       const startedAt = performance.now();
       const error = await probe(this.settings.url);
       if (!signal.aborted) this.record(startedAt, error);
+      await sleep(intervalMs, signal);
     }
   }
 
@@ -158,7 +162,7 @@ export class HealthCheck {
   }
 
   #recordGoodProbe(startedAt: number): void {
-    // This precedes `onProbe`, which would vouch for the candidates.
+    // This must precede `onProbe`, after which the agent would report the current values as healthy.
     if (this.#state.kind === 'draining')
       this.listener.onUnhealthy('The service closed its port and opened it again, so it has probably crashed.');
     this.#state = afterGoodProbe(this.#state, startedAt);
@@ -176,6 +180,7 @@ export class HealthCheck {
     else this.#judgeLoadingService(startedAt, error);
   }
 
+  /** Judges a failed probe of a service that has been up with its current values. */
   #judgeRunningService(startedAt: number, error: string): void {
     const { drainTimeoutMs } = this.settings;
     this.#failingSince ??= startedAt;
@@ -188,6 +193,7 @@ export class HealthCheck {
     else this.#state = { kind: 'draining' };
   }
 
+  /** Judges a failed probe during or after a start or reload, before the first good probe. */
   #judgeLoadingService(startedAt: number, error: string): void {
     const state = this.#state;
     if (state.kind === 'reloaded' && state.errorResponses >= maxFailedProbes)

@@ -1,3 +1,11 @@
+// Decides which published configs to blame when the agent's service fails, and passes them to the SDK's reports.
+//
+// - A check is one way of noticing a failure: a health probe, a write of the files, a reload, or the service's exit.
+// - A suspect is a config that the service uses, and whose published value it got in the last ten minutes. Suspects are
+//   chosen when a failure begins, so a later change, which may be the fix, is never among them.
+// - A candidate is a value that a rollout is trying. A failure under one halts that rollout, and has no suspects.
+// - A change is untried while the service waits for its turn to restart with it. It is no suspect until then.
+// - The window is the time in which the cluster watches the app after a change. It lists changes that the agent missed.
 import type { ConfigChange } from '@config-guardian/client';
 import type { FailureKind, Runtime, ServiceClient } from '../../../../libs/client/src/connect';
 import { ReadKeys } from '../../../../libs/client/src/connect';
@@ -18,15 +26,14 @@ const runsEveryChange: Running = {
 interface Project extends Client {
   /** When each config last got a new published value. */
   readonly changedAt: Map<string, number>;
-  /** The version beneath each candidate, which tells a withdrawal from a published change. */
+  /** The published version of each config with a candidate. A return to that version is a withdrawal, not a change. */
   readonly candidateVersions: Map<string, number | null>;
 }
 
-/** A config that the service uses, and that was published recently. */
 interface Suspect {
   readonly project: Project;
   readonly key: string;
-  /** The agent's start time for a change that it knows only from the window, such as one before that start. */
+  /** When the change arrived. For one that is known only from the window, this is when the agent started. */
   readonly changedAt: number;
 }
 
@@ -34,21 +41,20 @@ interface Suspect {
 const checks = ['health', 'write', 'reload', 'exit'] as const;
 type Check = (typeof checks)[number];
 
-const suspectForMs = 600_000;
+const maxSuspectAgeMs = 600_000;
 /** A service may still fail because of a candidate for this long after its withdrawal. */
 const candidateEffectMs = 60_000;
 
-/**
- * Reports which published configs the service fails on. The suspects of a failure are chosen when it begins, so a later
- * change, which may be the fix, is never among them.
- */
 export class ServiceFailures {
+  /** The configs that the service was given, or has asked for. */
   readonly #received = new ReadKeys();
   readonly #projects = new Map<object, Project>();
-  readonly #failing = new Map<Check, { readonly kind: FailureKind; readonly suspects: readonly Suspect[] }>();
+  readonly #failuresByCheck = new Map<Check, { readonly kind: FailureKind; readonly suspects: readonly Suspect[] }>();
   readonly #startedAt: number;
   #suspectsAtFirstBadProbe: readonly Suspect[] | undefined;
+  /** The service has worked with all changes up to this time. */
   #appliedUpTo = -Infinity;
+  /** When a candidate that the service had run with was last withdrawn. */
   #candidateWithdrawnAt = -Infinity;
   #running = runsEveryChange;
 
@@ -87,47 +93,46 @@ export class ServiceFailures {
 
   /** `invalidKeys` are the configs that failed `--validate`, or do not fit the format of their files. */
   onWrite(invalidKeys: readonly string[]): void {
-    const earlier = this.#failing.get('write')?.suspects ?? [];
-    // A write does not wait for a turn.
+    const earlier = this.#failuresByCheck.get('write')?.suspects ?? [];
+    // Files are written without waiting for a turn, so an untried change can fail here too.
     const current = this.#findSuspects(runsEveryChange);
     const added = current.filter(({ key }) => !earlier.some((suspect) => suspect.key === key));
     const suspects = [...earlier, ...added].filter(({ key }) => invalidKeys.includes(key));
-    this.#failing.set('write', { kind: 'parse', suspects });
+    this.#failuresByCheck.set('write', { kind: 'parse', suspects });
     this.#report();
   }
 
   onReloadFailed(): void {
-    this.#begin('reload', 'reload', this.#unapplied(this.#findSuspects()));
+    this.#beginFailure('reload', 'reload', this.#unapplied(this.#findSuspects()));
   }
 
   onReloaded(): void {
-    this.#end('reload');
+    this.#endFailure('reload');
   }
 
   onProbe(isGood: boolean): void {
     if (isGood) {
       this.#suspectsAtFirstBadProbe = undefined;
-      this.#end('health');
+      this.#endFailure('health');
     } else this.#suspectsAtFirstBadProbe ??= this.#findSuspects();
   }
 
-  /** A service that was never healthy with a change has failed to reload it. Any other has stopped working. */
+  /** Reports `reload` if the service has never been healthy with a suspect, and otherwise `crash`. */
   onUnhealthy(): void {
     const suspects = this.#suspectsAtFirstBadProbe ?? [];
     const unapplied = this.#unapplied(suspects);
-    if (unapplied.length > 0) this.#begin('health', 'reload', unapplied);
-    else this.#begin('health', 'crash', suspects);
+    if (unapplied.length > 0) this.#beginFailure('health', 'reload', unapplied);
+    else this.#beginFailure('health', 'crash', suspects);
   }
 
   onCrash(): void {
-    this.#begin('exit', 'crash', this.#findSuspects());
+    this.#beginFailure('exit', 'crash', this.#findSuspects());
   }
 
   #recordChanges(project: Project, changes: readonly ConfigChange[]): void {
     const { values, changedAt, candidateVersions } = project;
     const now = this.clock.now();
-    for (const [key, at] of changedAt)
-      if (now - (this.#running.findTriedAt(key, at) ?? now) > suspectForMs) changedAt.delete(key);
+    this.#forgetOldChanges(project, now);
     for (const { key, version } of changes) {
       const isWithdrawal = candidateVersions.get(key) === version;
       candidateVersions.delete(key);
@@ -137,25 +142,33 @@ export class ServiceFailures {
     }
   }
 
-  /** A failure under a candidate halts its rollout, and says nothing about the published values. */
+  #forgetOldChanges({ changedAt }: Project, now: number): void {
+    for (const [key, at] of changedAt) {
+      const triedAt = this.#running.findTriedAt(key, at);
+      if (triedAt !== undefined && now - triedAt > maxSuspectAgeMs) changedAt.delete(key);
+    }
+  }
+
   #findSuspects(running = this.#running): readonly Suspect[] {
     const projects = [...this.#projects.values()];
-    if (running.runsWithdrawnCandidate || projects.some((project) => this.#usesCandidate(project, running))) return [];
+    if (running.runsWithdrawnCandidate) return [];
+    if (projects.some((project) => this.#usesCandidate(project, running))) return [];
     const suspects = projects.flatMap((project) => this.#suspectsIn(project, running));
     if (this.clock.now() - this.#candidateWithdrawnAt >= candidateEffectMs) return suspects;
+    // The candidate may still be the cause, so only changes after its withdrawal are blamed.
     return suspects.filter(({ changedAt }) => changedAt > this.#candidateWithdrawnAt);
   }
 
   /** The newest come last, because a report holds only the last failures. */
   #suspectsIn(project: Project, running: Running): readonly Suspect[] {
     const windowKeys = project.windows.usedKeys.filter((key) => !running.isUntried(key));
-    const times = new Map(windowKeys.map((key) => [key, this.#startedAt]));
+    const changeTimes = new Map(windowKeys.map((key) => [key, this.#startedAt]));
     for (const [key, at] of project.changedAt) {
       const triedAt = running.findTriedAt(key, at);
-      if (triedAt === undefined) times.delete(key);
-      else if (this.clock.now() - triedAt <= suspectForMs && this.#isUsed(project, key)) times.set(key, at);
+      if (triedAt === undefined) changeTimes.delete(key);
+      else if (this.clock.now() - triedAt <= maxSuspectAgeMs && this.#isUsed(project, key)) changeTimes.set(key, at);
     }
-    const suspects = Array.from(times, ([key, changedAt]) => ({ project, key, changedAt }));
+    const suspects = Array.from(changeTimes, ([key, changedAt]) => ({ project, key, changedAt }));
     return suspects.sort((a, b) => a.changedAt - b.changedAt);
   }
 
@@ -173,18 +186,18 @@ export class ServiceFailures {
     return this.#received.has(key) && values.isUsed(key);
   }
 
-  #begin(check: Check, kind: FailureKind, suspects: readonly Suspect[]): void {
-    if (this.#failing.has(check)) return;
-    this.#failing.set(check, { kind, suspects });
+  #beginFailure(check: Check, kind: FailureKind, suspects: readonly Suspect[]): void {
+    if (this.#failuresByCheck.has(check)) return;
+    this.#failuresByCheck.set(check, { kind, suspects });
     this.#report();
   }
 
-  #end(check: Check): void {
-    if (this.#failing.delete(check)) this.#report();
+  #endFailure(check: Check): void {
+    if (this.#failuresByCheck.delete(check)) this.#report();
   }
 
   #report(): void {
-    const failures = checks.flatMap((check) => this.#failing.get(check) ?? []);
+    const failures = checks.flatMap((check) => this.#failuresByCheck.get(check) ?? []);
     for (const project of this.#projects.values()) {
       const kinds = new Map<string, FailureKind>();
       for (const { kind, suspects } of failures)

@@ -1,3 +1,8 @@
+// Decides which values to write to the service's files after a write has failed `--validate`.
+//
+// The validation judges all files together, so one invalid config would block every later change. The agent therefore
+// holds back the rejected changes: it writes the last valid values for their configs, and current values for the rest.
+// A candidate is a value that a rollout is trying. It must leave the files when its rollout is halted, even then.
 import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 
 interface ValidatedConfig {
@@ -11,10 +16,7 @@ type Configs = ReadonlyMap<string, AgentConfig>;
 /** The new texts of configs that changed together, by key. A deleted config has none. */
 type Change = ReadonlyMap<string, string | undefined>;
 
-/**
- * Remembers the configs that last passed `--validate`, and the changes that failed it. While one published config is
- * invalid, every write of the current values fails, so later changes and halts are written on top of these configs.
- */
+/** Remembers the configs that last passed the validation, and the changes that have failed it since. */
 export class ValidatedValues {
   #configs: ReadonlyMap<string, ValidatedConfig> = new Map();
   /** Oldest first. */
@@ -31,9 +33,8 @@ export class ValidatedValues {
   /** The last valid value of each rejected config, unless that was written before the agent started. */
   get lastValidConfigs(): Configs {
     const { rejectedKeys } = this;
-    return new Map(
-      [...this.#configs].flatMap(([key, { written }]) => (rejectedKeys.includes(key) ? [[key, written] as const] : [])),
-    );
+    const rejected = [...this.#configs].filter(([key]) => rejectedKeys.includes(key));
+    return new Map(rejected.map(([key, { written }]) => [key, written]));
   }
 
   /**
@@ -41,17 +42,12 @@ export class ValidatedValues {
    * oldest two, and so on.
    */
   reject(attempted: Configs, current: AgentValues): readonly AgentValues[] {
-    const textOf = (key: string): string | undefined => attempted.get(key)?.text;
-    const changed = [...new Set([...attempted.keys(), ...this.#configs.keys()])].filter(
-      (key) => textOf(key) !== this.#configs.get(key)?.written.text,
-    );
-    const earlier = this.#rejectedChanges.map((change) =>
-      changed.filter((key) => change.has(key) && change.get(key) === textOf(key)),
-    );
-    const latest = changed.filter((key) => !earlier.some((keys) => keys.includes(key)));
-    const groups = [...earlier, latest].filter((keys) => keys.length > 0);
-    this.#rejectedChanges = groups.map((keys) => new Map(keys.map((key) => [key, textOf(key)])));
-    const alternatives = groups.map((_, n) => this.#holdBack(groups.slice(0, n + 1).flat(), attempted, current));
+    const keysByChange = this.#groupChangedKeys(attempted);
+    this.#rejectedChanges = keysByChange.map((keys) => new Map(keys.map((key) => [key, attempted.get(key)?.text])));
+    const alternatives = keysByChange.map((_keys, position) => {
+      const heldBackKeys = keysByChange.slice(0, position + 1).flat();
+      return this.#holdBack(heldBackKeys, attempted, current);
+    });
     // The last one holds back everything. It only repairs damaged files, which needs their valid values.
     return this.isEmpty ? alternatives.slice(0, -1) : alternatives;
   }
@@ -75,6 +71,7 @@ export class ValidatedValues {
     for (const [key, { written }] of this.#configs) {
       if (!written.isCandidate) continue;
       const latest = current.get(key);
+      // The candidate was withdrawn or replaced, so the last valid published value takes its place.
       if (latest?.text !== written.text) replacements.set(key, this.#findFallback(key, current) ?? latest);
       // The candidate was published, so the same text stays in the files.
       else if (!latest.isCandidate) replacements.set(key, latest);
@@ -84,13 +81,28 @@ export class ValidatedValues {
     return this.#holdBack(otherKeys, replacements, current);
   }
 
+  /** Groups the configs that differ from the valid ones by the change that they arrived with, oldest first. */
+  #groupChangedKeys(attempted: Configs): readonly (readonly string[])[] {
+    const textOf = (key: string): string | undefined => attempted.get(key)?.text;
+    const allKeys = new Set([...attempted.keys(), ...this.#configs.keys()]);
+    const changedKeys = [...allKeys].filter((key) => textOf(key) !== this.#configs.get(key)?.written.text);
+    // A config stays with an earlier rejected change only while it has the same text.
+    const earlierGroups = this.#rejectedChanges.map((change) =>
+      changedKeys.filter((key) => change.has(key) && change.get(key) === textOf(key)),
+    );
+    const earlierKeys = new Set(earlierGroups.flat());
+    const latestGroup = changedKeys.filter((key) => !earlierKeys.has(key));
+    return [...earlierGroups, latestGroup].filter((keys) => keys.length > 0);
+  }
+
   /** Gives `keys` their last valid values. One that has none counts as unavailable, which leaves its file as it is. */
   #holdBack(
     keys: readonly string[],
     others: ReadonlyMap<string, AgentConfig | undefined>,
     current: AgentValues,
   ): AgentValues {
-    const configs = new Map([...others, ...keys.map((key) => [key, this.#configs.get(key)?.written] as const)]);
+    const configs = new Map(others);
+    for (const key of keys) configs.set(key, this.#configs.get(key)?.written);
     return {
       ...current,
       get: (key) => configs.get(key),

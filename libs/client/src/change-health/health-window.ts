@@ -1,19 +1,24 @@
 /** The period after published changes in which the cluster asks for this instance's counts. Ages are as of sending. */
 export interface HealthWindow {
   readonly id: number;
+  /** The time since the window opened. */
   readonly ageMs: number;
   /** Normally the newest change in the window. */
   readonly change: { readonly index: number; readonly ageMs: number };
   /** The changed configs that this client watches. */
   readonly keys: readonly string[];
+  /** The interval between reports. */
   readonly reportMs: number;
+  /** How much to count before the window and before its change, and how much to omit after the client's start. */
   readonly counters: { readonly warmUpMs: number; readonly beforeMs: number; readonly recentMs: number };
 }
 
 export interface HealthEvent {
   /** Null if there is nothing to report. */
   readonly window: HealthWindow | null;
+  /** Whether reports may list the configs that wait for a restart. */
   readonly acceptsUnreadKeys?: boolean;
+  /** Whether an agent can ask for its turn to restart. */
   readonly acceptsTurns?: boolean;
 }
 

@@ -4,11 +4,13 @@ import { isMeasured } from '../signals/signal-history';
 import type { Counters, SignalHistory } from '../signals/signal-history';
 
 /**
- * Counts the work `before` a window's start and `since` then, both without the client's warm-up. `recent` is the work
- * just before the latest change, which shows whether the service was already failing.
+ * Counts the service's work for a window, which is the time after a published change in which the cluster watches the
+ * app. The cluster compares the work `before` the window opened with the work `since` then. Both omit the warm-up, the
+ * time just after the client's start. `recent` is the work just before the window's latest change, which shows whether
+ * the service was already failing.
  */
 export class WindowCounters {
-  readonly #warmAt: number;
+  readonly #warmUpEndsAt: number;
   readonly #before: Counters;
   readonly #since: OpenPeriod;
   #recent: Counters;
@@ -19,10 +21,11 @@ export class WindowCounters {
     offered: HealthWindow,
   ) {
     const { warmUpMs, beforeMs } = offered.counters;
-    const split = history.sampleAgo(offered.ageMs);
-    this.#warmAt = clientStartedAt + warmUpMs;
-    this.#before = history.countSince(Math.max(this.#warmAt, split.at - beforeMs), split);
-    this.#since = new OpenPeriod(history, split);
+    const sampleAtOpening = history.sampleAgo(offered.ageMs);
+    this.#warmUpEndsAt = clientStartedAt + warmUpMs;
+    const beforeStartsAt = Math.max(this.#warmUpEndsAt, sampleAtOpening.at - beforeMs);
+    this.#before = history.countSince(beforeStartsAt, sampleAtOpening);
+    this.#since = new OpenPeriod(history, sampleAtOpening);
     this.#recent = this.#countRecent(offered);
   }
 
@@ -34,11 +37,11 @@ export class WindowCounters {
   describe(): Readonly<Record<'before' | 'recent' | 'since', Counters>> | undefined {
     const now = this.history.sampleNow();
     if (!isMeasured(now)) return undefined;
-    return { before: this.#before, recent: this.#recent, since: this.#since.count(this.#warmAt, now) };
+    return { before: this.#before, recent: this.#recent, since: this.#since.count(this.#warmUpEndsAt, now) };
   }
 
   #countRecent({ change, counters }: HealthWindow): Counters {
-    const end = this.history.sampleAgo(change.ageMs);
-    return this.history.countSince(end.at - counters.recentMs, end);
+    const sampleAtChange = this.history.sampleAgo(change.ageMs);
+    return this.history.countSince(sampleAtChange.at - counters.recentMs, sampleAtChange);
   }
 }

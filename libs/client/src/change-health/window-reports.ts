@@ -1,3 +1,6 @@
+// Decides when to report the service's work for a window: the time after a published change in which the cluster
+// watches the app. A node offers the window in a `health` event, and each heartbeat of its stream confirms the offer.
+// Reports repeat on the event loop until the offer is withdrawn, or has had no confirmation for a minute.
 import type { Clock } from '../common/clock';
 import type { HealthWindow } from './health-window';
 import type { PendingRestarts } from '../restarts/pending-restarts';
@@ -6,15 +9,16 @@ import type { SignalHistory } from '../signals/signal-history';
 import { WindowCounters } from './window-counters';
 
 interface WindowState {
+  /** The latest offer for this window. */
   offered: HealthWindow;
+  /** Undefined if this client does not measure the service. */
   readonly counters: WindowCounters | undefined;
   isSending: boolean;
 }
 
-/** Without news for this long, the window has probably closed. */
-const maxAgeMs = 60_000;
+/** Without a confirmation for this long, the window has probably closed. */
+const maxUnconfirmedMs = 60_000;
 
-/** Reports this instance's counts, and the changed configs that it uses, while the cluster watches a change. */
 export class WindowReports {
   readonly #startedAt: number;
   #history: SignalHistory | undefined;
@@ -50,7 +54,8 @@ export class WindowReports {
     if (!offered) return;
     const state = this.#state;
     if (state?.offered.id === offered.id) {
-      if (state.offered.change.index !== offered.change.index) state.counters?.onNewChange(offered);
+      const hasNewChange = state.offered.change.index !== offered.change.index;
+      if (hasNewChange) state.counters?.onNewChange(offered);
       state.offered = offered;
     } else {
       const counters = this.#history && new WindowCounters(this.#history, this.#startedAt, offered);
@@ -63,19 +68,20 @@ export class WindowReports {
   /** Records that the last offer was current `ageMs` ago, and starts the reports unless they are running. */
   confirm(ageMs: number): void {
     this.#confirmedAt = Math.max(this.#confirmedAt, this.clock.now() - ageMs);
-    if (!this.#cancelTimer) this.#tick();
+    const isReporting = this.#cancelTimer !== undefined;
+    if (!isReporting) this.#reportAndReschedule();
   }
 
   get #activeState(): WindowState | undefined {
-    const isConfirmed = this.clock.now() - this.#confirmedAt < maxAgeMs;
+    const isConfirmed = this.clock.now() - this.#confirmedAt < maxUnconfirmedMs;
     return this.#isOffered && isConfirmed ? this.#state : undefined;
   }
 
-  #tick(): void {
+  #reportAndReschedule(): void {
     this.#cancelTimer = undefined;
     const state = this.#activeState;
     if (!state) return;
-    this.#cancelTimer = this.clock.after(state.offered.reportMs, () => this.#tick());
+    this.#cancelTimer = this.clock.after(state.offered.reportMs, () => this.#reportAndReschedule());
     if (!state.isSending) void this.#send(state);
   }
 

@@ -13,12 +13,17 @@ import type { SignalSource } from '../signals/signal-source';
 import { toReportText } from '../common/report-text';
 
 /** A random delay batches changes that are close together, and keeps a project's clients from all reporting at once. */
-const [maxReportDelayMs, retryDelayMs] = [1_000, 10_000];
+const maxReportDelayMs = 1_000;
+const retryDelayMs = 10_000;
 const requestTimeoutMs = 5_000;
-const [leaveTimeoutMs, maxLeaveAttempts] = [1_500, 3];
+const leaveTimeoutMs = 1_500;
+const maxLeaveAttempts = 3;
 const maxProblemLength = 200;
 
-/** Reports this client's identity, applied index, failures and pending restarts to the cluster. */
+/**
+ * Sends the applied report: up to which log index the service has applied the published values, which of them have
+ * failed, and which wait for a restart. A last report, with `leaving`, tells an orderly shutdown from a crash.
+ */
 export class AppliedReports {
   readonly clientId: string = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
@@ -131,13 +136,15 @@ export class AppliedReports {
     this.#isScheduled = false;
     if (!wasSent) this.#schedule(retryDelayMs);
     else if (this.#hasUnreportedChange) this.#schedule(maxReportDelayMs * this.runtime.random());
-    // Only the node with the stream knows the problem, and the stream may move.
+    // A problem is repeated, because only the node with the stream keeps it, and the stream may move to another.
     else if (this.applied.problem !== undefined)
       this.#cancelTimer = this.runtime.clock.after(retryDelayMs, () => this.scheduleReport());
   }
 
   async #postApplied(signal: AbortSignal): Promise<void> {
-    const [node, options, { problem }] = [this.nodes.current, { timeoutMs: requestTimeoutMs, signal }, this.applied];
+    const node = this.nodes.current;
+    const options = { timeoutMs: requestTimeoutMs, signal };
+    const { problem } = this.applied;
     if (problem === undefined) return this.#post(node, {}, options);
     try {
       await this.#post(node, { problem: toReportText(problem, maxProblemLength) }, options);

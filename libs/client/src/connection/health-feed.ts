@@ -4,15 +4,18 @@ import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { TurnRoutes } from '../restarts/turn-routes';
 import type { WindowReports } from '../change-health/window-reports';
 
-/** Passes the `health` events of the current stream on to the reports. */
+/**
+ * Passes the `health` events of the watch stream on to the reports. An event names the window, if any, in which the
+ * cluster watches a published change. It also shows which newer report fields and requests the node accepts.
+ */
 export class HealthFeed {
-  #hasStreamStated = false;
+  #hasStreamSentHealth = false;
 
   constructor(
     private readonly windows: WindowReports,
     private readonly applied: AppliedReports,
     private readonly restarts: PendingRestarts,
-    /** Undefined if this client takes no turns. */
+    /** Undefined unless this client asks for turns to restart its service, as `cg agent` does. */
     private readonly turns: TurnRoutes | undefined,
   ) {}
 
@@ -22,7 +25,7 @@ export class HealthFeed {
   }
 
   onStreamOpened(): void {
-    this.#hasStreamStated = false;
+    this.#hasStreamSentHealth = false;
     this.applied.disableFailures();
   }
 
@@ -31,15 +34,16 @@ export class HealthFeed {
     this.restarts.isAccepted = event.acceptsUnreadKeys === true;
     if (this.turns) this.turns.isAccepted = event.acceptsTurns === true;
     this.windows.offer(event.window ?? undefined);
-    if (this.#hasStreamStated) return;
-    this.#hasStreamStated = true;
+    if (this.#hasStreamSentHealth) return;
+    this.#hasStreamSentHealth = true;
+    // The node of a new stream has not had the earlier reports.
     this.applied.enableFailures();
     if (this.restarts.hasUnreadKeys) this.applied.scheduleReport();
   }
 
   onHeartbeat(ageMs: number): void {
-    // A node that watches changes states the window before its first heartbeat.
-    if (this.#hasStreamStated) return this.windows.confirm(ageMs);
+    if (this.#hasStreamSentHealth) return this.windows.confirm(ageMs);
+    // The event precedes the first heartbeat, so this node is too old to send it.
     this.restarts.isAccepted = false;
     if (this.turns) this.turns.isAccepted = false;
     this.windows.offer(undefined);

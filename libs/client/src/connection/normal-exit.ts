@@ -1,3 +1,5 @@
+// Decides whether the process is shutting down or crashing. After a shutdown, each client sends the nodes a last
+// report, the goodbye. Without one, the instance is listed as lost, which counts against a recent change.
 import { sendBlocking } from '../http/blocking-requests';
 import type { PlainRequest } from '../http/outgoing-request';
 
@@ -41,7 +43,8 @@ function onExit(code: number | string): void {
 
 /** Returns a function that unregisters the handlers. Clients share the listeners, because Node warns about eleven. */
 export function onNormalExit(handlers: ExitHandlers): () => void {
-  if (clients.add(handlers).size === 1)
+  clients.add(handlers);
+  if (clients.size === 1)
     process.on('beforeExit', onBeforeExit).on('exit', onExit).on('uncaughtExceptionMonitor', monitorUncaughtException);
   return () => {
     if (!clients.delete(handlers) || clients.size > 0) return;

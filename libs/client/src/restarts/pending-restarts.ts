@@ -1,3 +1,11 @@
+// Decides what the reports to the cluster say about configs that wait for a restart, and when that needs a new report.
+//
+// - A startup config is one that the service has read only in its first minute, and has no listener for.
+// - It is pending while its current text differs from the one that was read. Reports list these as `unreadKeys`.
+// - The baseline is this process's recent work. The cluster compares the process that replaces it with that.
+//
+// Three reports have such fields: the applied report, the report on a published change's window, and the report on a
+// rollout. Everything runs on the service's event loop.
 import type { Clock } from '../common/clock';
 import { isMeasured } from '../signals/signal-history';
 import type { Counters, SignalHistory } from '../signals/signal-history';
@@ -24,21 +32,24 @@ export const toPendingReads = (findPendingKeys: () => readonly string[]): Pendin
 });
 
 const startupMs = 60_000;
-/** A service that has just started and reads on every request gets this long for its next request. */
+/** The applied report waits this long, because a service that reads on every request will soon read the new value. */
 const minPendingMs = 3_000;
 const checkIntervalMs = 1_000;
 /** Repeating the report keeps the baseline recent. */
 const repeatIntervalMs = 300_000;
-const [baselineMs, warmUpMs] = [600_000, 30_000];
-const [maxKeys, maxKeyBytes] = [200, 8_192];
+const baselineMs = 600_000;
+/** The baseline omits this time after the client's start. */
+const warmUpMs = 30_000;
+const maxKeys = 200;
+const maxKeyBytes = 8_192;
 
-/** Provides the fields with which each kind of report names the configs that wait for a restart. */
 export class PendingRestarts {
   /** Whether the latest `health` event allowed these fields. Older nodes reject them. */
   isAccepted = false;
   readonly #startedAt: number;
   #isStarted = false;
   #history: SignalHistory | undefined;
+  /** When a check first found each config pending. */
   #pendingSince: ReadonlyMap<string, number> = new Map();
   /** The list in the latest applied report. */
   #reported: { readonly keys: readonly string[]; readonly at: number } = { keys: [], at: -Infinity };
@@ -114,15 +125,18 @@ export class PendingRestarts {
 
   #findUnreadKeys(): readonly string[] {
     if (!this.#sendsFields) return [];
-    const pendingBy = this.clock.now() - minPendingMs;
-    const keys = [...this.#pendingSince].filter(([, since]) => since <= pendingBy).map(([key]) => key);
-    return limitKeys(keys.filter((key) => this.reads.isPending(key)));
+    const now = this.clock.now();
+    const overdue = [...this.#pendingSince].filter(([, since]) => since <= now - minPendingMs);
+    // The service may have read one of them since the last check.
+    const stillPending = overdue.map(([key]) => key).filter((key) => this.reads.isPending(key));
+    return limitKeys(stillPending);
   }
 
   #countBaseline(): Counters | undefined {
     const now = this.#history?.sampleNow();
     if (!now || !isMeasured(now)) return undefined;
-    return this.#history?.countSince(Math.max(this.#startedAt + warmUpMs, now.at - baselineMs), now);
+    const baselineStartsAt = Math.max(this.#startedAt + warmUpMs, now.at - baselineMs);
+    return this.#history?.countSince(baselineStartsAt, now);
   }
 }
 

@@ -4,14 +4,18 @@ import type { ClientIdentity, ReportSender } from '../http/report-sender';
 import type { ApiKey } from '../options/api-key';
 import { limitKeys } from './pending-restarts';
 
+/** `drain` means to stop taking traffic before the restart. `stopped` means that an earlier restart has failed. */
 export type TurnResponse =
   | { readonly status: 'granted'; readonly drain: boolean }
   | { readonly status: 'waiting' | 'stopped' };
 
-/** A node holds an ask for up to 25 s. */
+/** A node waits up to 25 s for a free turn before it responds. */
 const askTimeoutMs = 35_000;
 
-/** Sends the two requests with which the agent restarts its service in turns. */
+/**
+ * Sends the two requests about a turn, which is the cluster's permission for `cg agent` to restart its service: the ask
+ * for a turn, and the result of the restart.
+ */
 export class TurnRoutes {
   /** False once a node has shown that its cluster gives no turns. */
   isAccepted = true;

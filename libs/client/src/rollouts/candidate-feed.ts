@@ -3,57 +3,61 @@ import type { Settings } from '../options/options';
 import { parseOffers } from './rollout-offer';
 import type { Trials } from './trials';
 
-/** Without news for this long, the instance could have missed a halt. Polling starts later, so it never has candidates. */
-const maxAgeMs = 60_000;
+/** Without a confirmation for this long, the instance could have missed a halt. */
+const maxUnconfirmedMs = 60_000;
 
-/** Passes the candidates of the current stream on to the trials, and withdraws them when no stream confirms them. */
+/**
+ * Passes each `candidates` event of the watch stream on to `Trials`. The event lists the new values that rollouts are
+ * trying. Each event and heartbeat confirms that list. Without a confirmation for a minute, the candidates are dropped.
+ */
 export class CandidateFeed {
-  /** Resolves once the first stream has stated its candidates, or has turned out not to. */
-  readonly firstStatement: Promise<void>;
-  #resolveFirstStatement: () => void = () => undefined;
-  #hasStreamStated = false;
-  #currentAt = -Infinity;
-  #cancelExpiry: () => void = () => undefined;
+  /** Resolves at the first `candidates` event or heartbeat, or when the first stream ends. */
+  readonly firstResponse: Promise<void>;
+  #resolveFirstResponse: () => void = () => undefined;
+  #hasStreamSentCandidates = false;
+  #confirmedAt = -Infinity;
+  #cancelDropTimer: () => void = () => undefined;
 
   constructor(
     private readonly trials: Trials,
     private readonly name: Pick<Settings, 'app' | 'instance'>,
     private readonly clock: Clock,
   ) {
-    this.firstStatement = new Promise((resolve) => (this.#resolveFirstStatement = resolve));
+    this.firstResponse = new Promise((resolve) => (this.#resolveFirstResponse = resolve));
   }
 
   onCandidates(data: string): void {
     const offers = parseOffers(data, this.name);
-    this.#hasStreamStated = true;
+    this.#hasStreamSentCandidates = true;
     this.trials.offer(offers);
-    this.#markCurrent(0);
+    this.#confirm(0);
   }
 
   onHeartbeat(ageMs: number): void {
-    // A node that offers candidates states them before its first heartbeat.
-    if (!this.#hasStreamStated) this.trials.offer({ index: 0, offers: [] });
-    this.#markCurrent(ageMs);
+    // A node that supports rollouts sends that event before its first heartbeat.
+    if (!this.#hasStreamSentCandidates) this.trials.withdrawAll();
+    this.#confirm(ageMs);
   }
 
   onStreamEnded(): void {
-    this.#hasStreamStated = false;
-    this.#resolveFirstStatement();
+    this.#hasStreamSentCandidates = false;
+    this.#resolveFirstResponse();
   }
 
-  /** Returns to the values, because a closed client cannot learn of a halt. */
+  /** Returns to the published values, because a closed client cannot learn of a halt. */
   close(): void {
-    this.#cancelExpiry();
-    this.trials.offer({ index: 0, offers: [] });
+    this.#cancelDropTimer();
+    this.trials.withdrawAll();
   }
 
-  #markCurrent(ageMs: number): void {
-    this.#resolveFirstStatement();
-    this.#currentAt = Math.max(this.#currentAt, this.clock.now() - ageMs);
-    this.#cancelExpiry();
+  /** Records that the candidates were current `ageMs` ago, and restarts the timer that drops them. */
+  #confirm(ageMs: number): void {
+    this.#resolveFirstResponse();
+    this.#confirmedAt = Math.max(this.#confirmedAt, this.clock.now() - ageMs);
+    this.#cancelDropTimer();
     if (this.trials.all.length === 0) return;
-    this.#cancelExpiry = this.clock.after(this.#currentAt + maxAgeMs - this.clock.now(), () =>
-      this.trials.dropAll(`No node has confirmed it for ${maxAgeMs / 1_000} s.`),
-    );
+    const dropAt = this.#confirmedAt + maxUnconfirmedMs;
+    const reason = `No node has confirmed it for ${maxUnconfirmedMs / 1_000} s.`;
+    this.#cancelDropTimer = this.clock.after(dropAt - this.clock.now(), () => this.trials.dropAll(reason));
   }
 }

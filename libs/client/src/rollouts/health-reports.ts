@@ -1,15 +1,20 @@
 import type { SignalHistory } from '../signals/signal-history';
-import { type LastHeld, TrialCounters } from './trial-counters';
+import { type LastCandidate, TrialCounters } from './trial-counters';
 import { isRejected, rejectionTimeoutMs, TrialReporter, type TrialReporterDependencies } from './trial-reporter';
 import type { Trial, Trials } from './trials';
 
-/** Keeps one reporter for each trial. Reports come from the event loop, so a hung process is silent. */
+/**
+ * Keeps one reporter for each trial, which is this instance's part in a rollout. A rollout tries new values, the
+ * candidates, and the instance can reject them. The reports are sent from the service's event loop, so a hung process
+ * falls silent, and the rollout notices that.
+ */
 export class HealthReports {
   readonly #reporters = new Map<Trial, TrialReporter>();
   readonly #abort = new AbortController();
   readonly #deps: TrialReporterDependencies;
   #history: SignalHistory | undefined;
-  #lastHeld: LastHeld | undefined;
+  /** A new trial must not take the failures under an earlier candidate for normal, so it gets the counts before it. */
+  #lastCandidate: LastCandidate | undefined;
   #isClosing = false;
 
   constructor(
@@ -29,7 +34,7 @@ export class HealthReports {
     const offered = this.trials.all;
     for (const [trial, reporter] of this.#reporters) {
       if (offered.includes(trial)) continue;
-      this.#lastHeld = this.#toHeld(trial) ?? this.#lastHeld;
+      this.#lastCandidate = this.#describeCandidate(trial) ?? this.#lastCandidate;
       reporter.withdraw();
       this.#reporters.delete(trial);
     }
@@ -39,7 +44,7 @@ export class HealthReports {
     }
   }
 
-  /** If this is true, the client must not say goodbye, so that the rollout sees a lost instance. */
+  /** If so, the client must not report an orderly shutdown. It then looks lost, which halts the rollout too. */
   get hasUndeliveredRejection(): boolean {
     // A new trial has no reporter while its listeners run, and a closed client has only the reporters.
     const trials = [...this.trials.all, ...this.#reporters.keys()];
@@ -59,17 +64,17 @@ export class HealthReports {
   }
 
   #addReporter(trial: Trial): TrialReporter {
-    const stillHeld = [...this.#reporters.keys()].flatMap((other) => this.#toHeld(other) ?? []);
-    const lastHeld = stillHeld.at(-1) ?? this.#lastHeld;
+    const currentCandidates = [...this.#reporters.keys()].flatMap((other) => this.#describeCandidate(other) ?? []);
+    const lastCandidate = currentCandidates.at(-1) ?? this.#lastCandidate;
     const history = this.#history;
-    const counters = history && new TrialCounters(history, this.#deps.clientStartedAt, trial.offer, lastHeld);
+    const counters = history && new TrialCounters(history, this.#deps.clientStartedAt, trial.offer, lastCandidate);
     const reporter = new TrialReporter(trial, counters, this.#deps);
     this.#reporters.set(trial, reporter);
     return reporter;
   }
 
   /** Returns undefined for a published candidate, because the work with it is the baseline of the next rollout. */
-  #toHeld(trial: Trial): LastHeld | undefined {
+  #describeCandidate(trial: Trial): LastCandidate | undefined {
     const counters = this.#reporters.get(trial)?.counters;
     if (!counters || !this.trials.hasUnpublishedCandidate(trial)) return undefined;
     return { at: this.#deps.clock.now(), before: counters.before };

@@ -1,3 +1,7 @@
+// Parses the `candidates` event, and decides which of its rollouts have picked this instance.
+//
+// A candidate is a new value that a rollout tries, and a holder is an instance that gets it. Each instance has a rank
+// in a rollout, which is a hash of their names. The event has a cut for each app: the highest rank that is picked.
 import { createHash } from 'node:crypto';
 import { jsonFields, jsonItems } from '../common/json-text';
 import type { Settings } from '../options/options';
@@ -62,30 +66,35 @@ export function rankOf(rolloutId: string, { app, instance }: InstanceName): numb
   return Number.parseInt(digest.slice(0, 12), 16);
 }
 
-/** Parses the data of a `candidates` event and keeps the rollouts that have picked this instance. */
 export function parseOffers(text: string, name: InstanceName): RolloutOffers {
   const { index, rollouts } = JSON.parse(text) as CandidatesEvent;
   if (!Number.isSafeInteger(index)) throw new SyntaxError('not a log index');
-  const ranges = [...jsonItems(text, findField(text, 0, 'rollouts').start)];
-  const offers = rollouts.flatMap(({ id, attempt, everyone, halted = false, cuts, reportMs, counters, signals }, n) => {
+  const rolloutRanges = [...jsonItems(text, findField(text, 0, 'rollouts').start)];
+  const offers = rollouts.flatMap((rollout, position) => {
+    const { id, attempt, halted = false, counters, signals } = rollout;
     const rank = rankOf(id, name);
-    const { cut = -1, reportCut = null } = cuts.find(({ app }) => app === name.app) ?? {};
-    if (!everyone && rank > cut) return [];
-    const texts = parseTexts(text, ranges[n]?.start ?? 0);
-    const isReporter = reportCut === null || rank <= reportCut;
-    return { id, attempt, isHalted: halted, texts, counters, signals, reportMs: isReporter ? reportMs : null };
+    const appCuts = rollout.cuts.find(({ app }) => app === name.app);
+    const isPicked = rollout.everyone || (appCuts !== undefined && rank <= appCuts.cut);
+    if (!isPicked) return [];
+    // In a large app, only the ranks up to `reportCut` report regularly.
+    const reportCut = appCuts?.reportCut ?? Infinity;
+    const reportMs = rank <= reportCut ? rollout.reportMs : null;
+    const texts = parseCandidateTexts(text, rolloutRanges[position]?.start ?? 0);
+    return { id, attempt, isHalted: halted, texts, counters, signals, reportMs };
   });
   return { index, offers };
 }
 
-function parseTexts(text: string, rolloutStart: number): ReadonlyMap<string, string> {
-  const items = jsonItems(text, findField(text, rolloutStart, 'candidates').start);
-  return new Map(
-    Array.from(items, ({ start }) => {
-      const [key, content] = [findField(text, start, 'key'), findField(text, start, 'content')];
-      return [JSON.parse(text.slice(key.start, key.end)) as string, copyString(text.slice(content.start, content.end))];
-    }),
-  );
+/** Cuts each candidate out of the event's text, because `JSON.parse` would round large numbers. */
+function parseCandidateTexts(text: string, rolloutStart: number): ReadonlyMap<string, string> {
+  const texts = new Map<string, string>();
+  for (const { start } of jsonItems(text, findField(text, rolloutStart, 'candidates').start)) {
+    const keyRange = findField(text, start, 'key');
+    const contentRange = findField(text, start, 'content');
+    const key = JSON.parse(text.slice(keyRange.start, keyRange.end)) as string;
+    texts.set(key, copyString(text.slice(contentRange.start, contentRange.end)));
+  }
+  return texts;
 }
 
 function findField(text: string, from: number, name: string): { readonly start: number; readonly end: number } {

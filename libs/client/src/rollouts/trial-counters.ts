@@ -10,7 +10,7 @@ import { isMeasured } from '../signals/signal-history';
 import type { Counters, Sample, SignalHistory } from '../signals/signal-history';
 
 /** Describes the last rollout in which this client held a candidate that has not been published. */
-export interface LastHeld {
+export interface LastCandidate {
   /** The last time at which the client held that candidate. */
   readonly at: number;
   /** The counts from before that rollout. */
@@ -27,7 +27,7 @@ export class TrialCounters {
     private readonly history: SignalHistory,
     private readonly clientStartedAt: number,
     { counters: periods, signals: legacyPeriods }: RolloutOffer,
-    lastHeld: LastHeld | undefined,
+    lastCandidate: LastCandidate | undefined,
   ) {
     this.#sampleAtOffer = history.sampleNow();
     this.#since = new OpenPeriod(history, this.#sampleAtOffer);
@@ -35,8 +35,8 @@ export class TrialCounters {
     const beforeMs = periods?.beforeMs ?? legacyPeriods?.totalMs ?? Infinity;
     const beforeStartsAt = Math.max(clientStartedAt + warmUpMs, this.#sampleAtOffer.at - beforeMs);
     // Failures that an earlier candidate caused must not look normal now, so the counts from before it are reused.
-    const overlapsEarlierCandidate = lastHeld !== undefined && lastHeld.at > beforeStartsAt;
-    this.before = overlapsEarlierCandidate ? lastHeld.before : history.countSince(beforeStartsAt);
+    const overlapsEarlierCandidate = lastCandidate !== undefined && lastCandidate.at > beforeStartsAt;
+    this.before = overlapsEarlierCandidate ? lastCandidate.before : history.countSince(beforeStartsAt);
   }
 
   /**

@@ -1,3 +1,8 @@
+// Decides when to report a trial, which is this instance's part in a rollout of new values (the candidates).
+//
+// The status is `starting` until the service has applied the candidates, and then `healthy`. It ends as `rejected` if a
+// candidate fails, or as `dropped` if the nodes are unreachable. A report is sent when the status or the use of the
+// candidates changes, and at the interval that the node asks for. Reports run on the event loop, one at a time.
 import type { AppliedIndex } from '../values/applied-index';
 import type { Clock } from '../common/clock';
 import type { Listeners } from '../values/listeners';
@@ -21,6 +26,7 @@ export interface TrialReporterDependencies {
 
 interface Health {
   readonly status: 'starting' | 'healthy' | 'rejected' | 'dropped';
+  /** Whether the service has read a candidate, or listens to one. */
   readonly used: boolean;
 }
 
@@ -46,7 +52,6 @@ const maxReasonLength = 2_000;
 
 export const isRejected = (trial: Trial): boolean => trial.end?.status === 'rejected';
 
-/** Reports the health of one trial: when it changes, and at the interval of its offer. It sends one report at a time. */
 export class TrialReporter {
   #readiness: Readiness = { status: 'starting' };
   #delivery: Delivery = { state: 'due' };
@@ -95,13 +100,14 @@ export class TrialReporter {
     return this.#readiness;
   }
 
-  /** With `reportsApplied`, a service that was notified of the candidates must confirm them. */
+  /** With the `reportsApplied` option, the service must confirm the candidates, unless no listener was told of them. */
   #hasAppliedCandidates(): boolean {
     const { applied, listeners } = this.deps;
     const { candidates, index, isUnchanged } = this.trial;
-    if (candidates.size === 0 || !applied.hasConfirmed(0)) return false;
+    if (candidates.size === 0 || !applied.hasConfirmedAny) return false;
     if (isUnchanged) return true;
-    return applied.hasConfirmed(index) || ![...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
+    const wasNotified = [...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
+    return !wasNotified || applied.hasConfirmed(index);
   }
 
   #health(): Health {
@@ -114,8 +120,9 @@ export class TrialReporter {
 
   #needsReport(): boolean {
     if (this.deps.signal.aborted || this.#isWithdrawn) return false;
-    // The server judges a sample of a large app. Thousands of other holders would all report at the start of a stage.
-    if (this.trial.offer.reportMs === null && !isRejected(this.trial)) return false;
+    // In a large app, only a sample of the instances reports regularly.
+    const reportsOnlyRejection = this.trial.offer.reportMs === null;
+    if (reportsOnlyRejection && !isRejected(this.trial)) return false;
     if (this.#delivery.state === 'due') return true;
     const delivered = this.#delivery.health;
     const current = this.#health();

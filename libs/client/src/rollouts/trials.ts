@@ -1,3 +1,13 @@
+// Decides which candidates this instance uses. A candidate is a new value that a rollout tries on some instances.
+//
+// An offer is a rollout that has picked this instance, and a trial is the instance's part in it. A trial takes the
+// offer's candidates once the service's validators have passed them. It returns to the published values when it is:
+//
+// - withdrawn: the node no longer offers it, because the rollout has finished or was halted
+// - rejected: a validator or listener has failed, or the service has rejected a candidate. This halts the rollout
+// - dropped: no node has confirmed the offer for too long
+//
+// Everything runs on the service's event loop. Only validators can be asynchronous.
 import { ConfigValue } from '../common/config-value';
 import type { Candidate, LiveValues } from '../values/live-values';
 import type { RolloutOffer, RolloutOffers } from './rollout-offer';
@@ -9,12 +19,13 @@ export interface Trial {
   offer: RolloutOffer;
   /** The candidates in use. Empty until they have passed validation, and after the trial has ended. */
   candidates: ReadonlyMap<string, Candidate>;
-  /** The index of the values when the candidates were taken. */
+  /** The log index of the published values when the candidates were taken. */
   index: number;
+  /** Whether the service has read one of the candidates. */
   isRead: boolean;
   /** Whether all candidates equal the published values. No listener is called, so there is nothing to read or confirm. */
   isUnchanged?: boolean;
-  /** Set once this instance has returned to the values by itself. It does not take this attempt again. */
+  /** Set once the trial is rejected or dropped. The instance does not take this attempt again. */
   end?: { readonly status: 'rejected' | 'dropped'; readonly reason: string };
 }
 
@@ -24,8 +35,8 @@ const maxEndedTrials = 100;
 const attemptOf = ({ id, attempt }: RolloutOffer): string => `${id}/${attempt}`;
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** Decides which candidates this instance uses: those that it is offered, unless it has rejected or dropped them. */
 export class Trials {
+  // Both maps are keyed by `attemptOf`.
   #offered = new Map<string, Trial>();
   readonly #ended = new Map<string, Trial>();
   readonly #validators = new Map<string, Set<Validator>>();
@@ -62,13 +73,19 @@ export class Trials {
       const known = previous.get(attemptOf(offer)) ?? this.#ended.get(attemptOf(offer));
       const trial: Trial = known ?? { offer, candidates: new Map(), index, isRead: false };
       // Within one attempt, only the rotation of a secret changes a candidate.
-      const isSame = known && [...offer.texts].every(([key, text]) => known.offer.texts.get(key) === text);
-      trial.offer = isSame ? { ...offer, texts: known.offer.texts } : offer;
+      const hasSameCandidates = known && [...offer.texts].every(([key, text]) => known.offer.texts.get(key) === text);
+      // An unchanged offer keeps its `texts` object, by which a running validation sees that it is still current.
+      trial.offer = hasSameCandidates ? { ...offer, texts: known.offer.texts } : offer;
       this.#offered.set(attemptOf(offer), trial);
-      if (!isSame && !trial.end) changed.push(trial);
+      if (!hasSameCandidates && !trial.end) changed.push(trial);
     }
     for (const trial of changed) this.#validateAndTake(trial);
     this.#apply();
+  }
+
+  withdrawAll(): void {
+    // Index 0 leaves the log index as it is.
+    this.offer({ index: 0, offers: [] });
   }
 
   /** Returns false if the key has no candidate. */
@@ -78,7 +95,7 @@ export class Trials {
     return trial !== undefined;
   }
 
-  /** A control has nothing to drop, and goes on reporting. */
+  /** A trial without candidates only provides counts for comparison, and goes on reporting. */
   dropAll(reason: string): void {
     for (const trial of this.all) if (trial.offer.texts.size > 0) this.#end(trial, { status: 'dropped', reason });
     this.#apply();
@@ -98,20 +115,28 @@ export class Trials {
   #validateAndTake(trial: Trial): void {
     const { texts } = trial.offer;
     const candidates = new Map([...texts].map(([key, text]) => [key, this.#toCandidate(trial, key, text)]));
-    const pending = [...candidates].flatMap(([key, { value }]) =>
-      [...(this.#validators.get(key) ?? [])].flatMap((validator) => this.#validate(trial, key, value, validator) ?? []),
-    );
+    const asyncValidations = this.#validateAll(trial, candidates);
     const take = (): void => {
-      if (trial.end || trial.offer.texts !== texts) return;
+      const wasReplaced = trial.offer.texts !== texts;
+      if (trial.end || wasReplaced) return;
       trial.candidates = candidates;
       trial.index = this.values.index;
-      trial.isUnchanged = texts.size > 0 && [...texts].every(([key, text]) => this.values.find(key)?.text === text);
-      trial.isRead ||= trial.isUnchanged;
+      trial.isUnchanged = texts.size > 0 && !this.hasUnpublishedCandidate(trial);
+      if (trial.isUnchanged) trial.isRead = true;
     };
-    if (pending.length === 0) return take();
-    void Promise.all(pending)
+    if (asyncValidations.length === 0) return take();
+    void Promise.all(asyncValidations)
       .then(take)
       .then(() => this.#apply());
+  }
+
+  /** Runs every validator, and returns the promises of the asynchronous ones. A failure rejects the trial. */
+  #validateAll(trial: Trial, candidates: ReadonlyMap<string, Candidate>): readonly Promise<void>[] {
+    return [...candidates].flatMap(([key, { value }]) => {
+      const validators = [...(this.#validators.get(key) ?? [])];
+      const results = validators.map((validator) => this.#validate(trial, key, value, validator));
+      return results.filter((result) => result !== undefined);
+    });
   }
 
   #toCandidate(trial: Trial, key: string, text: string): Candidate {
@@ -129,8 +154,9 @@ export class Trials {
   /** Returns a promise if the validator is asynchronous. */
   #validate(trial: Trial, key: string, { value }: ConfigValue, validator: Validator): Promise<void> | undefined {
     const onError = (error: unknown): void => this.#reject(trial, key, `Validation failed: ${messageOf(error)}`);
-    const onResult = (result: unknown): void =>
-      result === false ? onError('the validator returned false') : undefined;
+    const onResult = (result: unknown): void => {
+      if (result === false) onError('the validator returned false');
+    };
     try {
       const result = validator(value);
       if (result instanceof Promise) return result.then(onResult, onError);
@@ -152,7 +178,8 @@ export class Trials {
     trial.end = end;
     trial.candidates = new Map();
     this.#ended.set(attemptOf(trial.offer), trial);
-    for (const attempt of [...this.#ended.keys()].slice(0, -maxEndedTrials)) this.#ended.delete(attempt);
+    const oldestAttempts = [...this.#ended.keys()].slice(0, -maxEndedTrials);
+    for (const attempt of oldestAttempts) this.#ended.delete(attempt);
     // The reason of a rejection is logged, because the server withholds it if it may quote a secret.
     const keys = [...trial.offer.texts.keys()].join(', ');
     this.warn(

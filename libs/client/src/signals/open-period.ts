@@ -1,7 +1,10 @@
 import { countBetween } from './signal-history';
 import type { Counters, Sample, SignalHistory } from './signal-history';
 
-/** The period from a sample until now, without the client's warm-up. Its counts never decrease. */
+/**
+ * Counts the service's work from a sample of its running totals until now. It omits the warm-up, the time just after
+ * the client's start, in which a service is often slow or failing. The counts never decrease.
+ */
 export class OpenPeriod {
   /** It is kept here, because the history drops samples after ten minutes. */
   #firstCountedSample: Sample | undefined;
@@ -11,8 +14,8 @@ export class OpenPeriod {
     private readonly start: Sample,
   ) {}
 
-  count(warmAt: number, now: Sample): Counters {
-    this.#firstCountedSample ??= this.start.at >= warmAt ? this.start : this.history.findSample(warmAt);
+  count(warmUpEndsAt: number, now: Sample): Counters {
+    this.#firstCountedSample ??= this.start.at >= warmUpEndsAt ? this.start : this.history.findSample(warmUpEndsAt);
     // During the warm-up, there is no such sample yet, and the period is empty.
     return countBetween(this.#firstCountedSample ?? now, now);
   }

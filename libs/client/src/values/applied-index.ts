@@ -8,7 +8,7 @@ import type { LiveValues } from './live-values';
 export class AppliedIndex {
   #confirmedIndex = 0;
   #confirmedGeneration = 0;
-  #hasConfirmedAny = false;
+  #wasEverConfirmed = false;
   /** Why the service has not applied the latest changes, if it has reported a reason. */
   problem: string | undefined;
 
@@ -20,14 +20,20 @@ export class AppliedIndex {
   get value(): number {
     const { index, lastChangeIndex, generation } = this.values;
     if (!this.isManual) return index;
+    // The generation changes when a backup is restored, which makes earlier indexes meaningless.
     const confirmed = this.#confirmedGeneration === generation ? this.#confirmedIndex : 0;
     // If no value has changed since the confirmed index, later indexes need no confirmation.
     return confirmed >= lastChangeIndex ? index : confirmed;
   }
 
+  /** Whether the service has confirmed any index. Always true without `reportsApplied`. */
+  get hasConfirmedAny(): boolean {
+    return this.hasConfirmed(0);
+  }
+
   /** Whether the service has confirmed this index. Always true without `reportsApplied`. */
   hasConfirmed(index: number): boolean {
-    return !this.isManual || (this.#hasConfirmedAny && this.#confirmedIndex >= index);
+    return !this.isManual || (this.#wasEverConfirmed && this.#confirmedIndex >= index);
   }
 
   /**
@@ -37,7 +43,7 @@ export class AppliedIndex {
   confirm(index: number): void {
     if (index > this.values.index) return;
     this.problem = undefined;
-    this.#hasConfirmedAny = true;
+    this.#wasEverConfirmed = true;
     this.#confirmedIndex = index;
     this.#confirmedGeneration = this.values.generation;
   }

@@ -1,3 +1,8 @@
+// Decides which value each read returns, records the reads, and tells the listeners about changes.
+//
+// A read returns the config's candidate, a value that a rollout is trying, if there is one. Otherwise it returns the
+// published value or the default, with any local overrides. The nodes judge a change only by the instances that use it,
+// so `ReadKeys` records the configs that were ever read, and `StartupReads` those read only at startup.
 import type { Clock } from '../common/clock';
 import { ConfigStore } from './config-store';
 import type { StoredChanges } from './config-store';
@@ -67,7 +72,7 @@ export class LiveValues {
   #candidates: ReadonlyMap<string, Candidate> | undefined;
   /** For each config, the last candidate that was published while this instance held it. */
   readonly finishedCandidates: Map<string, ConfigValue> = new Map();
-  /** A listener can reject a candidate. The other listeners must see the return to the value after the candidate. */
+  /** A listener can reject a candidate. The queue makes the other listeners see the candidate before its removal. */
   readonly #queuedCandidateChanges: StoredChanges[] = [];
   readonly #overridden = new WeakMap<ConfigValue, ConfigValue>();
   #beforeListeners: () => void = () => undefined;
@@ -155,8 +160,8 @@ export class LiveValues {
   read(key: string): ConfigValue | undefined {
     // Services call this on every request, so the usual case makes no further calls.
     const stored = this.#store.get(key);
-    const isPlain = this.#candidates === undefined && this.overrides === undefined;
-    return isPlain && stored?.isRecorded === true ? stored : this.#readAndRecord(key);
+    const hasOnlyStoredValues = this.#candidates === undefined && this.overrides === undefined;
+    return hasOnlyStoredValues && stored?.isRecorded === true ? stored : this.#readAndRecord(key);
   }
 
   #readAndRecord(key: string): ConfigValue | undefined {
@@ -185,7 +190,10 @@ export class LiveValues {
     if (changes.length === 0) return;
     if (changes.some(({ key }) => this.listeners.isNotifiedOf(key))) this.lastChangeIndex = this.index;
     const queue = this.#queuedCandidateChanges;
-    if (queue.push({ index: this.index, changes }) > 1) return;
+    const isAlreadyNotifying = queue.length > 0;
+    queue.push({ index: this.index, changes });
+    // A listener has caused this call. The loop that called the listener delivers these changes next.
+    if (isAlreadyNotifying) return;
     for (const queued of queue) this.#notify(queued);
     queue.length = 0;
   }
@@ -250,7 +258,7 @@ export class LiveValues {
   applyChange(index: number, configs: readonly ReceivedConfig[]): void {
     const applied = this.#store.apply(index, configs);
     if (!applied) return;
-    const changes = this.#withoutHidden(applied);
+    const changes = this.#omitChangesUnderCandidates(applied);
     if (changes.changes.length > 0) this.lastChangeIndex = index;
     this.#source = 'live';
     this.#announceChanges(changes);
@@ -272,7 +280,7 @@ export class LiveValues {
       this.generation += 1;
       this.finishedCandidates.clear();
     }
-    const changes = this.#withoutHidden(this.#store.replace(index, configs));
+    const changes = this.#omitChangesUnderCandidates(this.#store.replace(index, configs));
     if (changes.changes.length > 0) this.lastChangeIndex = index;
     this.project = project;
     this.unavailable = [];
@@ -284,7 +292,7 @@ export class LiveValues {
   #recordRead(key: string, value: ConfigValue | undefined): void {
     if (value?.isRecorded) return;
     this.#readKeys.add(key, value !== undefined);
-    // This shares the limit on missing keys.
+    // `ReadKeys` ignores missing configs beyond a limit, and the same limit applies here.
     if (this.#readKeys.has(key)) this.startupReads.record(key, value);
   }
 
@@ -308,8 +316,11 @@ export class LiveValues {
     return { index, changes: overridden };
   }
 
-  /** A change beneath a candidate reaches the listeners when the candidate is removed, if the contents differ. */
-  #withoutHidden({ index, changes }: StoredChanges): StoredChanges {
+  /**
+   * Omits the changes to configs that have a candidate, because reads still return the candidate. Listeners learn of
+   * them when it is removed. Also records each candidate that such a change has published.
+   */
+  #omitChangesUnderCandidates({ index, changes }: StoredChanges): StoredChanges {
     for (const { key, after } of changes)
       if (after && after.text === this.#candidates?.get(key)?.value.text) this.finishedCandidates.set(key, after);
     return { index, changes: changes.filter(({ key }) => !this.#candidates?.has(key)) };

@@ -32,12 +32,12 @@ func wholeSeconds(d time.Duration) int64 { return int64(d.Round(time.Second) / t
 
 // Sample holds the running totals at one point in time.
 type Sample struct {
-	At                         time.Duration
+	At                         time.Duration // The clock's time.
 	responses, refusals, calls Count
-	timedResponses             int64
+	timedResponses             int64 // The number of responses in latencyMicros.
 	latencyMicros              int64 // Nanoseconds would overflow within weeks on a busy server.
 	stalls, probes             timeCount
-	isProbed                   bool
+	isProbed                   bool // The service has had a health probe.
 	outcomes                   map[string]Count
 }
 
@@ -50,13 +50,13 @@ type Latency struct {
 // Counters is the work of one period, as the nodes expect it.
 type Counters struct {
 	Seconds   int64            `json:"seconds"`
-	Responses Count            `json:"responses"`
-	Refusals  Count            `json:"refusals"`
+	Responses Count            `json:"responses"` // Incoming requests. Server errors are bad.
+	Refusals  Count            `json:"refusals"`  // The other responses. Redirects and 4xx are bad.
 	Latency   Latency          `json:"latency"`
-	Calls     Count            `json:"calls"`
-	Stalls    *Count           `json:"stalls"`
-	Probes    *Count           `json:"probes,omitempty"`
-	Outcomes  map[string]Count `json:"outcomes,omitempty"`
+	Calls     Count            `json:"calls"`              // Outgoing requests.
+	Stalls    *Count           `json:"stalls"`             // Seconds. They are bad while the process is paused.
+	Probes    *Count           `json:"probes,omitempty"`   // Seconds. They are bad after a failed health probe.
+	Outcomes  map[string]Count `json:"outcomes,omitempty"` // Work that the service records by name.
 }
 
 func between(first, last Sample) Counters {

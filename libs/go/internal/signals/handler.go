@@ -1,5 +1,11 @@
 package signals
 
+// This file counts incoming HTTP and gRPC requests. A 5xx response, a panic or no response is bad. A redirect or a 4xx
+// is a refusal. Only the remaining, good responses count toward the latency.
+//
+// A request's own goroutine counts it when its handler returns, and the meter's timer counts one that takes too long.
+// Meter.mu guards the list of open requests, so only the first of the two counts it.
+
 import (
 	"cmp"
 	"net/http"
@@ -11,10 +17,9 @@ import (
 
 const (
 	maxOpen          = 30 * time.Second
-	maxLatency       = 10 * time.Second // A few downloads must not dominate the mean.
-	probeFailure     = 10 * time.Second
-	statusUnanswered = http.StatusGatewayTimeout
-	counted          = -1
+	maxLatency       = 10 * time.Second          // A few downloads must not dominate the mean.
+	probeFailure     = 10 * time.Second          // The service counts as not ready for this long after a failed probe.
+	statusUnanswered = http.StatusGatewayTimeout // A proxy would return this for a request without a response.
 )
 
 // Probes are counted separately, because they would dilute the failures of a quiet service.
@@ -28,7 +33,8 @@ type request struct {
 	writer
 	startedAt   time.Duration
 	grpcTimeout string
-	position    int // The index in Meter.open, or counted.
+	position    int // The index in Meter.open, until isCounted is set. Meter.mu guards both.
+	isCounted   bool
 	isProbe     bool
 	offersH2C   bool // The caller asks for an upgrade to HTTP/2, which a server may ignore.
 }
@@ -37,7 +43,7 @@ type request struct {
 // requests it cannot see.
 func (m *Meter) Handler(next http.Handler, onH2C func()) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == "PRI" && r.RequestURI == "*" {
+		if isHTTP2Preface := r.Method == "PRI" && r.RequestURI == "*"; isHTTP2Preface {
 			onH2C()
 			next.ServeHTTP(w, r)
 			return
@@ -97,7 +103,7 @@ func (m *Meter) end(req *request, r *http.Request, hasReturned bool) {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if req.position == counted {
+	if req.isCounted {
 		return
 	}
 	isGood := m.count(req, status)
@@ -116,13 +122,18 @@ func (m *Meter) countAbandoned() {
 	}
 }
 
-// count removes an open request, and reports whether it was successful work.
-func (m *Meter) count(req *request, status int) bool {
+// removeOpen moves the last open request into the gap, so that it takes constant time.
+func (m *Meter) removeOpen(req *request) {
 	last := len(m.open) - 1
 	m.open[last].position = req.position
 	m.open[req.position] = m.open[last]
 	m.open = slices.Delete(m.open, last, last+1)
-	req.position = counted
+}
+
+// count counts an open request, and reports whether it was successful work. The caller holds mu.
+func (m *Meter) count(req *request, status int) bool {
+	m.removeOpen(req)
+	req.isCounted = true
 
 	if req.isH2CConnection() {
 		return false
@@ -146,7 +157,7 @@ func (m *Meter) count(req *request, status int) bool {
 
 func (req *request) isH2CConnection() bool { return req.offersH2C && req.isHijacked.Load() }
 
-// unfinishedStatus judges a stream by the status that its caller received, and anything else as a timeout.
+// unfinishedStatus returns the status that the caller has received, as for a stream, or else statusUnanswered.
 func (req *request) unfinishedStatus(elapsed time.Duration) int {
 	if req.isCutOff.Load() || (req.caller.hasLeft() && hasMissedDeadline(req.grpcTimeout, elapsed)) {
 		return statusUnanswered

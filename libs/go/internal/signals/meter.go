@@ -1,4 +1,8 @@
 // Package signals counts the work of a service, by which the nodes judge a change.
+//
+// A [Meter] keeps running totals, and saves a sample of them every second. The work in a period is the difference
+// between two samples. Two signals count seconds instead of events: stalls, which are bad while the process is paused,
+// and probes, which are bad shortly after a failed health probe. Outcomes are work that the service records by name.
 package signals
 
 import (
@@ -24,15 +28,16 @@ const (
 	maxNameUnits = 64
 )
 
-// Meter keeps the running totals and their recent history.
+// Meter is safe for concurrent use. The service's goroutines add to its totals, and a timer samples them.
 type Meter struct {
 	clock clock.Clock
 
+	// mu guards the fields below.
 	mu               sync.Mutex
 	totals           Sample
-	history          []Sample
-	open             []*request
-	probeFailedUntil time.Duration
+	history          []Sample      // Oldest first.
+	open             []*request    // The incoming requests that are not counted yet.
+	probeFailedUntil time.Duration // Until this time of the clock, seconds count as bad for the probes signal.
 }
 
 // NewMeter returns a meter that has no history until Start is called.
@@ -48,7 +53,8 @@ func (m *Meter) Start(ctx context.Context) {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		m.countTime()
-		if m.totals.At-m.history[len(m.history)-1].At >= time.Second {
+		lastSampleAt := m.history[len(m.history)-1].At
+		if m.totals.At-lastSampleAt >= time.Second {
 			m.countAbandoned()
 			m.history = append(m.history, m.sample())
 			m.history = m.history[max(0, len(m.history)-maxSamples):]
@@ -56,7 +62,8 @@ func (m *Meter) Start(ctx context.Context) {
 	})
 }
 
-// countTime runs on every tick, so a long gap means that the process was paused or starved of CPU.
+// countTime adds the time since its last call to the stalls and probes. It runs on every tick, so a long gap means that
+// the process was paused or starved of CPU. The caller holds mu.
 func (m *Meter) countTime() {
 	elapsed := m.clock.Now() - m.totals.At
 	if elapsed >= minStall {
@@ -72,6 +79,7 @@ func (m *Meter) countTime() {
 	m.totals.At += elapsed
 }
 
+// sample copies the totals. The caller holds mu.
 func (m *Meter) sample() Sample {
 	m.countTime()
 	sample := m.totals
@@ -116,17 +124,17 @@ func (m *Meter) Count(from time.Duration, last Sample) Counters {
 	return between(first, last)
 }
 
-// CountFrom returns a function that counts the work since a sample or since warmAt, whichever is later.
+// CountFrom returns a function that counts the work since a sample or since warmUpEndsAt, whichever is later.
 // The function keeps its first sample, so it outlasts the history.
-func (m *Meter) CountFrom(first Sample, warmAt time.Duration) func() Counters {
-	var mu sync.Mutex
-	isWarm := first.At >= warmAt
+func (m *Meter) CountFrom(first Sample, warmUpEndsAt time.Duration) func() Counters {
+	var mu sync.Mutex // It guards first and hasWarmUpEnded.
+	hasWarmUpEnded := first.At >= warmUpEndsAt
 	return func() Counters {
 		mu.Lock()
 		defer mu.Unlock()
 		now := m.Now()
-		if !isWarm {
-			first, isWarm = m.firstBetween(warmAt, now)
+		if !hasWarmUpEnded {
+			first, hasWarmUpEnded = m.firstBetween(warmUpEndsAt, now)
 		}
 		return between(first, now)
 	}

@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// Some code implements a timeout by canceling. Only the wait tells that from a hedged or superseded call.
+// A call that the service cancels sooner than this is not counted, because it was no longer needed. A later
+// cancellation counts as a failure, because some code implements timeouts that way.
 const minTimeout = time.Second
 
 var timeoutPattern = regexp.MustCompile(`(?i)time(d )?out|deadline`)
@@ -83,6 +84,7 @@ func (t *transport) CloseIdleConnections() {
 	(&http.Client{Transport: t.base}).CloseIdleConnections()
 }
 
+// isCanceled reports whether the service has canceled a call for another reason than a timeout.
 func isCanceled(ctx context.Context) bool {
 	return ctx.Err() == context.Canceled && !timeoutPattern.MatchString(context.Cause(ctx).Error())
 }

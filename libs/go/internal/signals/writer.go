@@ -18,13 +18,14 @@ const bufferSize = 4096
 
 const noDeadline = math.MaxInt64
 
-// writer records the status of a response, and keeps the optional methods of the writer that it wraps.
+// writer records which status the caller of a request has really received. It keeps the optional methods of the writer
+// that it wraps. The handler's goroutine owns status and size. The meter's timer also reads the atomic fields.
 type writer struct {
 	http.ResponseWriter
 	caller     caller
 	clock      clock.Clock
-	status     int
-	size       int
+	status     int          // The status that the handler has chosen, or zero.
+	size       int          // The bytes of the body so far.
 	sentStatus atomic.Int32 // Zero until the headers have left the buffer.
 	// deadline is the clock's time from which writes fail. A handler may move it from any goroutine.
 	deadline   atomic.Int64

@@ -1,12 +1,15 @@
-/** The sums over the series of one family. */
+/** The counts of one kind of work, such as HTTP responses, summed over all its series on a Prometheus page. */
 export interface Tally {
   good: number;
+  /** Redirects and client errors. */
   refused: number;
   bad: number;
+  /** Health probes are counted only here and in `badProbes`. */
   goodProbes: number;
   badProbes: number;
   /** The number of responses in `timedMs`. */
   timed: number;
+  /** The total duration of the good responses. */
   timedMs: number;
 }
 
@@ -22,11 +25,12 @@ export const emptyTally = (): Tally => ({
   timedMs: 0,
 });
 
-/** Returns undefined if a count has decreased. A sum of durations can also decrease through rounding. */
+/** Returns the growth between two scrapes, or undefined if a count has decreased, as it does after a restart. */
 export function increaseOf(previous: Tally, current: Tally): Tally | undefined {
   if (countFields.some((field) => current[field] < previous[field])) return undefined;
   const increase = emptyTally();
   for (const field of countFields) increase[field] = current[field] - previous[field];
+  // Rounding can make a sum of durations decrease slightly.
   increase.timedMs = Math.max(0, current.timedMs - previous.timedMs);
   return increase;
 }

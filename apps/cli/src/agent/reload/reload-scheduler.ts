@@ -85,24 +85,27 @@ export class ReloadScheduler {
     }
   }
 
-  /** Resolves with the delay before the next attempt. */
+  /** Resolves with the delay before the next attempt, which is Infinity if none is needed. */
   async #runActions(signal: AbortSignal): Promise<number> {
     const decision = this.#lastDelayedSequence < this.#latestSequence ? await this.#delay(signal) : 'restart';
     if (signal.aborted) return Infinity;
-    const [targetSequence, changedAt] = [this.#latestSequence, this.#changedAt];
+    const targetSequence = this.#latestSequence;
+    const changedAt = this.#changedAt;
     this.#lastDelayedSequence = targetSequence;
     if (decision === 'skip') return this.#complete(targetSequence);
     this.options.gate?.beforeActions();
     const errorMessages: string[] = [];
-    for (const action of this.actions)
+    for (const action of this.actions) {
       if (signal.aborted) return Infinity;
-      else if ((this.#completedSequenceByAction.get(action) ?? 0) < targetSequence)
-        try {
-          this.options.log.info(await action.run(changedAt, signal));
-          this.#completedSequenceByAction.set(action, targetSequence);
-        } catch (error) {
-          errorMessages.push((error as Error).message);
-        }
+      const hasSucceededBefore = (this.#completedSequenceByAction.get(action) ?? 0) >= targetSequence;
+      if (hasSucceededBefore) continue;
+      try {
+        this.options.log.info(await action.run(changedAt, signal));
+        this.#completedSequenceByAction.set(action, targetSequence);
+      } catch (error) {
+        errorMessages.push((error as Error).message);
+      }
+    }
     this.#attemptedSequence = targetSequence;
     this.options.gate?.afterActions(errorMessages.length === 0);
     if (errorMessages.length > 0) {

@@ -6,9 +6,10 @@ import type { TurnAsk, TurnCluster, TurnReply, TurnResult, TurnValues } from './
 /** Nodes confirm the values every ten seconds. */
 const maxConnectedAgeMs = 15_000;
 
-/** The cluster of the agent's first project. */
+/** Sends the requests about turns (permissions to restart) through the SDK client of the agent's first project. */
 export class ConnectedCluster implements TurnCluster {
-  readonly #command: string;
+  /** A hash of the command line, by which the nodes recognize the instances that run the same program. */
+  readonly #commandHash: string;
 
   constructor(
     { service, signals, reloadCommands }: AgentSettings,
@@ -16,7 +17,7 @@ export class ConnectedCluster implements TurnCluster {
     private readonly getClient: () => ServiceClient | undefined,
   ) {
     const program = JSON.stringify([service, signals, reloadCommands]);
-    this.#command = createHash('sha256').update(program).digest('hex').slice(0, 16);
+    this.#commandHash = createHash('sha256').update(program).digest('hex').slice(0, 16);
   }
 
   get acceptsTurns(): boolean {
@@ -24,7 +25,8 @@ export class ConnectedCluster implements TurnCluster {
   }
 
   get isConnected(): boolean {
-    return (this.getClient()?.values.ageMs ?? Infinity) <= maxConnectedAgeMs;
+    const client = this.getClient();
+    return client !== undefined && client.values.ageMs <= maxConnectedAgeMs;
   }
 
   ask({ dropsCandidate, ...ask }: TurnAsk, onReply: (reply: TurnReply) => void): () => void {
@@ -38,15 +40,18 @@ export class ConnectedCluster implements TurnCluster {
   }
 
   #toFields({ candidates, ...fields }: TurnValues): object {
-    return { command: this.#command, ...fields, ...(candidates.length > 0 && { candidates }) };
+    return { command: this.#commandHash, ...fields, ...(candidates.length > 0 && { candidates }) };
   }
 }
 
+/** Starts a request, and returns a function that cancels it. A canceled request does not call `onResult`. */
 function runCancelable<T>(
   request: (signal: AbortSignal) => Promise<T> | undefined,
   onResult: (result: T) => void,
 ): () => void {
   const controller = new AbortController();
-  void request(controller.signal)?.then((result) => (controller.signal.aborted ? undefined : onResult(result)));
+  void request(controller.signal)?.then((result) => {
+    if (!controller.signal.aborted) onResult(result);
+  });
   return () => controller.abort();
 }

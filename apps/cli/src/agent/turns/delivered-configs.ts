@@ -3,15 +3,20 @@ import { toConfigVariables } from '../../processes/config-variables';
 import type { AgentSettings } from '../settings/agent-settings';
 import type { DeliveredConfig, DeliveredConfigs } from './running-values';
 
-/** Reduces the configs to the parts that reach the service through a restart or reload. */
+/**
+ * Reduces the configs to the parts that a restart or reload delivers to the service: the configs in its files and, with
+ * `--restart`, its environment variables. A change to any other part needs no restart.
+ */
 export function selectDelivered(
   configs: DeliveredConfigs,
   settings: AgentSettings,
   reloadsAfterEveryChange: boolean,
 ): DeliveredConfigs {
   const { files, folder, port, consul, restart } = settings;
-  const mayReadAnyConfig = reloadsAfterEveryChange || (restart && (port ?? consul) !== undefined);
-  if (mayReadAnyConfig || (folder && !folder.files)) return configs;
+  const servesPort = port !== undefined || consul !== undefined;
+  const mayReadAnyConfig = reloadsAfterEveryChange || (restart && servesPort);
+  const writesEveryConfig = folder !== undefined && !folder.files;
+  if (mayReadAnyConfig || writesEveryConfig) return configs;
 
   const writtenKeys = new Set([...files, ...(folder?.files ?? [])].map(({ key }) => key));
   const delivered = new Map<string, DeliveredConfig>();
@@ -24,7 +29,7 @@ export function selectDelivered(
   return delivered;
 }
 
-/** Returns undefined for a config without variables. */
+/** Returns a text that changes whenever the config's environment variables do, or undefined if it has none. */
 function describeVariables(key: string, text: string, { safeEnv, keepEnv }: AgentSettings): string | undefined {
   const configs = [{ key, content: parseStored(text) }];
   const { variables, fieldsWithNul } = toConfigVariables(configs, safeEnv, keepEnv ? process.env : {});

@@ -55,7 +55,7 @@ describe('RunningValues', () => {
   });
 
   it('needs a reload for a doubted config until the next load, although it counts as tried', () => {
-    running.doubt();
+    running.markUncertain();
     expect([running.outdatedKeys, running.untriedKeys]).toEqual([['env'], []]);
     running.recordLoad();
     expect(running.outdatedKeys).toEqual([]);

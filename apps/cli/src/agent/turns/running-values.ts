@@ -1,3 +1,11 @@
+// Decides for which configs the agent's service needs a restart or reload. It compares two sets of values:
+//
+// - latest: those that the agent has last written to the service's files and variables
+// - running: those that the service got at its last load, which is a start, restart or reload
+//
+// A config is untried while its two values differ. It is uncertain if the agent cannot tell which value the service
+// has, for example after a failed reload. In both cases it is outdated, and needs a load.
+// A candidate is a value that a rollout is trying, and that has not been published.
 import type { TurnCandidate } from './turn-messages';
 
 /** A config, as far as a restart or reload passes it to the service. */
@@ -10,18 +18,21 @@ export interface DeliveredConfig {
 
 export type DeliveredConfigs = ReadonlyMap<string, DeliveredConfig>;
 
-/** Stands for the text of a config whose write is unfinished, so that its file may hold either value. */
-const unsettledText = '\0unsettled';
+interface TrackedConfig extends DeliveredConfig {
+  /** Set if the config's write is unfinished, so that its file may hold either the old or the new text. */
+  readonly isUnwritten?: true;
+}
 
-/** Compares the values that the service was started or reloaded with to the latest ones. */
+type TrackedConfigs = ReadonlyMap<string, TrackedConfig>;
+
 export class RunningValues {
-  #latest: DeliveredConfigs = new Map();
-  #running: DeliveredConfigs = new Map();
+  #latest: TrackedConfigs = new Map();
+  #running: TrackedConfigs = new Map();
   /** The configs that have changed since the last write began, or that it failed to write. */
-  #unsettledKeys = new Set<string>();
-  /** The configs that need a reload even if their texts are equal. */
-  #doubtedKeys = new Set<string>();
-  #doubtsCandidate = false;
+  #unwrittenKeys = new Set<string>();
+  #uncertainKeys = new Set<string>();
+  /** Whether the service may run with a candidate that `#running` does not show. */
+  #mayRunUnknownCandidate = false;
   /** When the service got the running text of each config. */
   readonly #loadedAt = new Map<string, number>();
 
@@ -31,8 +42,8 @@ export class RunningValues {
     private readonly wasPublished: (key: string, candidate: DeliveredConfig) => boolean,
   ) {}
 
-  get isSettled(): boolean {
-    return this.#unsettledKeys.size === 0;
+  get isFullyWritten(): boolean {
+    return this.#unwrittenKeys.size === 0;
   }
 
   get latestCandidates(): readonly TurnCandidate[] {
@@ -46,78 +57,88 @@ export class RunningValues {
 
   /** The configs for which the service needs a restart or reload. */
   get outdatedKeys(): readonly string[] {
-    return [...new Set([...this.untriedKeys, ...this.#doubtedKeys])].sort();
+    return [...new Set([...this.untriedKeys, ...this.#uncertainKeys])].sort();
   }
 
   get mayRunCandidate(): boolean {
-    return this.#doubtsCandidate || this.#candidatesAmong(this.#running).length > 0;
+    return this.#mayRunUnknownCandidate || this.#candidatesAmong(this.#running).length > 0;
   }
 
   get runsWithdrawnCandidate(): boolean {
+    if (this.#mayRunUnknownCandidate && this.latestCandidates.length === 0) return true;
     const isWithdrawn = ({ key }: TurnCandidate): boolean => this.isUntried(key) && !this.#latest.get(key)?.candidate;
-    if (this.#doubtsCandidate && this.latestCandidates.length === 0) return true;
     return this.#candidatesAmong(this.#running).some(isWithdrawn);
   }
 
   isUntried(key: string): boolean {
-    return this.#running.get(key)?.text !== this.#latest.get(key)?.text;
+    return !isSame(this.#running.get(key), this.#latest.get(key));
   }
 
   /** Returns when the service began to run with a change that arrived at `changedAt`, or undefined if it has not. */
   findTriedAt(key: string, changedAt: number): number | undefined {
     if (this.isUntried(key)) return undefined;
-    // Any other config reaches the service without a reload.
-    const loadedAt = this.#loadedAt.get(key) ?? changedAt;
+    const loadedAt = this.#loadedAt.get(key);
+    // A config that no load has ever passed on reaches the service without one.
+    if (loadedAt === undefined) return changedAt;
     return loadedAt >= changedAt ? loadedAt : undefined;
   }
 
+  /** Records that these configs have new values, which are not written yet. */
   recordChange(keys: readonly string[]): void {
-    for (const key of keys) this.#unsettledKeys.add(key);
+    for (const key of keys) this.#unwrittenKeys.add(key);
   }
 
   /** Records the values after a write. Returns whether they differ from those after the previous one. */
   recordWrite(configs: DeliveredConfigs, unwrittenKeys: ReadonlySet<string>): boolean {
     const previous = this.#latest;
-    this.#unsettledKeys = new Set(unwrittenKeys);
-    this.#latest = this.#markUnsettled(configs);
+    this.#unwrittenKeys = new Set(unwrittenKeys);
+    this.#latest = this.#flagUnwritten(configs);
     return findDifferences(previous, this.#latest).length > 0;
   }
 
   /** Records that the service is given the latest values. */
   recordLoad(): void {
-    const loaded = this.#markUnsettled(this.#latest);
+    const loaded = this.#flagUnwritten(this.#latest);
     for (const key of findDifferences(this.#running, loaded)) this.#loadedAt.set(key, this.now());
     this.#running = loaded;
-    this.#doubtedKeys = new Set();
-    this.#doubtsCandidate = false;
+    this.#uncertainKeys = new Set();
+    this.#mayRunUnknownCandidate = false;
   }
 
   /** Records that the service may run with other values of these configs, until the next load. */
-  doubt(keys: Iterable<string> = this.#latest.keys()): void {
+  markUncertain(keys: Iterable<string> = this.#latest.keys()): void {
     for (const key of keys) {
-      this.#doubtedKeys.add(key);
-      if (this.#latest.get(key)?.candidate) this.#doubtsCandidate = true;
+      this.#uncertainKeys.add(key);
+      if (this.#latest.get(key)?.candidate) this.#mayRunUnknownCandidate = true;
     }
   }
 
   /** Records that the service may run with a candidate that is no longer among the values. */
-  doubtCandidate(): void {
-    this.#doubtsCandidate = true;
+  markCandidateUncertain(): void {
+    this.#mayRunUnknownCandidate = true;
   }
 
-  /** A finished rollout changes no text, so it may not cause a write. */
+  /** Omits candidates that have been published since. That changes no text, so no write may have recorded it. */
   #candidatesAmong(configs: DeliveredConfigs): readonly TurnCandidate[] {
     const unpublished = [...configs].filter(([key, config]) => !this.wasPublished(key, config));
     return unpublished.flatMap(([, { candidate }]) => candidate ?? []);
   }
 
-  #markUnsettled(configs: DeliveredConfigs): DeliveredConfigs {
-    const mark = (key: string, config: DeliveredConfig): DeliveredConfig =>
-      this.#unsettledKeys.has(key) ? { ...config, text: unsettledText } : config;
-    return new Map(Array.from(configs, ([key, config]) => [key, mark(key, config)]));
+  #flagUnwritten(configs: TrackedConfigs): TrackedConfigs {
+    const flagged = new Map(configs);
+    for (const [key, config] of configs)
+      if (this.#unwrittenKeys.has(key)) flagged.set(key, { ...config, isUnwritten: true });
+    return flagged;
   }
 }
 
-function findDifferences(a: DeliveredConfigs, b: DeliveredConfigs): readonly string[] {
-  return [...new Set([...a.keys(), ...b.keys()])].filter((key) => a.get(key)?.text !== b.get(key)?.text).sort();
+/** An unwritten config differs from every written one, whatever its text is. */
+function isSame(a: TrackedConfig | undefined, b: TrackedConfig | undefined): boolean {
+  if (a?.isUnwritten || b?.isUnwritten) return a?.isUnwritten === b?.isUnwritten;
+  return a?.text === b?.text;
+}
+
+function findDifferences(a: TrackedConfigs, b: TrackedConfigs): readonly string[] {
+  const allKeys = new Set([...a.keys(), ...b.keys()]);
+  return [...allKeys].filter((key) => !isSame(a.get(key), b.get(key))).sort();
 }

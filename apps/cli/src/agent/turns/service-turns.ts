@@ -1,3 +1,12 @@
+// Holds back the agent's reloads until the service has a turn, which is the cluster's permission to restart.
+//
+// The agent calls this class after each write of the service's files, after each health probe, and around each run of
+// the reload actions (`--signal`, `--reload` and `--restart`). It passes these events on to two others:
+//
+// - `RunningValues` knows which values the service has loaded. Uncertain ones need a reload even if they look equal.
+// - `TurnTaker` asks for the turn, decides when to restart, and reports the result.
+//
+// A candidate is a value that a rollout is trying. Everything runs on the agent's event loop.
 import { systemRuntime } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
 import { findFinishedAfter } from '../agent-values';
@@ -17,6 +26,7 @@ const lastResultTimeoutMs = 5_000;
 export interface AgentParts {
   readonly projects: WatchedProjects;
   readonly health: HealthCheck;
+  /** Undefined unless the agent runs the service as its child process. */
   readonly service: Service | undefined;
   readonly log: AgentLog;
   /** Whether files from an earlier run exist, without which the service cannot have been serving. */
@@ -30,27 +40,28 @@ export interface WrittenValues {
   readonly index: number;
   readonly unwrittenKeys: ReadonlySet<string>;
   readonly hasChangedFiles: boolean;
+  /** Whether the write has changed files that may have held a candidate. */
   readonly hasReplacedCandidate: boolean;
   readonly needsReload: boolean;
   readonly hasFailedValidation: boolean;
 }
 
 /** A run of the reload actions. */
-interface Attempt {
+interface ReloadRun {
   readonly values: TurnValues;
   readonly keys: readonly string[];
   readonly mayReplaceCandidate: boolean;
 }
 
-/** Passes the agent's writes, reloads and probes on to the `TurnTaker`, and holds back reloads until it decides. */
 export class ServiceTurns implements ReloadGate {
   readonly running: RunningValues;
   readonly #cluster: ConnectedCluster;
   readonly #taker: TurnTaker;
-  #decide: ((decision: RestartDecision) => void) | undefined;
+  /** Set while a reload waits in `waitForDecision`. */
+  #resolveDecision: ((decision: RestartDecision) => void) | undefined;
   #lastWrite: WrittenValues | undefined;
-  #attempt: Attempt | undefined;
-  #startedAt = -Infinity;
+  #currentRun: ReloadRun | undefined;
+  #lastStartAt = -Infinity;
 
   constructor(
     private readonly settings: AgentSettings,
@@ -75,7 +86,7 @@ export class ServiceTurns implements ReloadGate {
           keys: this.running.outdatedKeys,
           dropsCandidate: this.running.runsWithdrawnCandidate,
         }),
-        onDecision: (decision) => this.#decide?.(decision),
+        onDecision: (decision) => this.#resolveDecision?.(decision),
       },
     );
   }
@@ -94,15 +105,15 @@ export class ServiceTurns implements ReloadGate {
     this.#lastWrite = write;
     if (!write.needsReload) this.onUpToDate();
     // The service may have read a file that was edited, and has now been repaired.
-    else if (write.hasChangedFiles && !hasNewValues) this.running.doubt();
+    else if (write.hasChangedFiles && !hasNewValues) this.running.markUncertain();
     if (isFirstWrite && !this.agent.service) this.#adoptService(write);
-    if (this.#decide) this.#requestRestart();
+    if (this.#resolveDecision) this.#requestRestart();
   }
 
   onFirstStart(): void {
     this.running.recordLoad();
     // `--signal` and `--reload` may be for another process, which still has the old files.
-    if (this.#lastWrite?.needsReload) this.running.doubt();
+    if (this.#lastWrite?.needsReload) this.running.markUncertain();
     this.#recordStart(this.#latestValues);
   }
 
@@ -110,32 +121,34 @@ export class ServiceTurns implements ReloadGate {
     return new Promise((resolve) => {
       const onAbort = (): void => resolve('skip');
       signal.addEventListener('abort', onAbort);
-      this.#decide = (decision) => {
+      this.#resolveDecision = (decision) => {
         signal.removeEventListener('abort', onAbort);
-        this.#decide = undefined;
+        this.#resolveDecision = undefined;
         resolve(decision);
       };
-      // A reload that an earlier agent left is scheduled before there are values to compare.
+      // A reload that the previous agent left undone precedes the first write. `onWritten` requests that one.
       if (this.#lastWrite) this.#requestRestart();
     });
   }
 
+  /** Called just before the reload actions run. */
   beforeActions(): void {
     this.#taker.onRestarting();
     const { outdatedKeys, mayRunCandidate } = this.running;
-    this.#attempt = { values: this.#latestValues, keys: outdatedKeys, mayReplaceCandidate: mayRunCandidate };
+    this.#currentRun = { values: this.#latestValues, keys: outdatedKeys, mayReplaceCandidate: mayRunCandidate };
     this.running.recordLoad();
   }
 
   afterActions(hasSucceeded: boolean): void {
-    if (!this.#attempt) return;
-    const { values, keys, mayReplaceCandidate } = this.#attempt;
-    this.#attempt = undefined;
+    if (!this.#currentRun) return;
+    const { values, keys, mayReplaceCandidate } = this.#currentRun;
+    this.#currentRun = undefined;
     if (!hasSucceeded) {
-      this.running.doubt(keys);
-      if (mayReplaceCandidate) this.running.doubtCandidate();
+      this.running.markUncertain(keys);
+      if (mayReplaceCandidate) this.running.markCandidateUncertain();
       return this.#taker.onRestartFailed(values);
     }
+    // A reload has passed on the values from when it began.
     if (!this.settings.restart) return this.#recordStart(values);
     // The new process has the values of its start, which may have changed while the old one was stopping.
     this.running.recordLoad();
@@ -144,18 +157,18 @@ export class ServiceTurns implements ReloadGate {
 
   /** Call this when no reload is left to do. */
   onUpToDate(): void {
-    // A remaining difference does not reach the service, unless its reload is held back with an invalid file.
+    // Any remaining difference needs no reload, so it counts as loaded, unless a failed validation holds it back.
     if (!this.#lastWrite?.hasFailedValidation) this.running.recordLoad();
   }
 
   onProbe(error: string | undefined): void {
     this.#warnAboutOlderCluster();
     if (error === undefined) {
-      if (this.agent.health.wasGoodAfter(this.#startedAt)) this.#taker.onProbe('good');
+      if (this.agent.health.wasGoodAfter(this.#lastStartAt)) this.#taker.onProbe('good');
       return;
     }
     // A service that its own supervisor restarts reads the files without a turn.
-    if (isPortClosed(error) && !this.agent.service) this.running.doubt(this.running.untriedKeys);
+    if (isPortClosed(error) && !this.agent.service) this.running.markUncertain(this.running.untriedKeys);
     this.#taker.onProbe(isPortClosed(error) ? 'closed' : 'failed');
   }
 
@@ -165,7 +178,7 @@ export class ServiceTurns implements ReloadGate {
 
   onExit(exitCode: number): void {
     // A reload can end the service before its command returns.
-    if (this.#attempt) this.#recordStart(this.#attempt.values);
+    if (this.#currentRun) this.#recordStart(this.#currentRun.values);
     this.#taker.onFailure({ kind: 'exit', exitCode });
     this.#taker.stop();
   }
@@ -185,27 +198,30 @@ export class ServiceTurns implements ReloadGate {
 
   get #latestValues(): TurnValues {
     // The index also advances without a write, for example when a rollout finishes.
-    const index = this.running.isSettled ? this.agent.projects.positions[0] : this.#lastWrite?.index;
+    const [receivedIndex] = this.agent.projects.positions;
+    const index = this.running.isFullyWritten ? receivedIndex : this.#lastWrite?.index;
     return { index: index ?? 0, candidates: this.running.latestCandidates };
   }
 
   #requestRestart(): void {
     const { running } = this;
     // A restart keeps the previous variables if the latest ones have become invalid while the old process stopped.
-    const looksCurrent = running.isSettled && running.outdatedKeys.length === 0;
-    if (looksCurrent && this.agent.service?.hasOutdatedVariables()) running.doubt();
+    const looksCurrent = running.isFullyWritten && running.outdatedKeys.length === 0;
+    if (looksCurrent && this.agent.service?.hasOutdatedVariables()) running.markUncertain();
     this.#taker.requestRestart();
   }
 
   /** Takes over a service that the agent does not start itself. */
   #adoptService({ needsReload, hasReplacedCandidate }: WrittenValues): void {
     if (!this.agent.hadFiles) this.onFirstStart();
+    // The existing files were current, so the service may be serving with the latest values.
     else if (!needsReload) this.#taker.onFound(this.#latestValues);
-    else if (hasReplacedCandidate) this.running.doubtCandidate();
+    // The service may still run with a candidate from the old files.
+    else if (hasReplacedCandidate) this.running.markCandidateUncertain();
   }
 
   #recordStart(values: TurnValues): void {
-    this.#startedAt = performance.now();
+    this.#lastStartAt = performance.now();
     this.#taker.onStarted(values);
   }
 

@@ -1,5 +1,8 @@
+// The messages with which an agent takes a turn, which is the cluster's permission to restart its service. The agent
+// sends an ask, gets a reply, and after the restart sends a result. See "Restart in turns" in docs/clients/protocol.md.
 import type { TurnResponse } from '../../../../../libs/client/src/connect';
 
+/** A value that a rollout is trying for the config `key`. */
 export interface TurnCandidate {
   readonly key: string;
   readonly rollout: string;
@@ -15,12 +18,14 @@ export interface TurnValues {
 
 /** The values that the service would restart with, and how they differ from the running ones. */
 export interface NeededRestart extends TurnValues {
+  /** The configs whose values differ. */
   readonly keys: readonly string[];
   /** Whether the service runs with a candidate that has been withdrawn. */
   readonly dropsCandidate: boolean;
 }
 
 export interface TurnAsk extends NeededRestart {
+  /** How many instances may be down together, such as `2` or `25%`. */
   readonly maxUnavailable: string;
 }
 

@@ -1,3 +1,11 @@
+// Sends an agent's requests about turns, and retries them. A turn is the cluster's permission to restart the service.
+//
+// - An ask requests a turn. A node holds it open for a while, and it is repeated until the turn is granted.
+// - A result ends the turn: the restart was healthy, has failed, or was skipped.
+// - An ask is abandoned if it was canceled or failed before its response. A node may still grant it.
+//
+// Only one request is in flight at a time, and results go first: a result that arrived after a later ask would end the
+// turn that this ask was granted. Everything runs on the agent's event loop.
 import { Backoff } from '@config-guardian/values';
 import type { Clock } from '../../../../../libs/client/src/connect';
 import type { TurnAsk, TurnCluster, TurnReply, TurnResult } from './turn-messages';
@@ -10,12 +18,9 @@ const minAskIntervalMs = 1_000;
 
 const doNothing = (): void => undefined;
 
-/**
- * Sends the asks and results of one agent, and retries them. It sends one request at a time, and results first: a
- * result that arrived after a later ask would end the turn that this ask was granted.
- */
 export class TurnOutbox {
   readonly #backoff: Backoff;
+  // The ask and the result that wait to be sent. Each retry builds them again, so that they are current.
   #buildAsk: (() => TurnAsk) | undefined;
   #buildResult: (() => TurnResult) | undefined;
   /** Whether an ask has been sent since the last result, so that the agent may hold a turn. */
@@ -23,8 +28,9 @@ export class TurnOutbox {
   #isAskInFlight = false;
   #hasAbandonedAsk = false;
   /** Cancels the current request, or the delay before the next one. */
-  #cancelStep = doNothing;
-  #cancelRepeat = doNothing;
+  #cancelCurrent = doNothing;
+  /** Cancels the second `skipped` result, which gives back a turn that an abandoned ask may get. */
+  #cancelSecondSkip = doNothing;
   #onDelivered = doNothing;
 
   constructor(
@@ -53,7 +59,7 @@ export class TurnOutbox {
 
   /** Delivers the result, in place of any earlier one. */
   report(buildResult: () => TurnResult): void {
-    this.#cancelRepeat();
+    this.#cancelSecondSkip();
     this.#buildResult = buildResult;
     this.#hasAsked = false;
     this.#sendNext();
@@ -64,7 +70,8 @@ export class TurnOutbox {
     this.stopAsking();
     if (!this.#hasAsked) return;
     this.report(buildSkipped);
-    if (this.#hasAbandonedAsk) this.#cancelRepeat = this.clock.after(askLifetimeMs, () => this.report(buildSkipped));
+    if (this.#hasAbandonedAsk)
+      this.#cancelSecondSkip = this.clock.after(askLifetimeMs, () => this.report(buildSkipped));
     this.#hasAbandonedAsk = false;
   }
 
@@ -74,10 +81,11 @@ export class TurnOutbox {
     else onDelivered();
   }
 
+  /** Cancels the current request, and sends the waiting result, or else the waiting ask. */
   #sendNext(): void {
-    this.#cancelStep();
-    this.#cancelStep = doNothing;
-    this.#hasAbandonedAsk ||= this.#isAskInFlight;
+    this.#cancelCurrent();
+    this.#cancelCurrent = doNothing;
+    if (this.#isAskInFlight) this.#hasAbandonedAsk = true;
     this.#isAskInFlight = false;
     if (this.#buildResult) this.#sendResult(this.#buildResult);
     else if (this.#buildAsk) this.#sendAsk(this.#buildAsk);
@@ -85,7 +93,7 @@ export class TurnOutbox {
 
   #sendResult(buildResult: () => TurnResult): void {
     if (!this.cluster.acceptsTurns) return this.#finishResult();
-    this.#cancelStep = this.cluster.report(buildResult(), (isDelivered) => {
+    this.#cancelCurrent = this.cluster.report(buildResult(), (isDelivered) => {
       if (isDelivered) return this.#finishResult();
       this.#sendAfter(this.#backoff.next());
       if (this.#buildAsk) this.onReply({ status: 'error', reason: 'no node has accepted the previous result' });
@@ -100,11 +108,11 @@ export class TurnOutbox {
   }
 
   #sendAsk(buildAsk: () => TurnAsk): void {
-    const sentAt = this.clock.now();
-    this.#cancelRepeat();
+    const nextAskAt = this.clock.now() + minAskIntervalMs;
+    this.#cancelSecondSkip();
     this.#hasAsked = true;
     this.#isAskInFlight = true;
-    this.#cancelStep = this.cluster.ask(buildAsk(), (reply) => {
+    this.#cancelCurrent = this.cluster.ask(buildAsk(), (reply) => {
       this.#isAskInFlight = false;
       if (reply.status === 'error') {
         this.#hasAbandonedAsk = true;
@@ -112,13 +120,13 @@ export class TurnOutbox {
       } else {
         this.#backoff.reset();
         if (reply.status === 'granted') this.#buildAsk = undefined;
-        else this.#sendAfter(Math.max(0, sentAt + minAskIntervalMs - this.clock.now()));
+        else this.#sendAfter(Math.max(0, nextAskAt - this.clock.now()));
       }
       this.onReply(reply);
     });
   }
 
   #sendAfter(delayMs: number): void {
-    this.#cancelStep = this.clock.after(delayMs, () => this.#sendNext());
+    this.#cancelCurrent = this.clock.after(delayMs, () => this.#sendNext());
   }
 }

@@ -1,3 +1,11 @@
+// Decides when the agent restarts or reloads its service after a change, and whether the service takes traffic.
+//
+// - A turn is the cluster's permission to restart. It gives only a few at a time, so that the app stays available.
+// - To drain is to report "not ready" for a while before a restart, so that the load balancer stops sending requests.
+// - A candidate is a value that a rollout is trying. To drop one is to restart without it after it has been withdrawn.
+//
+// A serving instance asks for a turn, drains, restarts, and reports the result. One that is down restarts immediately,
+// because it cannot make its app less available. All methods are synchronous and run on the agent's event loop.
 import type { Clock } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
 import { formatSeconds } from '../delays';
@@ -31,14 +39,17 @@ export interface TurnDependencies {
 export type ProbeResult = 'good' | 'failed' | 'closed';
 
 type Phase =
+  /** No restart is needed. */
   | 'idle'
   /** A restart is needed, but the first probes have yet to show whether the service is serving. */
   | 'undecided'
+  /** The agent waits for a turn. */
   | 'asking'
-  /** Without turns, a random delay takes the place of asking. */
+  /** Without turns, the agent waits for a random delay, so that the instances do not all restart together. */
   | 'spreading'
-  /** The restart follows when the drain ends. */
+  /** The wait is over, and the restart follows when the drain ends. */
   | 'granted'
+  /** The restart or reload is running. */
   | 'restarting';
 
 /** A start or reload. */
@@ -47,16 +58,16 @@ interface Start {
   readonly at: number;
   /** The configs for which it took a turn. */
   readonly keys: readonly string[];
-  outcome: 'open' | 'failed' | 'healthy';
+  /** It is `unknown` until the first good probe, or a failure before that. */
+  outcome: 'unknown' | 'failed' | 'healthy';
 }
 
-/** Without a node, the holders of a candidate spread their restarts over this many times the duration of a start. */
+/** The protocol uses index 0 for values that are unknown. */
+const unknownValues: TurnValues = { index: 0, candidates: [] };
+
+/** In an outage, a candidate is dropped after a random delay of up to this many times the last start's duration. */
 const dropSpreadFactor = 10;
 
-/**
- * Decides when the service restarts or reloads, and whether it takes traffic. A serving instance waits for a turn, and
- * then drains. Any other restarts immediately, because it cannot make its app less available.
- */
 export class TurnTaker {
   readonly #outbox: TurnOutbox;
   #phase: Phase = 'idle';
@@ -64,13 +75,16 @@ export class TurnTaker {
   #failedProbes = 0;
   #isPortClosed = false;
   #isStopped = false;
+  /** The configs that the latest ask named. */
   #askedKeys: readonly string[] = [];
   #lastStart: Start | undefined;
   #lastStartDurationMs = 0;
+  /** Whether the delay before dropping a candidate without a turn has passed. */
   #isDropOverdue = false;
+  // Each of these cancels a timer.
   #cancelDrain: (() => void) | undefined;
   #cancelSpread: (() => void) | undefined;
-  #cancelDrop: (() => void) | undefined;
+  #cancelDropDelay: (() => void) | undefined;
 
   constructor(
     private readonly options: TurnOptions,
@@ -81,14 +95,15 @@ export class TurnTaker {
 
   /** Whether a balancer should send requests to the service. */
   get isReady(): boolean {
-    const isLeaving = this.#isStopped || this.#cancelDrain !== undefined || this.#phase === 'restarting';
+    const isDraining = this.#cancelDrain !== undefined;
+    const isLeaving = this.#isStopped || isDraining || this.#phase === 'restarting';
     return this.#health === 'serving' && !this.#isPortClosed && !isLeaving;
   }
 
   /** The configs for which the service waits to restart, or has restarted without an outcome so far. */
   get unreadKeys(): readonly string[] {
     if (!this.#takesTurns) return [];
-    const startKeys = this.#lastStart?.outcome === 'open' ? this.#lastStart.keys : [];
+    const startKeys = this.#lastStart?.outcome === 'unknown' ? this.#lastStart.keys : [];
     return [...new Set([...this.#askedKeys, ...startKeys])].sort();
   }
 
@@ -96,12 +111,13 @@ export class TurnTaker {
   requestRestart(): void {
     if (this.#isStopped || this.#phase === 'restarting') return;
     const { keys, dropsCandidate } = this.deps.describeRestart();
-    if (!dropsCandidate) this.#cancelDropping();
+    if (!dropsCandidate) this.#resetDropDelay();
     if (keys.length === 0) return this.#skip();
+    const { maxUnavailable } = this.options;
     if (this.#health === 'unknown') this.#phase = 'undecided';
-    else if (!this.#takesTurns) this.#spread();
+    else if (maxUnavailable === undefined || !this.deps.cluster.acceptsTurns) this.#spread();
     else if (this.#health === 'down') this.#restart();
-    else this.#ask(keys);
+    else this.#ask(keys, maxUnavailable);
   }
 
   /** Records that a restart or reload has begun. The retry of a failed one needs no further decision. */
@@ -122,16 +138,17 @@ export class TurnTaker {
     this.#recordStart(values, []);
   }
 
-  /** The service may still be serving with its old values, so its later probes prove nothing about the new ones. */
+  /** Records that the restart or reload could not be done. */
   onRestartFailed(values: TurnValues): void {
     this.#endRestart();
     this.#recordStart(values, []);
     // Outside a turn, the usual cause is a service that has yet to start.
     if (this.#outbox.hasAsked) this.onFailure({ kind: 'reload' });
+    // The service may still be serving with its old values, so its later probes prove nothing about the new ones.
     this.#lastStart = undefined;
   }
 
-  /** A good probe must have begun after the last start. */
+  /** Records a health probe. The caller omits a good one that began before the last start. */
   onProbe(result: ProbeResult): void {
     this.#isPortClosed = result === 'closed';
     if (this.#phase === 'restarting') return;
@@ -144,7 +161,7 @@ export class TurnTaker {
   /** Only a failure before the first good probe counts against the values. */
   onFailure(failure: TurnFailure): void {
     const start = this.#lastStart;
-    if (this.#isStopped || start?.outcome !== 'open') return;
+    if (this.#isStopped || start?.outcome !== 'unknown') return;
     start.outcome = 'failed';
     this.#report(start, { result: 'failed', failure });
   }
@@ -154,7 +171,7 @@ export class TurnTaker {
     const wasWaiting = this.#isWaiting;
     this.#isStopped = true;
     this.#endWaiting('idle');
-    if (wasWaiting) this.#withdraw();
+    if (wasWaiting) this.#giveBackTurn();
   }
 
   whenDelivered(onDelivered: () => void): void {
@@ -186,9 +203,8 @@ export class TurnTaker {
     if (this.#isWaiting) this.requestRestart();
   }
 
-  /** A drain continues meanwhile, so that frequent changes cannot postpone the restart indefinitely. */
-  #ask(keys: readonly string[]): void {
-    const { maxUnavailable = '' } = this.options;
+  /** A drain continues during a new ask, so that frequent changes cannot postpone the restart indefinitely. */
+  #ask(keys: readonly string[], maxUnavailable: string): void {
     if (this.#phase === 'idle' || this.#phase === 'undecided')
       this.deps.log.info(`Waiting for a turn to apply ${keys.join(', ')}.`);
     this.#askedKeys = keys;
@@ -203,26 +219,28 @@ export class TurnTaker {
     this.#outbox.stopAsking();
     // If an older cluster gives no turns, draining would only add to the time for which all instances are down.
     const drains = this.options.maxUnavailable === undefined;
-    this.#cancelSpread = this.deps.clock.after(this.options.spreadMs * this.deps.random(), () => this.#grant(drains));
+    const delayMs = this.options.spreadMs * this.deps.random();
+    this.#cancelSpread = this.deps.clock.after(delayMs, () => this.#grant({ drains }));
   }
 
   #onReply(reply: TurnReply): void {
     if (reply.status === 'error') return this.#onAskFailed(reply.reason);
-    this.#cancelDropping();
+    this.#resetDropDelay();
     const warning = 'Restarts have stopped, because an earlier one has not succeeded. The service keeps its values.';
     this.deps.log.warnIfNew('turns', reply.status === 'stopped' ? [warning] : []);
-    if (reply.status === 'granted') this.#grant(reply.drain);
+    if (reply.status === 'granted') this.#grant({ drains: reply.drain });
   }
 
+  /** In an outage, the service restarts only to drop a withdrawn candidate, which may be harmful. */
   #onAskFailed(reason: string): void {
     if (!this.#takesTurns) return this.requestRestart();
     this.deps.log.warnIfNew('turns', [`Cannot ask for a turn, so the service keeps running: ${reason}`]);
     if (!this.deps.describeRestart().dropsCandidate) return;
     if (this.#isDropOverdue) return this.#dropCandidate();
     const delayMs = dropSpreadFactor * this.#lastStartDurationMs * this.deps.random();
-    this.#cancelDrop ??= this.deps.clock.after(delayMs, () => {
+    this.#cancelDropDelay ??= this.deps.clock.after(delayMs, () => {
       this.#isDropOverdue = true;
-      // If the outage has ended, a node may be holding the current ask.
+      // If a node is reachable again, the current ask may still get a turn.
       if (!this.deps.cluster.isConnected) this.#dropCandidate();
     });
   }
@@ -230,16 +248,16 @@ export class TurnTaker {
   #dropCandidate(): void {
     this.deps.log.info('Dropping the candidate without a turn, because no node gives one.');
     this.#outbox.stopAsking();
-    this.#grant(true);
+    this.#grant({ drains: true });
   }
 
-  #cancelDropping(): void {
-    this.#cancelDrop?.();
-    this.#cancelDrop = undefined;
+  #resetDropDelay(): void {
+    this.#cancelDropDelay?.();
+    this.#cancelDropDelay = undefined;
     this.#isDropOverdue = false;
   }
 
-  #grant(drains: boolean): void {
+  #grant({ drains }: { readonly drains: boolean }): void {
     const { drainMs } = this.options;
     if (!drains || drainMs === 0 || this.#health !== 'serving') return this.#restart();
     this.#phase = 'granted';
@@ -262,7 +280,7 @@ export class TurnTaker {
     this.#endWaiting('idle');
     if (this.#askedKeys.length > 0) this.deps.log.info('No turn is needed: the service runs with the current values.');
     this.#askedKeys = [];
-    if (wasWaiting) this.#withdraw();
+    if (wasWaiting) this.#giveBackTurn();
     this.deps.onDecision('skip');
   }
 
@@ -272,7 +290,7 @@ export class TurnTaker {
     this.#cancelDrain?.();
     this.#cancelDrain = undefined;
     this.#cancelSpread?.();
-    this.#cancelDropping();
+    this.#resetDropDelay();
     this.deps.log.warnIfNew('turns', []);
   }
 
@@ -282,11 +300,12 @@ export class TurnTaker {
   }
 
   #recordStart(values: TurnValues, keys: readonly string[]): void {
-    this.#lastStart = { values, keys, at: this.deps.clock.now(), outcome: 'open' };
+    this.#lastStart = { values, keys, at: this.deps.clock.now(), outcome: 'unknown' };
   }
 
-  #withdraw(): void {
-    const { values = { index: 0, candidates: [] }, at = this.deps.clock.now() } = this.#lastStart ?? {};
+  #giveBackTurn(): void {
+    const values = this.#lastStart?.values ?? unknownValues;
+    const at = this.#lastStart?.at ?? this.deps.clock.now();
     this.#outbox.withdraw(() => ({ ...values, result: 'skipped', serviceUptimeMs: this.#msSince(at) }));
   }
 
