@@ -1,3 +1,5 @@
+// Summarizes which instances are connected to a project, and when its API keys were last used. Each node knows only its
+// own clients, so these functions combine the views of all nodes.
 import type { SeenInstance } from './instance';
 
 /** One node's view of a project's clients. Sent between nodes. */

@@ -1,3 +1,5 @@
+// Merges the nodes' lists of instances into one. Several nodes can know an instance, for example after it has
+// reconnected.
 import { identityKeyOf } from './instance';
 import type { SeenInstance } from './instance';
 
@@ -5,6 +7,7 @@ export interface InstanceAtNode extends SeenInstance {
   readonly node: string;
 }
 
+/** A lower rank means a more recent contact. */
 const presenceRanks: Readonly<Record<SeenInstance['presence'], number>> = {
   streaming: 0,
   polling: 1,

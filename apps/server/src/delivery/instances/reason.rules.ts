@@ -1,3 +1,5 @@
+// Checks and cleans the free text that instances report, such as the reason why they rejected a value. Such text is
+// untrusted, and can quote a secret.
 import { filteredFormsOf } from '../../content/secret-values/templates';
 
 const maxReasonLength = 500;

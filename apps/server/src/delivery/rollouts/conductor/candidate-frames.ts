@@ -1,3 +1,7 @@
+// Builds the `candidates` event of watch streams, which tells a client its role in every rollout of its project. A
+// holder gets the rollout's new values (its candidates). A control gets none, and only reports its health for
+// comparison. A frame is one encoded event. A halt must reach thousands of streams quickly, so streams with equal
+// events share a frame.
 import { Injectable } from '@nestjs/common';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
@@ -14,6 +18,7 @@ import { comparingRollouts } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
 import { listParts } from './rollout-parts';
 
+/** One rollout as it is sent to the streams of a project. */
 interface Offer {
   readonly rollout: Progress;
   readonly attempt: number;
@@ -23,6 +28,7 @@ interface Offer {
   readonly rows: readonly CandidateEntity[];
   /** Changes with the stage and the candidates. */
   readonly revision: number;
+  /** Changes whenever the role of an instance may have changed. */
   readonly selection: string;
   readonly roleOf: RoleLookup;
 }
@@ -34,8 +40,12 @@ interface StreamOffer extends Offer {
 
 interface ProjectFrames {
   readonly offers: readonly Offer[];
-  readonly byContent: Map<string, Buffer>;
+  /** The frames that have been encoded, by `cacheKeyOf`. */
+  readonly encoded: Map<string, Buffer>;
 }
+
+/** Clients report only if their rank is at most `reportCut`, and no rank is negative. */
+const noRankReports = -1;
 
 /**
  * Controls get an attempt of their own. Otherwise a client of 0.4.0 would keep its candidates when it becomes a control,
@@ -43,7 +53,7 @@ interface ProjectFrames {
  */
 export const controlAttemptOf = (attempt: number): number => attempt - 1;
 
-/** Encodes the `candidates` event, which states a stream's part in all rollouts. Streams with the same part share a frame. */
+/** Runs on every node. `HolderTracker` calls `follow` for each new stream, and `refresh` when a rollout changes. */
 @Injectable()
 export class CandidateFrames {
   readonly #byProject = new Map<string, ProjectFrames>();
@@ -58,28 +68,19 @@ export class CandidateFrames {
   follow(projectId: string, name: InstanceName, keys: WatchedKeys, skippedAttempts: readonly number[]): () => Buffer {
     // Separate variables, because a new object for each stream would delay a halt.
     let lastFrames: ProjectFrames | undefined;
-    let lastContent: string | undefined;
+    let lastCacheKey: string | undefined;
     let frame: Buffer;
-    const isWatched = (key: string): boolean => keys?.has(key) ?? true;
     return () => {
       const frames = this.#byProject.get(projectId) ?? this.#load(projectId);
       if (frames === lastFrames) return frame;
-      const offers: StreamOffer[] = [];
-      let content = '';
-      for (const offer of frames.offers) {
-        if (skippedAttempts.includes(offer.attempt)) continue;
-        const role = offer.keys.some(isWatched) ? offer.roleOf(name) : 'none';
-        if (role === 'none') continue;
-        const rows = role === 'control' ? [] : offer.rows.filter(({ key }) => isWatched(key));
-        offers.push({ ...offer, role, rows });
-        content += JSON.stringify([name.app, offer.revision, role, keys && rows.map(({ key }) => key)]);
-      }
-      if (content !== lastContent) {
-        frame = frames.byContent.get(content) ?? this.#encode(name.app, offers);
-        frames.byContent.set(content, frame);
+      const offers = selectOffers(frames.offers, name, keys, skippedAttempts);
+      const cacheKey = cacheKeyOf(name.app, offers, keys);
+      if (cacheKey !== lastCacheKey) {
+        frame = frames.encoded.get(cacheKey) ?? this.#encode(name.app, offers);
+        frames.encoded.set(cacheKey, frame);
       }
       lastFrames = frames;
-      lastContent = content;
+      lastCacheKey = cacheKey;
       return frame;
     };
   }
@@ -92,6 +93,7 @@ export class CandidateFrames {
     const isSame = ({ revision, selection }: Offer, position: number): boolean =>
       previous.offers[position]?.revision === revision && previous.offers[position].selection === selection;
     if (offers.length !== previous.offers.length || !offers.every(isSame)) return true;
+    // Nothing has changed, so the frames that are already encoded stay in use.
     this.#byProject.set(projectId, previous);
     return false;
   }
@@ -116,7 +118,7 @@ export class CandidateFrames {
       const revision = isSame ? known.revision : ++this.#lastRevision;
       return { rollout: progress, attempt: row.attempt, isHalted, keys, rows, revision, selection, roleOf };
     });
-    const frames = { offers, byContent: new Map<string, Buffer>() };
+    const frames = { offers, encoded: new Map<string, Buffer>() };
     this.#byProject.set(projectId, frames);
     return frames;
   }
@@ -129,18 +131,23 @@ export class CandidateFrames {
       // Without the key for one of its secrets, this node cannot offer the rollout. Its holders here then stay silent.
       if (resolved.length < offer.rows.length) return [];
       const items = resolved.map(({ key, content }) => `{"key":${JSON.stringify(key)},"content":${content}}`);
-      return `${JSON.stringify(this.#toHead(app, offer)).slice(0, -1)},"candidates":[${items.join()}]}`;
+      // The contents are JSON text that must stay as it is, so they are spliced into the object.
+      const unclosedObject = JSON.stringify(this.#describeOffer(app, offer)).slice(0, -1);
+      return `${unclosedObject},"candidates":[${items.join()}]}`;
     });
     return Buffer.from(`event: candidates\ndata: {"index":${index},"rollouts":[${texts.join()}]}\n\n`);
   }
 
-  /** Clients compare their rank with the cuts, so the cuts cover either every rank or none. */
-  #toHead(app: string, { rollout, attempt, role, isHalted }: StreamOffer): object {
+  /**
+   * A client takes part if its rank is at most its app's `cut`. This node has already decided that for the stream, so
+   * it sends a cut that covers every rank.
+   */
+  #describeOffer(app: string, { rollout, attempt, role, isHalted }: StreamOffer): object {
     return {
       id: rollout.rolloutId,
       attempt: role === 'control' ? controlAttemptOf(attempt) : attempt,
       everyone: rollout.percent === 100,
-      cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? -1 : null }],
+      cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? noRankReports : null }],
       reportMs: reportIntervalOf(rollout),
       // Older nodes reject a report with counts.
       ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: legacyWindowsOf(rollout) }),
@@ -152,7 +159,36 @@ export class CandidateFrames {
   }
 }
 
-/** A recovery has no warm-up. Clients of 0.5.0 get a short window, so that they soon forget their first failures. */
+/** Returns the rollouts in which a stream has a role, each with the candidates that the stream gets. */
+function selectOffers(
+  offers: readonly Offer[],
+  name: InstanceName,
+  keys: WatchedKeys,
+  skippedAttempts: readonly number[],
+): readonly StreamOffer[] {
+  const isWatched = (key: string): boolean => keys?.has(key) ?? true;
+  const selected: StreamOffer[] = [];
+  for (const offer of offers) {
+    if (skippedAttempts.includes(offer.attempt) || !offer.keys.some(isWatched)) continue;
+    const role = offer.roleOf(name);
+    if (role === 'none') continue;
+    const rows = role === 'control' ? [] : offer.rows.filter(({ key }) => isWatched(key));
+    selected.push({ ...offer, role, rows });
+  }
+  return selected;
+}
+
+/** Streams with the same cache key get the same frame. */
+function cacheKeyOf(app: string, offers: readonly StreamOffer[], watchedKeys: WatchedKeys): string {
+  let cacheKey = '';
+  for (const { revision, role, rows } of offers) {
+    const sentKeys = watchedKeys ? rows.map(({ key }) => key) : 'all';
+    cacheKey += JSON.stringify([app, revision, role, sentKeys]);
+  }
+  return cacheKey;
+}
+
+/** After a halt, counting needs no warm-up. Clients of 0.5.0 get a short window, to soon forget earlier failures. */
 const recoveryFieldsOf = (rollout: Progress): object => ({
   halted: true,
   signals: { ...legacyWindowsOf(rollout), warmUpMs: 0, recentMs: 5_000 },

@@ -88,7 +88,10 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     });
   }
 
-  /** Starts the work without awaiting it, because an unreachable node would delay the leader's other tasks. */
+  /**
+   * The leader calls this twice a second. It does not await the work, since an unreachable node would delay other
+   * tasks.
+   */
   async perform(): Promise<void> {
     if (this.#isInPass) return;
     this.#isInPass = true;

@@ -1,3 +1,5 @@
+// Tracks which processes on this node take part in which rollouts. A follower is an open watch stream. A holder is an
+// instance that gets a rollout's new values (its candidates). An attempt is one run of a rollout.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { configDeleted, copyDetached } from '../../../content/configs/config.events';
@@ -28,6 +30,7 @@ export interface Followers {
   readonly processes: readonly Process[];
   /** Instances that follow the configs but cannot use candidates. */
   readonly bystanders: readonly InstanceName[];
+  /** Instances that follow none of the configs. */
   readonly unaffected: readonly InstanceName[];
 }
 
@@ -49,11 +52,14 @@ const recoveryCheckMs = 1_000;
 /** `projectId` is the project of the streams, which may be a consumer. */
 type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;
 
-/** Connects the streams on this node to the rollouts of their projects. Times are from `ProcessRegistry.now`. */
+/**
+ * Runs on every node. It reacts to new streams, to reports and to changes of rollouts, and sends each stream its
+ * candidates. `RolloutSurvey` collects what it has recorded. Times are from `ProcessRegistry.now`.
+ */
 @Injectable()
 export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   /** The rollouts of each project, newest first. */
-  readonly #rollouts = new Map<string, readonly ProcessRecords[]>();
+  readonly #recordsByProject = new Map<string, readonly ProcessRecords[]>();
   /** Has only the streams that support rollouts. */
   readonly #participations = new WeakMap<Follower, Participation>();
   readonly #haltedKeys = new WeakMap<KnownProcess, readonly string[]>();
@@ -73,7 +79,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   }
 
   onModuleInit(): void {
-    this.registry.onStream((follower, stream, process) => this.#add(follower, stream, process));
+    this.registry.onStream((follower, stream, process) => this.#addStream(follower, stream, process));
     this.instances.onReport((report) => {
       if (report.isLeaving) this.#recordGoodbye(report);
     });
@@ -83,7 +89,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     });
     this.events.on(copyDetached, ({ payload }) => this.#refresh(payload.projectId));
     this.events.onReplaced(() => {
-      for (const projectId of new Set([...this.registry.projectIds, ...this.#rollouts.keys()]))
+      for (const projectId of new Set([...this.registry.projectIds, ...this.#recordsByProject.keys()]))
         this.#refresh(projectId);
     });
   }
@@ -104,12 +110,13 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     return this.#haltedKeys.get(process);
   }
 
+  /** Sorts this node's streams by whether a rollout of these configs can reach them. */
   followersOf(projectId: string, keys: readonly string[]): Followers {
     const { now } = this;
-    const processes = this.#recentEndsIn(projectId, keys).map((process) => toProcess(process, now));
+    const processes = this.#recentlyEndedIn(projectId, keys).map((process) => toProcess(process, now));
     const bystanders: InstanceName[] = [];
     const unaffected: InstanceName[] = [];
-    const running = this.#trackedIn(projectId).find(
+    const running = this.#recordsIn(projectId).find(
       (records) => !records.isHalted && records.keys.some((key) => keys.includes(key)),
     );
     const canTakePart = (follower: Follower): boolean =>
@@ -126,24 +133,25 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   }
 
   processesOf({ projectId, attempt }: Attempt): readonly ObservedProcess[] {
-    return this.#trackedIn(projectId).flatMap((records) => (records.attempt === attempt ? records.list() : []));
+    return this.#recordsIn(projectId).flatMap((records) => (records.attempt === attempt ? records.list() : []));
   }
 
+  /** Records a health report for one attempt. The project's other rollouts note that the process uses this change. */
   record({ projectId, attempt }: Attempt, identity: InstanceIdentity, report: HealthReport, startedAt: number): void {
     const process = this.registry.noteContact(projectId, identity, startedAt);
-    for (const records of this.#trackedIn(projectId))
-      if (records.attempt === attempt) records.report(process, report);
+    for (const records of this.#recordsIn(projectId))
+      if (records.attempt === attempt) records.recordReport(process, report);
       else if (report.role === 'holder' && report.isUsed) records.noteOtherChange(identity);
   }
 
   /** Every node records the goodbye of a reporter, in case the node with its stream fails. */
   #recordGoodbye(report: AppliedReport): void {
-    for (const records of this.#trackedIn(report.projectId))
-      if (reportsHealth(records.roleOf(report))) records.leave(this.registry.noteGoodbye(report));
+    for (const records of this.#recordsIn(report.projectId))
+      if (reportsHealth(records.roleOf(report))) records.recordGoodbye(this.registry.noteGoodbye(report));
   }
 
-  #trackedIn(projectId: string): readonly ProcessRecords[] {
-    return this.#rollouts.get(projectId) ?? this.#track(projectId);
+  #recordsIn(projectId: string): readonly ProcessRecords[] {
+    return this.#recordsByProject.get(projectId) ?? this.#syncWithLog(projectId);
   }
 
   #streamsIn(projectId: string): readonly (readonly [Follower, KnownProcess])[] {
@@ -155,7 +163,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   }
 
   /** Young processes that have ended show how an app fared before a rollout. */
-  #recentEndsIn(projectId: string, keys: readonly string[]): readonly KnownProcess[] {
+  #recentlyEndedIn(projectId: string, keys: readonly string[]): readonly KnownProcess[] {
     return this.registry.list(projectId).filter(({ presence, follower, startedAt, lastSeenAt }) => {
       if (presence === 'streaming' || !follower || !follows(follower, keys)) return false;
       // The crashes that halted one rollout must not make crashes look normal in the next.
@@ -168,20 +176,22 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     return this.#participations.get(follower)?.skippedAttempts.includes(attempt) === false;
   }
 
-  #add(follower: Follower, stream: WatchStream, process: KnownProcess): () => void {
+  /** Returns the function to call when the stream closes. */
+  #addStream(follower: Follower, stream: WatchStream, process: KnownProcess): () => void {
     const { projectId } = follower.grant;
     if (follower.supportsRollouts) {
       const skippedAttempts: number[] = [];
       this.#participations.set(follower, { holding: { state: 'never-held' }, skippedAttempts });
       stream.followCandidates(this.frames.follow(projectId, follower, follower.keys, skippedAttempts));
     }
-    this.#attach(follower, process, this.#trackedIn(projectId));
+    this.#assignRoles(follower, process, this.#recordsIn(projectId));
     return () => {
       if (!this.registry.hasStreams(projectId)) this.frames.forget(projectId);
     };
   }
 
-  #attach(follower: Follower, process: KnownProcess, newestFirst: readonly ProcessRecords[]): void {
+  /** Records the stream's role in each rollout, and whether it holds any candidate. */
+  #assignRoles(follower: Follower, process: KnownProcess, newestFirst: readonly ProcessRecords[]): void {
     const participation = this.#participations.get(follower);
     if (!participation) return;
     let holdsCandidate = false;
@@ -200,10 +210,11 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     for (const projectId of [ownerId, ...consumerIds]) this.#refresh(projectId);
   }
 
+  /** Updates the roles in a project, and wakes its streams if their candidates may have changed. */
   #refresh(projectId: string): void {
     clearTimeout(this.#recoveryTimers.get(projectId));
     this.#recoveryTimers.delete(projectId);
-    this.#track(projectId);
+    this.#syncWithLog(projectId);
     if (this.frames.refresh(projectId)) this.watchers.wakeProject(projectId);
   }
 
@@ -221,15 +232,16 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     }
   }
 
-  /** A recovery begins and ends with time, not with a log entry. */
-  #refreshAfter(projectId: string, delayMs: number): void {
-    if (delayMs === Infinity || this.#recoveryTimers.has(projectId)) return;
+  /** After a halt, the former holders report for a while to show their recovery. No log entry begins or ends that. */
+  #scheduleRefresh(projectId: string, delayMs: number | undefined): void {
+    if (delayMs === undefined || this.#recoveryTimers.has(projectId)) return;
     this.#recoveryTimers.set(
       projectId,
       setTimeout(() => this.#refresh(projectId), Math.min(delayMs, recoveryCheckMs)).unref(),
     );
   }
 
+  /** A process that started with a candidate may keep it after the halt, so change health must not judge it. */
   #noteHalts(previous: readonly ProcessRecords[], rows: readonly Rollout[]): void {
     const haltedAttempts = rows.filter(({ state }) => state === 'halted').map(({ attempt }) => attempt);
     for (const records of previous.filter(({ attempt }) => haltedAttempts.includes(attempt)))
@@ -237,32 +249,41 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
         this.#haltedKeys.set(process, [...(this.haltedKeysOf(process) ?? []), ...records.keys]);
   }
 
-  #track(projectId: string): readonly ProcessRecords[] {
+  /** Brings the project's records and roles up to date with its rollouts, and returns the records. */
+  #syncWithLog(projectId: string): readonly ProcessRecords[] {
     const { state, now } = this.consensus;
     const parts = listParts(state, projectId).toSorted((a, b) => b.rollout.attempt - a.rollout.attempt);
     const rows = parts.map(({ rollout }) => rollout);
-    this.#refreshAfter(projectId, nextRecoveryChangeMs(state, rows, now));
-    const previous = this.#rollouts.get(projectId);
-    this.#noteHalts(previous ?? [], rows);
+    this.#scheduleRefresh(projectId, nextRecoveryChangeMs(state, rows, now));
+    const previous = this.#recordsByProject.get(projectId) ?? [];
+    this.#noteHalts(previous, rows);
+
     const current: ProcessRecords[] = [];
     let hasNewRoles = false;
     for (const part of parts.filter(({ rollout }) => expectsReports(state, rollout, now))) {
-      const { rollout, keys } = part;
-      const isHalted = rollout.state === 'halted';
-      const known = previous?.find(
-        (records) =>
-          records.attempt === rollout.attempt && records.isHalted === isHalted && records.keys.length === keys.length,
-      );
-      if (!known && !isHalted) this.#skipBrokenServices(projectId, part);
-      const records = known ?? new ProcessRecords(this.registry, rollout.attempt, keys, isHalted);
-      if (records.select(part)) hasNewRoles = true;
+      const records = previous.find((known) => canContinue(known, part)) ?? this.#openRecords(projectId, part);
+      if (records.updateRoles(part)) hasNewRoles = true;
       current.push(records);
     }
-    const hasEndedRollout = current.length < (previous?.length ?? 0);
+    const hasEndedRollout = current.length < previous.length;
     if (hasNewRoles || hasEndedRollout)
-      for (const [follower, process] of this.#streamsIn(projectId)) this.#attach(follower, process, current);
-    if (current.length > 0) this.#rollouts.set(projectId, current);
-    else this.#rollouts.delete(projectId);
+      for (const [follower, process] of this.#streamsIn(projectId)) this.#assignRoles(follower, process, current);
+
+    if (current.length > 0) this.#recordsByProject.set(projectId, current);
+    else this.#recordsByProject.delete(projectId);
     return current;
   }
+
+  #openRecords(projectId: string, part: RolloutPart): ProcessRecords {
+    const { rollout, keys } = part;
+    const isHalted = rollout.state === 'halted';
+    if (!isHalted) this.#skipBrokenServices(projectId, part);
+    return new ProcessRecords(this.registry, rollout.attempt, keys, isHalted);
+  }
+}
+
+/** A halt starts new records, and so does a change in the configs that the project takes part with. */
+function canContinue(records: ProcessRecords, { rollout, keys }: RolloutPart): boolean {
+  const isHalted = rollout.state === 'halted';
+  return records.attempt === rollout.attempt && records.isHalted === isHalted && records.keys.length === keys.length;
 }

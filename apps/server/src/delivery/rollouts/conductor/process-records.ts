@@ -1,3 +1,5 @@
+// Records what one node knows about the processes in a rollout. A holder has the rollout's new values (its candidates),
+// and a control does not. Both report their health. Times are from `ProcessRegistry.now`.
 import { permitsAny } from '../../../access/projects/api-key-grant';
 import type { InstanceIdentity } from '../../instances/instance';
 import type { Follower, KnownProcess, ProcessRegistry } from '../../instances/process-registry';
@@ -10,6 +12,7 @@ import type { RoleLookup } from '../rule/cuts.rules';
 import { startupMs } from '../../instances/process-kinds.rules';
 import type { RolloutPart } from './rollout-parts';
 
+/** Converts the registry's entry to the plain data that the rules take. */
 export function toProcess(process: KnownProcess, now: number): Process {
   const { app, instance, client, presence, follower, startedAt, lastSeenAt, goodbye } = process;
   const isConnected = presence === 'streaming';
@@ -34,18 +37,24 @@ interface ProcessRecord {
   process: KnownProcess;
   role: Role;
   roleSince: number;
+  /** Whether it also uses the candidate of another rollout, which could explain its crash. */
   triesOtherChange: boolean;
   report: HealthReport | null;
 }
 
 const maxRecords = 8 * maxReporters;
+/** Processes that do not report may fill only this part of the records. */
+const maxRecordsForNewcomers = maxRecords / 4;
 /** Without this limit, recycled workers would leave no room for their successors. */
 const maxCleanExits = maxReporters;
 
-/** The roles and reports of the registry's processes in one attempt of a rollout. */
+/**
+ * The roles and reports of this node's processes in one run (attempt) of a rollout. `HolderTracker` calls it whenever a
+ * stream opens, a report arrives or the rollout changes.
+ */
 export class ProcessRecords {
   roleOf: RoleLookup = () => 'none';
-  #selection = '';
+  #selection: RolloutPart['selection'] | undefined;
   readonly #createdAt: number;
   readonly #records = new Map<string, ProcessRecord>();
 
@@ -59,7 +68,7 @@ export class ProcessRecords {
   }
 
   /** Returns whether roles may have changed, in which case every stream must be attached again. */
-  select({ selection, roleOf }: RolloutPart): boolean {
+  updateRoles({ selection, roleOf }: RolloutPart): boolean {
     const previous = this.#selection;
     this.#selection = selection;
     this.roleOf = roleOf;
@@ -70,18 +79,20 @@ export class ProcessRecords {
   attach(follower: Follower, process: KnownProcess): Role {
     const role = this.roleOf(follower);
     // A new process may replace a lost one, even if it does not report.
-    const isNewcomer = follower.openedAt > this.#createdAt && this.#records.size < maxRecords / 4;
+    const isNewcomer = follower.openedAt > this.#createdAt && this.#records.size < maxRecordsForNewcomers;
     if (reportsHealth(role) || isNewcomer || this.#records.has(processKeyOf(process))) this.#assign(process, role);
     return role;
   }
 
-  leave(process: KnownProcess): void {
+  /** Records a clean shutdown. */
+  recordGoodbye(process: KnownProcess): void {
     if (this.#hasLeft(process)) this.#assign(process, this.roleOf(process));
   }
 
   /** Ignores a report for a role that the instance does not have. A rejection is final. */
-  report(process: KnownProcess, report: HealthReport): void {
-    const record = this.roleOf(process) === report.role && this.#assign(process, report.role);
+  recordReport(process: KnownProcess, report: HealthReport): void {
+    if (this.roleOf(process) !== report.role) return;
+    const record = this.#assign(process, report.role);
     if (!record || record.report?.status === 'rejected') return;
     record.report = report;
     record.roleSince = Math.min(record.roleSince, report.healthySince);
@@ -99,6 +110,7 @@ export class ProcessRecords {
       .map(({ process }) => process);
   }
 
+  /** Returns the processes, and forgets those that have ended and no longer matter. */
   list(): readonly ObservedProcess[] {
     const { now } = this.registry;
     const processes = Array.from(this.#records.values(), ({ process, ...record }) => ({
@@ -111,11 +123,12 @@ export class ProcessRecords {
     return processes.filter((process) => !obsolete.has(process));
   }
 
-  /** An API key that permits none of the configs cannot excuse a loss. */
+  /** Returns whether it shut down cleanly. A goodbye counts only from an API key that may read one of the configs. */
   #hasLeft({ goodbye }: KnownProcess): boolean {
     return goodbye !== undefined && permitsAny(goodbye.permitted, this.keys);
   }
 
+  /** Creates or updates the process's record. Returns undefined if there is no room for it. */
   #assign(process: KnownProcess, role: Role): ProcessRecord | undefined {
     const key = processKeyOf(process);
     const { now } = this.registry;
@@ -125,7 +138,9 @@ export class ProcessRecords {
     if (!record) return undefined;
     if (record.role !== role) record.roleSince = now;
     if (!reportsHealth(role)) record.report = null;
-    return Object.assign(record, { process, role });
+    record.process = process;
+    record.role = role;
+    return record;
   }
 }
 
@@ -133,6 +148,7 @@ function findObsolete(processes: readonly ObservedProcess[], now: number): Reado
   const ended = processes.filter(({ isConnected }) => !isConnected);
   const expired = ended.filter(({ lastSeenAt }) => now - lastSeenAt > lossMemoryMs);
   const cleanExits = ended.filter(({ hasLeft }) => hasLeft).sort((a, b) => b.lastSeenAt - a.lastSeenAt);
+  // The workers of a pool inherit their age from its first holder.
   const firstHolders = findFirstHolders(ended);
   return new Set([...expired, ...cleanExits.slice(maxCleanExits)].filter((process) => !firstHolders.has(process)));
 }

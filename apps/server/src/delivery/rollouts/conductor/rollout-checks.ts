@@ -17,7 +17,10 @@ export interface CheckHistory {
   readonly results: readonly (CheckResult & { readonly stage: number })[];
 }
 
-interface Progress {
+type StageResult = CheckHistory['results'][number];
+
+/** The checks of one run of a rollout. A restarted rollout has a new `attempt`. */
+interface CheckState {
   readonly attempt: number;
   dueAt: number;
   histories: readonly CheckHistory[];
@@ -28,10 +31,14 @@ const timeoutMs = 5_000;
 const maxResults = 60;
 const maxResponseBytes = 4 * 1024 ** 2;
 
-/** Runs the Prometheus checks of rollouts. The results stay in the leader's memory, so a new leader starts over. */
+/**
+ * Runs the checks of rollouts: Prometheus queries that users define, and whose results must stay within limits. The
+ * leader's `RolloutConductor` calls `retain` and `runIfDue` in each pass. The results stay in its memory, so a new
+ * leader starts over. Any node calls `requireGood` before it starts a rollout.
+ */
 @Injectable()
 export class RolloutChecks {
-  readonly #progress = new Map<string, Progress>();
+  readonly #stateByRollout = new Map<string, CheckState>();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -60,32 +67,30 @@ export class RolloutChecks {
     const { requestId, attempt, stage } = rollout;
     const checks = checksOf(rollout);
     if (checks.length === 0) return;
-    const known = this.#progress.get(requestId);
-    const progress = known?.attempt === attempt ? known : { attempt, dueAt: 0, histories: [] };
-    this.#progress.set(requestId, progress);
-    if (this.consensus.now < progress.dueAt) return;
-    progress.dueAt = this.consensus.now + intervalMs;
+    const known = this.#stateByRollout.get(requestId);
+    const state = known?.attempt === attempt ? known : { attempt, dueAt: 0, histories: [] };
+    this.#stateByRollout.set(requestId, state);
+    if (this.consensus.now < state.dueAt) return;
+    state.dueAt = this.consensus.now + intervalMs;
     const holders = appsOf(rollout).flatMap(({ picked }) => picked.map(({ instance }) => instance));
     const queries = checks.map(async (check, position): Promise<CheckHistory> => {
       const sentQuery = expandQuery(check.query, holders);
       const result = { ...(await this.#run(check, sentQuery)), at: new Date(this.consensus.now).toISOString(), stage };
-      const results = [...(progress.histories[position]?.results ?? []), result];
-      // The bad results of this stage count until it ends, however old they are.
-      const isNeeded = (entry: typeof result, index: number): boolean =>
-        index >= results.length - maxResults || (entry.stage === stage && entry.outcome === 'bad');
-      return { name: check.name, sentQuery, results: results.filter(isNeeded) };
+      const results = [...(state.histories[position]?.results ?? []), result];
+      return { name: check.name, sentQuery, results: dropOldResults(results, stage) };
     });
-    void Promise.all(queries).then((histories) => (progress.histories = histories));
+    void Promise.all(queries).then((histories) => (state.histories = histories));
   }
 
   historiesOf({ requestId, attempt }: Pick<Rollout, 'requestId' | 'attempt'>): readonly CheckHistory[] {
-    const progress = this.#progress.get(requestId);
-    return progress?.attempt === attempt ? progress.histories : [];
+    const state = this.#stateByRollout.get(requestId);
+    return state?.attempt === attempt ? state.histories : [];
   }
 
   /** Forgets the results of all other rollouts. */
   retain(requestIds: ReadonlySet<string>): void {
-    for (const requestId of this.#progress.keys()) if (!requestIds.has(requestId)) this.#progress.delete(requestId);
+    for (const requestId of this.#stateByRollout.keys())
+      if (!requestIds.has(requestId)) this.#stateByRollout.delete(requestId);
   }
 
   async #run(check: Check, query: string): Promise<Evaluation> {
@@ -119,12 +124,21 @@ export class RolloutChecks {
   }
 }
 
+/** The bad results of the current stage count until it ends, however old they are. */
+function dropOldResults(results: readonly StageResult[], stage: number): readonly StageResult[] {
+  const firstRecentIndex = results.length - maxResults;
+  return results.filter(
+    (result, index) => index >= firstRecentIndex || (result.stage === stage && result.outcome === 'bad'),
+  );
+}
+
 /** Returns undefined if the body is too large. */
 async function readText({ body }: Response): Promise<string | undefined> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
-    if ((bytes += chunk.length) > maxResponseBytes) return undefined;
+    bytes += chunk.length;
+    if (bytes > maxResponseBytes) return undefined;
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString();

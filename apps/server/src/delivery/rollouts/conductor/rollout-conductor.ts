@@ -31,10 +31,15 @@ import { RolloutChecks } from './rollout-checks';
 import { RolloutLedgers } from './rollout-ledgers';
 import { configsOf, RolloutSurvey } from './rollout-survey';
 
-/** The leader's task that judges each rollout, and then advances, halts or finishes it. */
+/**
+ * Drives the rollouts. A rollout tries new values (its candidates) on more instances in each stage, and then publishes
+ * them. The leader calls `perform` twice a second. For each active rollout, a step collects the reports from all nodes,
+ * lets `judge` decide whether the stage passes, waits or halts, and writes that outcome to the log.
+ */
 @Injectable()
 export class RolloutConductor implements LeaderTask, OnModuleInit {
   readonly name = 'conduct rollouts';
+  /** The steps that are under way, by the ID of the rollout's change request. */
   readonly #steps = new Map<string, Promise<void>>();
 
   constructor(
@@ -60,8 +65,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
 
   /** Takes one step in each active rollout, unless one is under way. Resolves when all steps have ended. */
   async runPass(): Promise<void> {
-    // The survey learns of a new term only when it is asked.
-    this.survey.leadershipMs();
+    this.survey.noteLeadership();
     const active = [...this.consensus.state.of(rollouts).all()].filter(isActive);
     this.checks.retain(new Set(active.map(({ requestId }) => requestId)));
     this.ledgers.retain(new Set(active.map(({ attempt }) => attempt)));
@@ -82,7 +86,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
 
   /** Publishes the candidates, unless the rollout has changed since it was read. Halts it if they cannot be published. */
   async finish(rollout: RolloutEntity): Promise<void> {
-    const { requestId, projectId, attempt, modIndex } = rollout;
+    const { requestId, projectId, modIndex } = rollout;
     const { state } = this.consensus;
     const rows = keysOf(rollout).flatMap((key) => state.of(candidates).get(projectId, key) ?? []);
     try {
@@ -96,14 +100,11 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
       if (isStaleRolloutError(error)) return;
       const problem = describePermanentFailure(error);
       if (problem === undefined) throw error;
-      await this.consensus.executeAsSystem(haltOnEvidence, {
-        requestId,
-        attempt,
-        reason: `The change could not be published: ${problem}`,
-      });
+      await this.#halt(rollout, `The change could not be published: ${problem}`);
     }
   }
 
+  /** A rotation is a rollout of a secret's new value. */
   async #finishRotation({ requestId, modIndex }: RolloutEntity): Promise<void> {
     const write = await this.rotations.preparePublication(requirePendingRotation(this.consensus.state, requestId));
     if (activeRolloutOf(this.consensus.state, requestId)?.modIndex !== modIndex) return;
@@ -125,60 +126,57 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   }
 
   async #step(rollout: RolloutEntity): Promise<void> {
-    const { requestId, attempt } = rollout;
-    // One of the lost entries may have halted it.
-    if (rollout.modIndex < this.consensus.lastLostIndex) {
-      const reason = 'The shared PostgreSQL lost writes, so the outcome of this rollout is unknown.';
-      return void (await this.consensus.executeAsSystem(haltOnEvidence, { requestId, attempt, reason }));
-    }
+    // A failover of a shared database can lose log entries, and one of them may have halted the rollout.
+    if (rollout.modIndex < this.consensus.lastLostIndex)
+      return this.#halt(rollout, 'The shared PostgreSQL lost writes, so the outcome of this rollout is unknown.');
     if (rollout.state === 'finishing') return this.finish(rollout);
     this.checks.runIfDue(rollout);
     const survey = await this.survey.survey(rollout);
-    if (activeRolloutOf(this.consensus.state, requestId) !== rollout) return;
-    // The update drops the apps of a former consumer, whose holders the survey may already lack.
+    const hasChangedDuringSurvey = activeRolloutOf(this.consensus.state, rollout.requestId) !== rollout;
+    if (hasChangedDuringSurvey) return;
+    // A project has unlinked the shared config, so its instances would look lost. Any update drops that project's apps.
     if (hasLostLinks(this.consensus.state, rollout)) return this.#update(rollout, 'note', appsOf(rollout));
     const scorecards = this.ledgers.step(rollout, survey);
     this.recorder.record(rollout, survey, scorecards);
     const { outcome, apps } = judge(progressOf(rollout), survey, scorecards);
-    const hasNews = JSON.stringify(apps) !== rollout.apps;
+    const haveAppsChanged = JSON.stringify(apps) !== rollout.apps;
     switch (outcome.kind) {
       case 'halt':
         // Instance names come from clients, and PostgreSQL cannot store every character.
-        return void (await this.consensus.executeAsSystem(haltOnEvidence, {
-          requestId,
-          attempt,
-          reason: toPlainText(outcome.reason),
-          apps,
-        }));
+        return this.#halt(rollout, toPlainText(outcome.reason), apps);
       case 'pass':
         if (!isLastStage(rollout)) return this.#advance(rollout, apps);
-        if (hasNews) return this.#noteAndFinish(rollout, apps);
+        if (haveAppsChanged) return this.#updateAndFinish(rollout, apps);
         return this.finish(rollout);
       case 'wait':
-        if (hasNews) await this.#update(rollout, 'note', apps);
+        if (haveAppsChanged) await this.#update(rollout, 'note', apps);
     }
   }
 
+  async #halt({ requestId, attempt }: RolloutEntity, reason: string, apps?: readonly AppProgress[]): Promise<void> {
+    await this.consensus.executeAsSystem(haltOnEvidence, { requestId, attempt, reason, ...(apps && { apps }) });
+  }
+
+  /** Picks the instances of the next stage. It does nothing while some may be unknown, and a later step tries again. */
   async #advance(rollout: RolloutEntity, apps: readonly AppProgress[]): Promise<void> {
     const { requestId: rolloutId, stages, stage } = rollout;
     const configs = configsOf(rollout);
     const audience = await this.survey.audienceOf(configs, { withPolling: true });
     if (audience.uncertainNodes.length > 0) return;
     const { percent } = stageOf({ stages, stage: stage + 1 });
-    await this.#update(
-      rollout,
-      'advance',
-      cutStage(apps, { ...audience, rolloutId, percent, now: this.consensus.now, consumers: configs.consumers }),
-    );
+    const { now } = this.consensus;
+    const nextApps = cutStage(apps, { ...audience, rolloutId, percent, now, consumers: configs.consumers });
+    await this.#update(rollout, 'advance', nextApps);
   }
 
   /** The result is derived from the logged apps, so they must be up to date. */
-  async #noteAndFinish(rollout: RolloutEntity, apps: readonly AppProgress[]): Promise<void> {
+  async #updateAndFinish(rollout: RolloutEntity, apps: readonly AppProgress[]): Promise<void> {
     await this.#update(rollout, 'note', apps);
-    const noted = activeRolloutOf(this.consensus.state, rollout.requestId);
-    if (noted?.attempt === rollout.attempt && noted.state === 'running') await this.finish(noted);
+    const updated = activeRolloutOf(this.consensus.state, rollout.requestId);
+    if (updated?.attempt === rollout.attempt && updated.state === 'running') await this.finish(updated);
   }
 
+  /** Stores the progress of the apps. The step `note` stays in the stage, and `advance` begins the next one. */
   async #update(
     { requestId, modIndex }: RolloutEntity,
     step: UpdateRollout['step'],

@@ -8,15 +8,20 @@ import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { Ledger } from '../rule/ledger.rules';
 import { progressOf } from '../rule/progress.rules';
 
-/** Holds the leader's ledger for each attempt of a rollout. */
+/**
+ * Keeps the ledger of each running rollout in the leader's memory. A ledger has one scorecard for each app, group and
+ * signal, which tracks how far the instances with the change fall short of the required work. `RolloutConductor` calls
+ * `retain` and `step` in each pass. An attempt is one run of a rollout, identified by the log index of its start.
+ */
 @Injectable()
 export class RolloutLedgers {
   readonly #byAttempt = new Map<number, Ledger>();
-  #term = -1;
+  /** The Raft term in which the ledgers were built. */
+  #term: number | undefined;
 
   constructor(private readonly consensus: ConsensusService) {}
 
-  /** Takes a step if one is due, and returns the current scorecards. */
+  /** Adds the latest reports if a report interval has passed, and returns the current scorecards. */
   step(rollout: Rollout, evidence: Evidence): readonly Scorecard[] {
     const progress = progressOf(rollout);
     const previous = this.#byAttempt.get(rollout.attempt) ?? openLedger(progress, evidence.now);
@@ -25,9 +30,10 @@ export class RolloutLedgers {
     return ledger.scorecards;
   }
 
-  /** Omits groups without a debt, which cannot affect a verdict. */
+  /** Omits the scorecards of groups, such as zones, that have no episode of failures. They cannot affect a verdict. */
   scorecardsOf({ attempt }: Pick<Rollout, 'attempt'>): readonly Scorecard[] {
-    return this.#byAttempt.get(attempt)?.scorecards.filter(({ group, episode }) => group === wholeApp || episode) ?? [];
+    const scorecards = this.#byAttempt.get(attempt)?.scorecards ?? [];
+    return scorecards.filter(({ group, episode }) => group === wholeApp || episode !== undefined);
   }
 
   /** Drops the ledgers of other attempts. In a new term it drops all, because another node may have led in between. */

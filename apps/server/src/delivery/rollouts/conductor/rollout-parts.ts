@@ -1,3 +1,6 @@
+// Decides how a rollout applies to one project. A rollout of a shared config runs in the project that owns the config,
+// and in each consumer, which is a project that links it. The rollout names a consumer's app `CONSUMER:APP`, whereas
+// the app's instances call it `APP`. A `RolloutPart` translates between the two.
 import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
 import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
@@ -18,14 +21,15 @@ export interface RolloutPart extends Pick<ParsedRollout, 'progress' | 'selection
   readonly rollout: RolloutEntity;
   /** Undefined in the rollout's own project. */
   readonly consumerName: string | undefined;
+  /** The rollout's configs that this project has. */
   readonly keys: readonly string[];
-  /** Takes the names that the project's instances give themselves. */
+  /** Returns whether an instance is a holder or a control. It takes the app's name without the consumer's. */
   readonly roleOf: RoleLookup;
 }
 
 interface ParsedRollout {
   readonly progress: Progress;
-  /** Changes whenever a role may have. */
+  /** A fingerprint of the picked instances. It changes whenever the role of an instance may have changed. */
   readonly selection: string;
   readonly roleOf: RoleLookup;
   readonly consumers: ReadonlyMap<string, Consumer>;
@@ -69,14 +73,18 @@ export function findPart(state: StateView, rollout: RolloutEntity, projectId: st
   };
 }
 
-/** Takes the name that the project's app gives itself. */
+/** Returns whether the app's instances with the change are failing. `app` is the name without the consumer's. */
 export function hasFailingHolders({ rollout, progress, consumerName }: RolloutPart, app: string): boolean {
-  const failingSince = progress.apps.find((it) => it.app === qualifyApp(consumerName, app))?.failingSince ?? {};
-  return isActive(rollout) && Object.keys(failingSince).length > 0;
+  const qualifiedApp = qualifyApp(consumerName, app);
+  const appProgress = progress.apps.find((other) => other.app === qualifiedApp);
+  const failingSignals = Object.keys(appProgress?.failingSince ?? {});
+  return isActive(rollout) && failingSignals.length > 0;
 }
 
 /** Returns the project's part in its own rollouts and in those of the configs that it links, including halted ones. */
-export const listParts = (state: StateView, projectId: string): readonly RolloutPart[] =>
-  [projectId, ...secretSourcesOf(state, projectId)]
+export function listParts(state: StateView, projectId: string): readonly RolloutPart[] {
+  const linkedOwnerIds = secretSourcesOf(state, projectId);
+  return [projectId, ...linkedOwnerIds]
     .flatMap((ownerId) => [...state.of(rollouts).list('byProject', [ownerId])])
     .flatMap((rollout) => findPart(state, rollout, projectId) ?? []);
+}

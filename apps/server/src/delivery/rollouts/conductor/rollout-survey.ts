@@ -1,3 +1,6 @@
+// A survey asks all nodes about their instances, and merges the responses. There are two kinds:
+// - `audienceOf` finds the instances that follow some configs, from which a stage picks its holders and controls.
+// - `survey` collects the health reports of a rollout's holders, which have the change, and controls, which do not.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { projects } from '../../../access/projects/projects.table';
@@ -36,7 +39,7 @@ import { fromVersion4Holder, fromVersion4Participant, toVersion4Holder, version4
 interface ConfigsQuery {
   readonly projectId: string;
   readonly keys: readonly string[];
-  /** Older nodes omit it. */
+  /** The projects that link these configs. Older nodes omit it. */
   readonly consumers?: readonly Consumer[];
 }
 
@@ -74,22 +77,31 @@ export interface SurveyedAudience extends Audience {
   readonly warnings: readonly RolloutWarning[];
 }
 
-const [holdersMethod, followersMethod, pingMethod] = ['rollouts/processes', 'rollouts/audience', 'rollouts/ping'];
+const holdersMethod = 'rollouts/processes';
+const followersMethod = 'rollouts/audience';
+const pingMethod = 'rollouts/ping';
 const pingIntervalMs = 5_000;
 /** Clients leave a node whose state is older than this, or that is silent for as long. */
 export const maxNodeAgeMs = 15_000;
 /** Holders need this long to move to another node and report there. */
 export const newLeaderMs = 10_000;
+/** A node that became the leader this soon after the start of a rollout has missed nothing. */
+const takeoverToleranceMs = 1_000;
 
-/** Collects what all nodes know about the instances of a rollout. */
+/**
+ * Every node responds to surveys. The leader takes one in each step of a rollout, and any node does so to preview or
+ * show a rollout. Change health sends its own surveys through `askAll` and `askPeers`.
+ */
 @Injectable()
 export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   readonly #unreachable = new UnreachableNodes();
   #timer: NodeJS.Timeout | undefined;
-  #awakeAt = performance.now();
-  #outageAt = -Infinity;
-  #readyAt = Infinity;
-  #leadership = { term: -1, since: 0 };
+  /** When this node last checked for an outage of its own, and last found one. Both are from `performance.now`. */
+  #checkedAt = performance.now();
+  #outageAt: number | undefined;
+  /** When this node first became ready to serve clients. */
+  #readyAt: number | undefined;
+  #leadership: { readonly term: number; readonly since: number } | undefined;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -103,7 +115,9 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
 
   onModuleInit(): void {
     this.readiness.onChange(() => {
-      if (this.readiness.reason === null) this.#readyAt = Math.min(this.#readyAt, this.consensus.now);
+      if (this.readiness.reason !== null) return;
+      const { now } = this.consensus;
+      this.#readyAt = Math.min(this.#readyAt ?? now, now);
     });
     this.network.on(holdersMethod, (body) => this.#localHolders(body as HoldersQuery));
     this.network.on(followersMethod, (body) => this.#localFollowers(body as ConfigsQuery));
@@ -117,15 +131,23 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     clearInterval(this.#timer);
   }
 
+  /** Notes when this node became the leader. The leader calls this in each pass, since no event tells of a new term. */
+  noteLeadership(): void {
+    this.leadershipMs();
+  }
+
   /** Returns for how many milliseconds this node has been the leader, or undefined if it is not. */
   leadershipMs(): number | undefined {
     const { role, term } = this.consensus.status();
     if (role !== 'leader') return undefined;
-    if (term !== this.#leadership.term) this.#leadership = { term, since: this.consensus.now };
+    if (this.#leadership?.term !== term) this.#leadership = { term, since: this.consensus.now };
     return this.consensus.now - this.#leadership.since;
   }
 
-  /** Returns the instances that follow one of the configs. With `withPolling`, bystanders include polling clients. */
+  /**
+   * Returns the instances that follow one of the configs. Participants can take a rollout's values, and bystanders
+   * cannot. With `withPolling`, bystanders include the clients that poll instead of keeping a stream open.
+   */
   async audienceOf(query: ConfigsQuery, { withPolling = false } = {}): Promise<SurveyedAudience> {
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.#askForFollowers(query);
@@ -154,20 +176,16 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.#askForHolders(query);
     const leader = nodes.find((node) => node.leader)?.leader;
-    const hasTakenOver = leader !== undefined && leader.sinceMs < now - Date.parse(startedAt) - 1_000;
+    const rolloutAgeMs = now - Date.parse(startedAt);
+    const hasTakenOver = leader !== undefined && leader.sinceMs < rolloutAgeMs - takeoverToleranceMs;
     const isLeaderNew = !leader || (hasTakenOver && leader.sinceMs < newLeaderMs);
-    const gaps = [
-      unreachable.length > 0 && `Reports may be missing, because ${listNames(unreachable)} cannot be reached.`,
-      starting.length > 0 && `Instances may still be reconnecting to ${listNames(starting)}.`,
-      isLeaderNew && 'The leader is new, and is collecting reports.',
-    ];
     const checks = leader?.checks ?? [];
     const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
     return {
       now,
       processes: withPendingServices(mergeViews(views, mergeObserved), query.keys),
       turns: this.#turnsOf(query),
-      gap: gaps.find((gap) => gap !== false) ?? null,
+      gap: describeGap(unreachable, starting, isLeaderNew),
       leaderChangedAt: hasTakenOver ? now - leader.sinceMs : undefined,
       scorecards: leader?.scorecards ?? [],
       checks,
@@ -185,40 +203,47 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return byApp;
   }
 
-  get #isSupported(): boolean {
+  /** False while some node may still run release 0.4.0. See version-4-survey.ts. */
+  get #usesCurrentFormat(): boolean {
     return this.consensus.state.clusterVersion >= comparingRollouts.since;
   }
 
   /** Keeps track of outages between rollouts too, so that a node that has long been down does not delay a start. */
   async #ping(): Promise<void> {
     this.#detectOwnOutage();
-    if (this.readiness.reason === null && this.#isSupported) await this.askPeers(pingMethod, {});
+    if (this.readiness.reason === null && this.#usesCurrentFormat) await this.askPeers(pingMethod, {});
   }
 
   /** After this node was frozen or cut off, its instances look silent through no fault of theirs. */
   #detectOwnOutage(): void {
     const now = performance.now();
-    const absentMs = Math.max(now - this.#awakeAt - pingIntervalMs, this.consensus.stateAgeMs);
-    if (absentMs > maxNodeAgeMs && this.#readyAt < Infinity) this.#outageAt = now;
-    this.#awakeAt = now;
+    const frozenMs = now - this.#checkedAt - pingIntervalMs;
+    const absentMs = Math.max(frozenMs, this.consensus.stateAgeMs);
+    if (absentMs > maxNodeAgeMs && this.#readyAt !== undefined) this.#outageAt = now;
+    this.#checkedAt = now;
   }
 
+  /** Asks the other nodes. `unreachable` leaves out those that have been down for too long to still have clients. */
   async askPeers<Response>(method: string, query: object) {
     const { responses, unreachable } = await this.instances.requestFromPeers<Response>(method, query);
-    if (!this.#isSupported) return { responses, unreachable };
+    if (!this.#usesCurrentFormat) return { responses, unreachable };
     return { responses, unreachable: this.#unreachable.update(unreachable, performance.now()) };
   }
 
+  /** Asks all nodes, including this one. `starting` names those to which instances may still be reconnecting. */
   async askAll<Response extends NodeStatus>(method: string, query: object, local: () => Response) {
     const own = [this.network.identity.nodeId, local()] as const;
     const { responses, unreachable } = await this.askPeers<Response>(method, query);
     const all = [own, ...responses];
-    const starting = all.flatMap(([nodeId, { isStarting }]) => (isStarting ? nodeId : [])).sort();
+    const starting = all
+      .filter(([, { isStarting }]) => isStarting)
+      .map(([nodeId]) => nodeId)
+      .sort();
     return { nodes: all.map(([, response]) => response), unreachable, starting };
   }
 
   async #askForFollowers(query: ConfigsQuery) {
-    if (this.#isSupported) return this.askAll(followersMethod, query, () => this.#localFollowers(query));
+    if (this.#usesCurrentFormat) return this.askAll(followersMethod, query, () => this.#localFollowers(query));
     const all = await this.askAll(version4Methods.followers, query, () => this.#version4Followers(query));
     const nodes = all.nodes.map(({ participants, ...node }) => ({
       ...node,
@@ -229,7 +254,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   }
 
   async #askForHolders(query: HoldersQuery) {
-    if (this.#isSupported) return this.askAll(holdersMethod, query, () => this.#localHolders(query));
+    if (this.#usesCurrentFormat) return this.askAll(holdersMethod, query, () => this.#localHolders(query));
     const all = await this.askAll(version4Methods.holders, query, () => this.#version4Holders(query));
     return { ...all, nodes: all.nodes.map((node) => ({ ...node, processes: node.processes.map(fromVersion4Holder) })) };
   }
@@ -281,11 +306,24 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
 
   statusFor(projectId: string): NodeStatus {
     this.#detectOwnOutage();
-    const createdAt = Date.parse(this.consensus.state.of(projects).get(projectId)?.createdAt ?? '');
-    // A project that is younger than this process has no instances from before its start.
-    const isNew = !(createdAt >= this.#readyAt) && this.consensus.now - this.#readyAt < warmUpMs;
-    return { clock: this.tracker.now, isStarting: isNew || performance.now() - this.#outageAt < warmUpMs };
+    const hadRecentOutage = this.#outageAt !== undefined && performance.now() - this.#outageAt < warmUpMs;
+    return { clock: this.tracker.now, isStarting: hadRecentOutage || this.#awaitsEarlierInstances(projectId) };
   }
+
+  /** Returns whether this node has only just started, so that the instances that it had before may not be back yet. */
+  #awaitsEarlierInstances(projectId: string): boolean {
+    if (this.#readyAt === undefined) return true;
+    const project = this.consensus.state.of(projects).get(projectId);
+    const isProjectNewer = project !== undefined && Date.parse(project.createdAt) >= this.#readyAt;
+    return !isProjectNewer && this.consensus.now - this.#readyAt < warmUpMs;
+  }
+}
+
+/** Returns why reports may be missing, or null if they are complete. */
+function describeGap(unreachable: readonly string[], starting: readonly string[], isLeaderNew: boolean): string | null {
+  if (unreachable.length > 0) return `Reports may be missing, because ${listNames(unreachable)} cannot be reached.`;
+  if (starting.length > 0) return `Instances may still be reconnecting to ${listNames(starting)}.`;
+  return isLeaderNew ? 'The leader is new, and is collecting reports.' : null;
 }
 
 export const configsOf = (rollout: Rollout): Required<ConfigsQuery> => ({
@@ -303,6 +341,7 @@ const distinct = <Name extends InstanceName>(names: readonly Name[]): readonly N
   ...new Map(names.map((name) => [instanceKeyOf(name), name])).values(),
 ];
 
+/** A process that has moved between nodes is known to several. This merges their views into one for each process. */
 export const mergeViews = <View extends Process>(
   views: readonly View[],
   merge: (a: View, b: View) => View,

@@ -1,5 +1,6 @@
-// Below cluster version 5, nodes describe their instances to each other as release 0.4.0 does. That format has no
-// controls, groups or ages, so the rules then pick by rank alone, which is all that a node of 0.4.0 can pass on.
+// Converts between today's descriptions of processes and those of release 0.4.0. `RolloutSurvey` uses the old format
+// until all nodes are upgraded (cluster version 5). That format knows only holders, the instances that have a rollout's
+// change. It has no controls to compare them with, no groups and no ages, so those fields get neutral values.
 import { reportOf } from '../../judging/process.rules';
 import type { HealthReport, InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
 

@@ -1,4 +1,5 @@
-// States in one sentence what is known about each app of a rollout.
+// States in one sentence what is known about each app of a rollout: a failure if there is one, or else why evidence is
+// missing, or else whether its counts show enough good work. A holder is an instance that has the change.
 import { listNames } from '../../../common/problems/list-names';
 import { instancesOf } from '../../judging/process.rules';
 import { describeCounts, isResponsesOrOutcomes } from '../../judging/signals.rules';
@@ -8,7 +9,10 @@ import { describeRestartingHolders } from '../rule/restarts.rules';
 import type { Row } from './findings.rules';
 import { hasRejectedOrCrashed } from './recovery.rules';
 
-/** The most urgent first. */
+/**
+ * The most urgent first. `unread` means that no holder has used the change yet, and `pending` that no report has
+ * arrived yet. In contrast, an app's `pendingHolders` are those that need a restart to use the change.
+ */
 export const assessmentCodes = [
   'worse',
   'lost',

@@ -1,5 +1,6 @@
-// After a halt, the former holders report as controls for two minutes. An edit, a withdrawal or a restart ends this,
-// because each removes or replaces the halted rollout.
+// Decides who reports after a rollout has halted, and for how long. The former holders, which had the change, report
+// for two minutes to show whether they work again. They do so in the role of controls, which have no candidate values.
+// Editing, withdrawing or restarting the rollout ends this early, because each removes or replaces the halted rollout.
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
@@ -12,24 +13,24 @@ export const recoveryMs = 120_000;
 /** The first reports would compete with the halt, which must reach all holders first. */
 const offerDelayMs = 500;
 
-const ageOf = ({ stateChangedAt }: Rollout, now: number): number => now - Date.parse(stateChangedAt);
+const timeSinceHaltMs = ({ stateChangedAt }: Rollout, now: number): number => now - Date.parse(stateChangedAt);
 
 export const isInRecoveryWindow = (state: StateView, rollout: Rollout, now: number): boolean =>
   rollout.state === 'halted' &&
-  ageOf(rollout, now) < recoveryMs &&
+  timeSinceHaltMs(rollout, now) < recoveryMs &&
   state.clusterVersion >= rolloutCountersFeature.since;
 
 /** Returns whether instances are asked to report for the rollout. */
 export const expectsReports = (state: StateView, rollout: Rollout, now: number): boolean =>
-  isActive(rollout) || (isInRecoveryWindow(state, rollout, now) && ageOf(rollout, now) >= offerDelayMs);
+  isActive(rollout) || (isInRecoveryWindow(state, rollout, now) && timeSinceHaltMs(rollout, now) >= offerDelayMs);
 
-/** Returns the time until `expectsReports` changes for one of the rollouts without a log entry, or Infinity. */
-export function nextRecoveryChangeMs(state: StateView, rollouts: readonly Rollout[], now: number): number {
+/** Returns the time until reporting begins or ends for one of the halted rollouts, or undefined if it never will. */
+export function nextRecoveryChangeMs(state: StateView, rollouts: readonly Rollout[], now: number): number | undefined {
   const delays = rollouts
     .filter((rollout) => isInRecoveryWindow(state, rollout, now))
-    .map((rollout) => ageOf(rollout, now))
-    .map((ageMs) => (ageMs < offerDelayMs ? offerDelayMs : recoveryMs) - ageMs);
-  return Math.min(...delays);
+    .map((rollout) => timeSinceHaltMs(rollout, now))
+    .map((elapsedMs) => (elapsedMs < offerDelayMs ? offerDelayMs - elapsedMs : recoveryMs - elapsedMs));
+  return delays.length > 0 ? Math.min(...delays) : undefined;
 }
 
 /** Returns a predicate for the instances that had the change. */

@@ -1,5 +1,6 @@
-// Decides whether the former holders work again after a halt. Only good work counts, such as successful responses or
-// jobs. An instance that is merely connected, or gets no traffic, has not shown anything.
+// Decides whether the former holders, the instances that had a rollout's change, work again after its halt. The leader
+// calls `watchRecovery` with each new set of reports. Only good work counts, such as successful responses or jobs. An
+// instance that is merely connected, or gets no traffic, has not shown anything.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
@@ -98,7 +99,7 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   };
 }
 
-/** A process of any age can have kept the candidate, for example in a lazy Spring bean. */
+/** Returns whether a process still runs with the halted value. It can at any age, for example in a lazy Spring bean. */
 const keepsCandidate = ({ processes }: FormerHolder): boolean => processes.some(isPending);
 
 /** An app that never read the change has nothing to recover from. A holder can fail without reporting a read, though. */

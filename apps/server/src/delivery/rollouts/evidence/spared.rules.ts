@@ -1,3 +1,4 @@
+// Counts the instances that a halted rollout has spared, for its result. A holder is an instance that got the change.
 import { holderCountAt, waitsForLastStage } from '../rule/cuts.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 

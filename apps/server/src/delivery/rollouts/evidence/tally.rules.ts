@@ -1,5 +1,8 @@
-// Adds up the counters that the processes of a rollout report, into the totals that users see for each app. The tally is
-// plain JSON, so that a leader can hand it over. The halting rule keeps its own counts, in ledger.rules.ts.
+// Adds up the counters that the processes of a rollout report, into the totals that users see for each app. Holders
+// work with the change, and controls without it. A holder is pending if it read a changed config only at startup.
+//
+// The tally is plain JSON, so that a leader can hand it over. The halting rule keeps its own counts, in
+// ledger.rules.ts.
 import { countersOf, isLegacyReport, noCounters, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { scoreSamples } from '../../judging/debt.rules';
@@ -84,6 +87,7 @@ export function countWork(
     .filter(({ app }) => apps.has(app))
     .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process), now) ?? []);
   const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
+  // Work that may or may not have used the change counts only against it.
   const counted = deltas.filter((delta) => !isOfUnknownSide(delta) || addsToSuspicion(delta, rollout, suspicious));
   for (const { process, side, increase } of [...counted, ...baselines]) {
     const appTally = apps.get(process.app);

@@ -1,4 +1,6 @@
-// Decides whether an instance gets a turn.
+// Decides whether an instance that asks to restart gets a turn, must wait for one, or is blocked by a failed restart.
+// One instance tries new values alone. Once it is healthy with them, up to `maxUnavailable` restart at a time.
+// turn.rules.ts defines the terms.
 import {
   hasReportedFailure,
   haveSameChanges,
@@ -18,7 +20,9 @@ export interface AskedChanges {
   readonly hasForeignChanges: boolean;
 }
 
+/** An instance's request for a turn. */
 export interface Ask extends Client, AskedChanges {
+  /** Set if the process exits in order to restart, and leaves the start to an orchestrator. */
   readonly exits: boolean;
   /** A count such as `2`, or a percentage such as `25%`. */
   readonly maxUnavailable: string;
@@ -35,6 +39,9 @@ export interface Decision {
 /** A start with the newest changes has the older ones too, so this limit loses little. */
 const maxChanges = 20;
 
+/**
+ * Returns the latest values of the configs that an instance asks to restart for. `values` are those that it has now.
+ */
 export function findChanges(keys: readonly string[], values: Values, current: CurrentValues): AskedChanges {
   const distinctKeys = [...new Set(keys)];
   const changes = distinctKeys.flatMap((key) => current.changeOf(key, values.candidates) ?? []);
@@ -45,55 +52,67 @@ export function findChanges(keys: readonly string[], values: Values, current: Cu
   };
 }
 
+/** Returns whether another instance has already restarted successfully with all the values. */
 function isProven({ round }: AppTurns, { changes, hasForeignChanges }: Ask): boolean {
   const hasWorked = (change: Change): boolean => round.proven.some((proven) => isSameChange(proven, change));
   return !hasForeignChanges && changes.length > 0 && changes.every(hasWorked);
 }
 
 /** A percentage is rounded down, to at least one. */
-export function toCount(maxUnavailable: string, instanceCount: number): number {
+export function toInstanceCount(maxUnavailable: string, instanceCount: number): number {
   const number = Number.parseInt(maxUnavailable, 10);
   return Math.max(1, maxUnavailable.endsWith('%') ? Math.floor((instanceCount * number) / 100) : number);
 }
 
-function limitOf(app: AppTurns, ask: Ask, instanceCount: number): number {
-  const limit = toCount(ask.maxUnavailable, instanceCount);
-  if (ask.isRecovery) return Math.max(limit, toCount('50%', instanceCount));
+function maxTurnsOf(app: AppTurns, ask: Ask, instanceCount: number): number {
+  const limit = toInstanceCount(ask.maxUnavailable, instanceCount);
+  if (ask.isRecovery) return Math.max(limit, toInstanceCount('50%', instanceCount));
   return isProven(app, ask) ? limit : 1;
 }
 
-/** A fix in stages must be able to reach its holders, although the value that failed is still the published one. */
-const isBypassed = ({ stop, changes }: Turn, ask: Ask): boolean =>
-  stop !== undefined &&
-  changes.some(({ key, index }) =>
-    ask.changes.some((change) => change.key === key && change.rollout !== undefined && change.index !== index),
+/** A rollout of a fix must be able to reach its holders, although the value that failed is still the published one. */
+function isBypassedByRollout(turn: Turn, ask: Ask): boolean {
+  if (!turn.stop) return false;
+  const candidates = ask.changes.filter(({ rollout }) => rollout !== undefined);
+  return turn.changes.some((failed) =>
+    candidates.some(({ key, index }) => key === failed.key && index !== failed.index),
   );
+}
 
-/** Under a new name, only the same values suggest that it has replaced the holder. */
-const hasReturnedFor = (turn: Turn, ask: Ask): boolean =>
-  turn.returnedClient === ask.client && (turn.instance === ask.instance || haveSameChanges(turn.changes, ask.changes));
+/** Returns whether the asking process has replaced the holder. Under a new name, only the same values suggest that. */
+function hasReplacedHolder(turn: Turn, ask: Ask): boolean {
+  if (turn.returnedClient !== ask.client) return false;
+  return turn.instance === ask.instance || haveSameChanges(turn.changes, ask.changes);
+}
+
+/** Returns whether a holder that asks again continues with its turn. If not, it asks like any other instance. */
+function keepsTurn(turn: Turn, ask: Ask): boolean {
+  // A holder may repeat a reload that has failed.
+  if (hasReportedFailure(turn)) return true;
+  return !turn.stop && haveSameChanges(turn.changes, ask.changes);
+}
+
+function stopAsLoop(app: AppTurns, turn: Turn, now: number): AppTurns {
+  if (turn.stop?.kind === 'loop') return app;
+  return replaceTurn(app, turn, { ...turn, stop: { kind: 'loop', at: now } });
+}
 
 /** `instanceCount` is the number of the app's instances that take turns. */
 export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: number): Decision {
   // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
   if (ask.isOutdated) return { status: 'waiting', app: current };
-  const own = current.turns.find((turn) => isSameClient(turn, ask) || hasReturnedFor(turn, ask));
-  const isRepeated = own !== undefined && haveSameChanges(own.changes, ask.changes);
-  const isRetry = isRepeated && !isSameClient(own, ask);
+
+  const own = current.turns.find((turn) => isSameClient(turn, ask) || hasReplacedHolder(turn, ask));
+  if (own && isSameClient(own, ask) && keepsTurn(own, ask)) return { status: 'granted', app: current };
+
   // An instance that comes back without the values gets one retry, so that it cannot restart in a loop.
-  if (isRetry && own.isRetry) {
-    const app =
-      own.stop?.kind === 'loop' ? current : replaceTurn(current, own, { ...own, stop: { kind: 'loop', at: now } });
-    return { status: 'stopped', app };
-  }
-  // A holder may repeat a reload that has failed. One that was taken for gone asks like any other instance.
-  const keepsTurn = own && isSameClient(own, ask) && (hasReportedFailure(own) || (isRepeated && !own.stop));
-  if (keepsTurn) return { status: 'granted', app: current };
+  const isRetry = own !== undefined && !isSameClient(own, ask) && haveSameChanges(own.changes, ask.changes);
+  if (isRetry && own.isRetry) return { status: 'stopped', app: stopAsLoop(current, own, now) };
 
   const app = withoutTurn(current, own);
-  const taken = app.turns.filter((turn) => !isBypassed(turn, ask));
+  const taken = app.turns.filter((turn) => !isBypassedByRollout(turn, ask));
   if (taken.some(({ stop }) => stop !== undefined)) return { status: 'stopped', app };
-  if (taken.length >= limitOf(app, ask, instanceCount)) return { status: 'waiting', app };
+  if (taken.length >= maxTurnsOf(app, ask, instanceCount)) return { status: 'waiting', app };
 
   const { instance, client, command, changes, exits } = ask;
   const turn: Turn = {

@@ -1,4 +1,5 @@
-// Describes how far the restarts of an app have come.
+// Describes for users how far the restarts of an app have come, or why they have stopped. turn.rules.ts defines the
+// terms. An instance waits for a turn if it has `unreadKeys`: changed configs that it reads only at startup.
 import { formatCount } from '@config-guardian/values';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
 import type { InstanceDto } from '../../instances/instances.dto';
@@ -32,12 +33,12 @@ export function describeRestarts(
   const waitingCount = namesOf(waiting).length;
   if (holders.length + waitingCount === 0) return undefined;
 
-  // An instance still looks pending for a moment after its turn, and must not count twice.
-  const otherCount = countInstances(connected.filter(({ instance }) => !holders.includes(instance))) - waitingCount;
-  const doneCount = Math.min(round.finishedCount, otherCount);
+  // An instance still seems to wait for a moment after its turn. It must not count as both waiting and done.
+  const nonHolderCount = countInstances(connected.filter(({ instance }) => !holders.includes(instance)));
+  const doneCount = Math.min(round.finishedCount, nonHolderCount - waitingCount);
   const counts = { doneCount, waitingCount, totalCount: doneCount + holders.length + waitingCount };
   const stopped = turns.find(({ stop }) => stop !== undefined);
-  const changes = (stopped ? [stopped] : turns).flatMap((turn) => turn.changes);
+  const changes = stopped ? stopped.changes : turns.flatMap((turn) => turn.changes);
   const published = changes.filter(({ rollout }) => rollout === undefined);
   const keys = [...changes.map(({ key }) => key), ...waiting.flatMap(({ unreadKeys = [] }) => unreadKeys)];
   return {

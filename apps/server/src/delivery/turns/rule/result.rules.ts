@@ -1,13 +1,17 @@
-// Ends or stops turns by the results that instances report after a start.
+// Ends or stops turns by the results that instances report after each start of their service. turn.rules.ts defines the
+// terms. The reporter need not be the holder: a holder that exits in order to restart is replaced by a new process,
+// possibly under a new instance name. So each result must first be matched with a turn.
 import { hasReportedFailure, haveSameChanges, includesChange, isSameClient } from './turn.rules';
 import { replaceTurn, withoutTurn } from './turn.rules';
 import type { AppTurns, Client, ClientName, CurrentValues, RestartFailure, Turn, Values } from './turn.rules';
 
+/** One start of a service, with the values that it started with. */
 export interface Start extends Client {
   readonly values: Values;
   readonly startedAt: number;
 }
 
+/** `skipped` means that the holder returns its turn without a restart. */
 export type Result = Start &
   ({ readonly result: 'healthy' | 'skipped' } | { readonly result: 'failed'; readonly failure: RestartFailure });
 
@@ -21,26 +25,27 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
       return recordHealthy(app, result, current, now);
     case 'failed':
       return recordFailed(app, result, result.failure, current, now);
-    case 'skipped':
-      return withoutTurn(
-        app,
-        app.turns.find((turn) => isSameClient(turn, result) && !hasReportedFailure(turn)),
-      );
+    case 'skipped': {
+      const unused = app.turns.find((turn) => isSameClient(turn, result) && !hasReportedFailure(turn));
+      return withoutTurn(app, unused);
+    }
   }
 }
 
-/** A change that has been replaced since cannot be expected. */
+/** Returns whether the service started with the values of the turn, apart from those that have been replaced since. */
 const hasValuesOf = ({ values }: Start, { changes }: Turn, current: CurrentValues): boolean =>
   changes.every((change) => includesChange(values, change) || !current.isCurrent(change));
 
-const hasStartedSince = (start: Start, turn: Turn): boolean =>
+const hasStartedSinceGrant = (start: Start, turn: Turn): boolean =>
   start.command === turn.command && start.startedAt >= turn.grantedAt;
 
-/** Finds the turn of the same client, unless this is a late report of an earlier start, or else of the same instance. */
-const findOwnTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined =>
-  turns.find(
-    (turn) => isSameClient(turn, start) && (hasStartedSince(start, turn) || hasValuesOf(start, turn, current)),
-  ) ?? turns.find((turn) => turn.instance === start.instance && hasStartedSince(start, turn));
+/** Finds the turn of the same client, or else that of an earlier process of the same instance. */
+function findOwnTurn({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined {
+  // A late report of an earlier start has neither the time nor the values of the turn.
+  const isReportFor = (turn: Turn): boolean => hasStartedSinceGrant(start, turn) || hasValuesOf(start, turn, current);
+  const ofClient = turns.find((turn) => isSameClient(turn, start) && isReportFor(turn));
+  return ofClient ?? turns.find((turn) => turn.instance === start.instance && hasStartedSinceGrant(start, turn));
+}
 
 /**
  * Finds a turn whose holder has exited, and may have been replaced by this process under a new name. It takes the newest,
@@ -48,10 +53,10 @@ const findOwnTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues):
  */
 const findInheritedTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined =>
   turns.findLast(
-    (turn) => turn.hasLeft && !turn.stop && hasStartedSince(start, turn) && hasValuesOf(start, turn, current),
+    (turn) => turn.hasLeft && !turn.stop && hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current),
   );
 
-/** A goodbye ends no turn, but from then on another process can. */
+/** Notes that a holder has exited cleanly in order to restart. From then on, another process can end its turn. */
 export function recordGoodbye(app: AppTurns, client: ClientName): AppTurns {
   const turn = app.turns.find((other) => other.exits && !other.hasLeft && isSameClient(other, client));
   return turn ? replaceTurn(app, turn, { ...turn, hasLeft: true }) : app;
@@ -62,17 +67,22 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
   const own = findOwnTurn(app, start, current);
   if (own) {
     const isDone = isSameClient(own, start) || hasValuesOf(start, own, current);
-    return isDone ? finish(app, own, start, now) : noteReturn(app, own, start);
+    return isDone ? finish(app, own, start, now) : noteReturnWithoutValues(app, own, start);
   }
-  if (app.round.finishers.includes(start.client)) return app;
+  const isRepeatedReport = app.round.finishers.includes(start.client);
+  if (isRepeatedReport) return app;
+
   const inherited = findInheritedTurn(app, start, current);
   if (inherited) return finish(app, inherited, start, now);
-  const missed = app.turns.find(
-    (turn) => turn.hasLeft && hasStartedSince(start, turn) && !hasValuesOf(start, turn, current),
+
+  const turnWithOtherValues = app.turns.find(
+    (turn) => turn.hasLeft && hasStartedSinceGrant(start, turn) && !hasValuesOf(start, turn, current),
   );
-  return missed ? noteReturn(app, missed, start) : vouchForTurns(app, start, current, now);
+  if (turnWithOtherValues) return noteReturnWithoutValues(app, turnWithOtherValues, start);
+  return recordStartWithoutTurn(app, start, current, now);
 }
 
+/** Ends the turn, and records its values as proven. */
 function finish(app: AppTurns, turn: Turn, { values, client }: Start, now: number): AppTurns {
   const { changes, finishedCount, proven, finishers } = app.round;
   const tried = turn.changes.filter((change) => includesChange(values, change));
@@ -87,24 +97,31 @@ function finish(app: AppTurns, turn: Turn, { values, client }: Start, now: numbe
   return { ...withoutTurn(app, turn), round };
 }
 
-/** The turn passes to this process if it asks for one. */
-function noteReturn(app: AppTurns, turn: Turn, { client }: Start): AppTurns {
+/** Notes a process that may have replaced the holder, but lacks its values. It gets the turn if it asks for one. */
+function noteReturnWithoutValues(app: AppTurns, turn: Turn, { client }: Start): AppTurns {
   if (hasReportedFailure(turn) || turn.returnedClient === client) return app;
   return replaceTurn(app, turn, { ...turn, returnedClient: client });
 }
 
-/** A start without a turn, such as that of a new pod, shows that the values work. */
-function vouchForTurns(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
+/**
+ * A healthy start without a turn, such as that of a new pod, shows that the values work. It ends the stopped turns for
+ * those values, and may have replaced the holders of the others.
+ */
+function recordStartWithoutTurn(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   let next = app;
   for (const turn of app.turns) {
-    if (!hasStartedSince(start, turn) || !hasValuesOf(start, turn, current)) continue;
-    const isOlderThanFailure = hasReportedFailure(turn) && start.startedAt < (turn.stop?.at ?? 0);
-    if (turn.stop && !isOlderThanFailure) next = finish(next, turn, start, now);
-    else if (!turn.stop && !turn.hasSuccessor) next = replaceTurn(next, turn, { ...turn, hasSuccessor: true });
+    if (!hasStartedSinceGrant(start, turn) || !hasValuesOf(start, turn, current)) continue;
+    if (turn.stop) {
+      const isOlderThanFailure = hasReportedFailure(turn) && start.startedAt < turn.stop.at;
+      if (!isOlderThanFailure) next = finish(next, turn, start, now);
+    } else if (!turn.hasSuccessor) {
+      next = replaceTurn(next, turn, { ...turn, hasSuccessor: true });
+    }
   }
   return next;
 }
 
+/** Stops the turn that the failed start belongs to, if there is one. */
 function recordFailed(
   app: AppTurns,
   start: Start,
@@ -113,13 +130,16 @@ function recordFailed(
   now: number,
 ): AppTurns {
   const turn = findOwnTurn(app, start, current) ?? findInheritedTurn(app, start, current);
-  if (!turn || !(isSameClient(turn, start) || hasValuesOf(start, turn, current))) return app;
+  if (!turn) return app;
+  const hasTriedValues = isSameClient(turn, start) || hasValuesOf(start, turn, current);
+  if (!hasTriedValues) return app;
   // The holder restarts with the latest values, which can be newer than those that it asked for.
   const changes = turn.changes.map((change) => {
     const latest = current.changeOf(change.key, start.values.candidates);
     return latest && includesChange(start.values, latest) ? latest : change;
   });
-  if (hasReportedFailure(turn) && haveSameChanges(changes, turn.changes)) return app;
+  const isRepeatedReport = hasReportedFailure(turn) && haveSameChanges(changes, turn.changes);
+  if (isRepeatedReport) return app;
   return replaceTurn(app, turn, {
     ...turn,
     changes,

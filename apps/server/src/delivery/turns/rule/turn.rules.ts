@@ -1,5 +1,11 @@
-// The state of an app's restarts in the log. An instance needs a turn before it restarts a healthy service, so the
-// number of turns limits how many instances are down. Times are in milliseconds since the epoch.
+// Defines the state of an app's restarts, which is stored in the log. The other files of this folder use these terms:
+// - A turn is the permission for one instance to restart a healthy service. The number of turns therefore limits how
+//   many instances are down. The instance that has a turn is its holder.
+// - A turn ends, and is removed, when the service is healthy again.
+// - A turn stops if the restart fails. It then blocks the other instances, until a later change releases it.
+// - A candidate is a value that a rollout tries before it is published.
+// - A client is one process of an instance. An agent keeps its client ID while it restarts its service.
+// Times are in milliseconds since the epoch.
 import type { InstanceIdentity } from '../../instances/instance';
 
 /** Identifies a value of a config without revealing it. */
@@ -31,6 +37,7 @@ export interface RestartFailure {
   readonly exitCode?: number | undefined;
 }
 
+/** Why and when a turn stopped. */
 export interface Stop {
   /** `gone`: the holder has not come back. `loop`: it has come back twice without the values. */
   readonly kind: RestartFailure['kind'] | 'gone' | 'loop';
@@ -102,6 +109,7 @@ export const haveSameChanges = (a: readonly Change[], b: readonly Change[]): boo
 
 export const hasReportedFailure = ({ stop }: Turn): boolean => restartFailureKinds.some((kind) => kind === stop?.kind);
 
+/** Returns whether a service with these values has the change. A candidate hides the published value of its config. */
 export function includesChange({ index, candidates }: Values, change: Change): boolean {
   const candidate = candidates.find(({ key }) => key === change.key);
   if (change.rollout !== undefined) return candidate?.attempt === change.index;
@@ -117,10 +125,12 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
 });
 
 /**
- * A later change releases only a turn that has stopped. The holder of any other is still down, so a series of changes
- * would otherwise take all instances down.
+ * Removes the stopped turns whose values have been replaced since. A turn that has not stopped stays, because its
+ * holder is still down, and a series of changes would otherwise take all instances down.
  */
 export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns {
-  const turns = app.turns.filter(({ stop, changes }) => !stop || changes.every((change) => current.isCurrent(change)));
+  const isReleased = ({ stop, changes }: Turn): boolean =>
+    stop !== undefined && changes.some((change) => !current.isCurrent(change));
+  const turns = app.turns.filter((turn) => !isReleased(turn));
   return turns.length === app.turns.length ? app : { ...app, turns };
 }
