@@ -4,8 +4,8 @@ import type { ChangeHealth } from '../../../apps/server/src/delivery/change-heal
 import { NotedChanges } from '../../../apps/server/src/delivery/change-health/rule/noted-changes';
 import { findPendingApps, toRestarts } from '../../../apps/server/src/delivery/change-health/rule/restarts.rules';
 import type { PastChange } from '../../../apps/server/src/delivery/change-health/rule/undos.rules';
-import { stepWatch } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
-import type { WindowLedger } from '../../../apps/server/src/delivery/change-health/rule/watch.rules';
+import { stepWindow } from '../../../apps/server/src/delivery/change-health/rule/window-step.rules';
+import type { WindowLedger } from '../../../apps/server/src/delivery/change-health/rule/window-step.rules';
 import { counterPeriods, reportMs, watchMs } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
 import type { HealthWindow, Transition } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
 import type { Count, Counters } from '../../../apps/server/src/delivery/instances/counters.rules';
@@ -176,7 +176,7 @@ export class WatchedProject {
     const evidence = { now, processes, hasGap };
     const restarts = findPendingApps(evidence).flatMap((app) => toRestarts(app, this.#changes));
     const changes = this.noted.list(now);
-    const step = stepWatch({ window, ledger, changes, restarts, appliedIndex: this.#appliedIndex, evidence });
+    const step = stepWindow({ window, ledger, changes, restarts, appliedIndex: this.#appliedIndex, evidence });
     this.#appliedIndex += step.writes.length;
     this.ledger = step.ledger;
     this.transitions.push(...step.transitions);

@@ -1,8 +1,8 @@
 // Publishes changes to a simulated fleet, and watches them with the server's rule until the verdict.
 import { healthOf } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
 import type { ChangeHealth } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
-import { stepWatch } from '../../../../apps/server/src/delivery/change-health/rule/watch.rules';
-import type { WindowLedger } from '../../../../apps/server/src/delivery/change-health/rule/watch.rules';
+import { stepWindow } from '../../../../apps/server/src/delivery/change-health/rule/window-step.rules';
+import type { WindowLedger } from '../../../../apps/server/src/delivery/change-health/rule/window-step.rules';
 import { reportMs } from '../../../../apps/server/src/delivery/change-health/rule/window.rules';
 import type {
   HealthWindow,
@@ -56,7 +56,7 @@ export function simulateUnstaged(scenario: UnstagedScenario): UnstagedResult {
     if (window) reporters.place(window);
     if (now >= leaderChangeAt && now - reportMs < leaderChangeAt) ledger = undefined;
     const evidence = { now, processes: reporters.processes, hasGap: gapAt(now) !== null };
-    const step = stepWatch({ window, ledger, changes, restarts: [], appliedIndex: now, evidence });
+    const step = stepWindow({ window, ledger, changes, restarts: [], appliedIndex: now, evidence });
     ledger = step.ledger;
     window = step.writes.at(-1) ?? window;
     if (window?.openedAt === now) reporters.collect(window, changes.at(-1)!);

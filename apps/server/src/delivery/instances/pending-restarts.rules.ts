@@ -5,6 +5,7 @@ import type { SeenInstance } from './instance';
 import type { PendingRestartDto } from './instances.dto';
 
 export interface ReportingProcess {
+  /** The configs that are pending in it: it read them only at startup, and their values have changed since. */
   readonly unreadKeys?: readonly string[] | undefined;
   readonly doesWork: boolean;
   /** False if it may be a cron job. See process-kinds.rules.ts. */
@@ -57,13 +58,14 @@ export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRe
  * takes its turns, or else in all its long-running ones.
  */
 export function pendingKeysOf(processes: readonly ReportingProcess[]): readonly string[] {
-  const reports = processes.map((process) => ({ process, unread: new Set(process.unreadKeys) }));
+  const reports = processes.map((process) => ({ ...process, unread: new Set(process.unreadKeys) }));
   const isPending = (key: string): boolean => {
-    const followers = reports.filter(({ process, unread }) => unread.has(key) || follows(process, key));
-    if (followers.some(({ process, unread }) => (process.doesWork || process.takesTurns) && unread.has(key)))
-      return true;
-    const longRunning = followers.filter(({ process }) => process.isLongRunning);
-    return (longRunning.length > 0 ? longRunning : followers).every(({ unread }) => unread.has(key));
+    const followers = reports.filter((process) => process.unread.has(key) || follows(process, key));
+    const serving = followers.filter(({ doesWork, takesTurns }) => doesWork || takesTurns);
+    if (serving.some(({ unread }) => unread.has(key))) return true;
+    const longRunning = followers.filter(({ isLongRunning }) => isLongRunning);
+    const deciding = longRunning.length > 0 ? longRunning : followers;
+    return deciding.every(({ unread }) => unread.has(key));
   };
   const reportedKeys = new Set(processes.flatMap(({ unreadKeys = [] }) => unreadKeys));
   return [...reportedKeys].filter(isPending).sort();

@@ -1,5 +1,8 @@
-// Decides which streams report. Each node fills an equal share of the cluster's places with its own streams. A successor
-// therefore gets its place as it connects, and a leader change moves nobody.
+// Decides which watch streams report their work after a change. Reports are costly, so the cluster has a limited number
+// of places, and only a stream with a place reports. A window is the observation of one project after its changes.
+//
+// Each node fills an equal share of the places with its own streams. A new process therefore gets its place as it
+// connects, and a leader change moves none.
 import { groupBy } from '../../../common/group-by';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
 import { interleave } from '../../../common/interleave';
@@ -16,16 +19,21 @@ export interface PlaceLimits {
   readonly total: number;
 }
 
+/** A stream that could report. */
 export interface Applicant {
   readonly follower: Pick<Follower, 'app' | 'instance' | 'group'>;
   readonly grant: Pick<ApiKeyGrant, 'name'>;
   readonly openedAt: number;
+  /** When it got its place, or null if it has none. */
   readonly placedAt: number | null;
   /** Whether its process waits for a restart. */
   readonly isPending?: boolean;
 }
 
-/** Rollouts come first, but leave room for one window, because one API key can supply all their reporters. */
+/**
+ * Returns this node's share of the places. The reporters of rollouts count against the total, but always leave room for
+ * one window, because a single API key could otherwise use up all places.
+ */
 export function placeLimitsOf(nodeCount: number, rolloutReporters: number): PlaceLimits {
   const shareOf = (places: number): number => Math.max(1, Math.floor(places / nodeCount));
   return {
@@ -41,28 +49,40 @@ export function selectReporters<Stream extends Applicant>(
   windowStartedAt: number,
   limits: PlaceLimits,
 ): readonly Stream[] {
-  const apps = groupBy(orderByClaim(streams, windowStartedAt), ({ follower }) => follower.app);
-  const selected = interleave(Array.from(apps.values(), (own) => selectInApp(own, limits.perApp)));
-  return interleave(groupBy(selected, ({ grant }) => grant.name).values()).slice(0, limits.perWindow);
+  const byApp = groupBy(orderByPriority(streams, windowStartedAt), ({ follower }) => follower.app);
+  const selectedByApp = Array.from(byApp.values(), (own) => selectInApp(own, limits.perApp));
+  const byApiKey = groupBy(interleave(selectedByApp), ({ grant }) => grant.name);
+  return interleave(byApiKey.values()).slice(0, limits.perWindow);
 }
 
 /**
- * Reporters keep their places. Next come new processes, which show a crash loop, and then those with the longest past.
- * Only a reporter that waits for a restart yields, to a process that has tried the change.
+ * The highest priority first. Reporters keep their places. Next come new processes, which would show a crash loop. A
+ * process that waits for a restart has not tried the change, so it yields to all others.
  */
-function orderByClaim<Stream extends Applicant>(
+const priorities = ['reporting', 'new', 'old', 'pending-reporting', 'pending'] as const;
+
+function priorityOf(
+  { placedAt, openedAt, isPending }: Applicant,
+  windowStartedAt: number,
+): (typeof priorities)[number] {
+  const isReporting = placedAt !== null;
+  if (isPending) return isReporting ? 'pending-reporting' : 'pending';
+  if (isReporting) return 'reporting';
+  return openedAt > windowStartedAt ? 'new' : 'old';
+}
+
+/** Within a priority, the oldest stream comes first, because it has the longest baseline. */
+function orderByPriority<Stream extends Applicant>(
   streams: readonly Stream[],
   windowStartedAt: number,
 ): readonly Stream[] {
-  const rankOf = ({ placedAt, openedAt, isPending }: Applicant): number => {
-    if (isPending) return placedAt === null ? 4 : 3;
-    if (placedAt !== null) return 0;
-    return openedAt > windowStartedAt ? 1 : 2;
-  };
+  const rankOf = (stream: Applicant): number => priorities.indexOf(priorityOf(stream, windowStartedAt));
   return streams.toSorted((a, b) => rankOf(a) - rankOf(b) || a.openedAt - b.openedAt);
 }
 
-/** All workers of a selected instance report. */
+/**
+ * Spreads an app's places over its groups, such as zones, and its API keys. All workers of a selected instance report.
+ */
 function selectInApp<Stream extends Applicant>(streams: readonly Stream[], maxInstances: number): readonly Stream[] {
   const instances = [...groupBy(streams, ({ follower }) => follower.instance).values()];
   const acrossGroups = interleave(groupBy(instances, ([{ follower }]) => follower.group).values());

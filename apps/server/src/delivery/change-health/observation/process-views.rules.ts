@@ -1,3 +1,6 @@
+// Prepares what each node knows about processes for the leader, which judges them after a change. A node sends a sample
+// of its views, and the leader converts their times and merges the views of each process. A process has a place if it
+// was asked to report its work, and is pending if it needs a restart to use a changed config.
 import { groupBy } from '../../../common/group-by';
 import { interleave } from '../../../common/interleave';
 import { mergeViews, shift } from '../../rollouts/conductor/rollout-survey';
@@ -14,15 +17,19 @@ export interface ProcessView extends WatchedProcess {
 const maxUnplacedPerApp = 20;
 const maxUnplaced = 500;
 
-/** Leaves out most running processes without a place. It prefers those with failures, and then possible successors. */
+/**
+ * Keeps all processes that have a place or have ended. Of the others, it prefers those with failures, and then the
+ * newest, which may have replaced a lost one.
+ */
 export function sampleProcesses(views: readonly ProcessView[]): readonly ProcessView[] {
   const isOptional = ({ isConnected, placedAt }: ProcessView): boolean => isConnected && placedAt === null;
   const optional = views
     .filter(isOptional)
     .sort((a, b) => b.failures.length - a.failures.length || b.startedAt - a.startedAt);
-  const samples = Array.from(groupBy(optional, ({ app }) => app).values(), (own) => [
-    ...new Set([...findPendingInstance(own), ...own.slice(0, maxUnplacedPerApp)]),
-  ]);
+  const samples = Array.from(groupBy(optional, ({ app }) => app).values(), (ofApp) => {
+    const preferred = ofApp.slice(0, maxUnplacedPerApp);
+    return [...new Set([...findPendingInstance(ofApp), ...preferred])];
+  });
   return [...views.filter((view) => !isOptional(view)), ...interleave(samples).slice(0, maxUnplaced)];
 }
 
@@ -52,7 +59,7 @@ export const mergeProcessViews = (views: readonly ProcessView[]): readonly Watch
 
 /** The latest stream decides. A process that has moved to a node without a free place would otherwise look silent. */
 function mergePair(a: ProcessView, b: ProcessView): ProcessView {
-  const { streamedAt, placedAt, failures, hasProblem, unreadKeys, baseline } =
-    (a.streamedAt ?? -Infinity) > (b.streamedAt ?? -Infinity) ? a : b;
+  const hasNewerStream = a.streamedAt !== null && (b.streamedAt === null || a.streamedAt > b.streamedAt);
+  const { streamedAt, placedAt, failures, hasProblem, unreadKeys, baseline } = hasNewerStream ? a : b;
   return { ...mergeWatched(a, b), streamedAt, placedAt, failures, hasProblem, unreadKeys, baseline };
 }

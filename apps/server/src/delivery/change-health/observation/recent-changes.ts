@@ -27,7 +27,11 @@ const storedChangesSql = `SELECT mod_index AS index, min(created_at) AS "created
   FROM config_revisions WHERE project_id = $1 AND mod_index BETWEEN $2 AND $3
   GROUP BY mod_index ORDER BY mod_index DESC LIMIT ${maxNotedChanges}`;
 
-/** Notes published changes in memory, on every node. This is all that the feature adds to a write. */
+/**
+ * Remembers each project's recently published changes, which are the possible causes if an app fails. Every node notes
+ * them in memory as it applies the log, so that any node can become the leader and judge them. A change is kept while
+ * its project has an open window (see ../rule/window.rules.ts), or may still get one.
+ */
 @Injectable()
 export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   readonly #byProject = new LRUCache<string, NotedChanges>({ max: maxProjects });
@@ -82,7 +86,10 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     this.#replace(projectId, remaining);
   }
 
-  /** A window logs its last change only at checkpoints, so after a restart an earlier one would get the blame. */
+  /**
+   * Reloads the changes of open windows from the history, after this node has restarted or installed a snapshot.
+   * Otherwise an earlier change would get the blame for theirs. The leader awaits this before each pass.
+   */
   async loadMissed(): Promise<void> {
     const missedIndex = this.#missedIndex;
     if (missedIndex === undefined) return;
@@ -92,6 +99,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
       const stored = await this.history.at(missedIndex, Deadline.after(loadTimeoutMs), (transaction) =>
         transaction.query<StoredChange[]>(storedChangesSql, [projectId, window.watchesFrom, missedIndex]),
       );
+      // Another snapshot has arrived meanwhile, or another call has finished first.
       if (this.#missedIndex !== missedIndex) return;
       const missed = stored.toReversed().map(toNotedChange);
       const later = this.of(projectId).filter(({ index }) => index > missedIndex);
@@ -118,6 +126,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     noted.note(change);
   }
 
+  /** Retries a failed reload, and forgets the changes that are too old to open a window. */
   #sweep(): void {
     this.#loadInBackground();
     for (const projectId of this.projectIds) {

@@ -1,5 +1,6 @@
-// A config is pending in a process that read it only at startup, and has not read its current value. Clients and nodes
-// send such configs as `unreadKeys`, so this file uses that name for them throughout.
+// Finds the restarts by which apps first use a change. A config is pending in a process that read it only at startup,
+// if its value has changed since. Clients and nodes send such configs as `unreadKeys`, so this file uses that name too.
+// A turn is the permission for one instance to restart its service, and also shows a restart.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
@@ -35,7 +36,10 @@ interface ProjectStarts {
 const startsMethod = 'change-health/starts';
 const historyTimeoutMs = 2_000;
 
-/** The rank of a content tells equal versions apart from others. One more version shows what the oldest suspect replaced. */
+/**
+ * Selects the latest changes of the configs $2 in project $1, up to log index $3. Equal contents of a config get equal
+ * ranks, which shows an undo without loading them. One extra version shows what the oldest suspect replaced.
+ */
 const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", array_agg(pending.key) AS keys,
     json_object_agg(pending.key, content_rank) AS "contentIds"
   FROM unnest($2::text[]) AS pending(key), LATERAL (
@@ -50,14 +54,14 @@ const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt
   GROUP BY mod_index ORDER BY mod_index`;
 
 /**
- * Finds the starts of apps that have pending configs. An old process and its successor may use different nodes, so every
- * node answers `startsMethod`. The leader calls the public methods, in their order here, in each pass over the windows.
+ * An old process and its successor may use different nodes, so every node answers `startsMethod`. The leader's
+ * `WindowConductor` calls the public methods, in their order here, in each pass over the windows.
  */
 @Injectable()
 export class RestartSurvey implements OnModuleInit {
   /** The result of the last survey, by project. */
   #unreadKeys: ReadonlyMap<string, readonly string[]> = new Map();
-  #surveyedAt = -Infinity;
+  #surveyedAt: number | undefined;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -77,7 +81,8 @@ export class RestartSurvey implements OnModuleInit {
   async findProjects(): Promise<readonly string[]> {
     const { state } = this.consensus;
     const isSupported = this.windows.isEnabled && state.clusterVersion >= pendingRestartsFeature.since;
-    if (!isSupported || this.registry.now - this.#surveyedAt < reportMs) return [];
+    const isDue = this.#surveyedAt === undefined || this.registry.now - this.#surveyedAt >= reportMs;
+    if (!isSupported || !isDue) return [];
     this.#surveyedAt = this.registry.now;
     const { responses } = await this.nodes.askPeers<readonly ProjectStarts[]>(startsMethod, {});
     const views = [...this.#localStarts(), ...responses.flatMap(([, response]) => response)];
@@ -96,7 +101,10 @@ export class RestartSurvey implements OnModuleInit {
     return this.#unreadKeys.get(projectId) ?? [];
   }
 
-  /** An unavailable history must not stop the watch. A later step finds the same starts. */
+  /**
+   * Returns the project's recent restarts, each with the change that it first used. If the history is unavailable, it
+   * returns none, so that the window is still judged. A later step finds the same starts.
+   */
   async findRestarts(projectId: string, evidence: WindowEvidence): Promise<readonly Restart[]> {
     const apps = findPendingApps(evidence);
     const turns = this.#findTurns(projectId);

@@ -9,18 +9,25 @@ import { followedUntil } from '../rule/evidence.rules';
 import type { WindowReport } from '../rule/evidence.rules';
 import type { ProcessView } from './process-views.rules';
 
-/** A stream that can report. */
+/** An open watch stream whose client can report its work after a change. */
 export interface HealthStream extends Pick<Follower, 'grant' | 'openedAt'> {
   readonly follower: Follower;
+  /** Whether its process needs a restart to use a changed config. */
   readonly isPending: boolean;
+  /** When it was asked to report, or null if it is not. `WindowOffers` sets this. */
   placedAt: number | null;
 }
 
-const maxAbsent = 1_000;
-/** Recycled workers would otherwise displace the processes that crashed. */
+const maxEnded = 1_000;
+/**
+ * A pool such as gunicorn replaces its workers regularly. Those would otherwise displace the processes that crashed.
+ */
 const recycledWorkerMemoryMs = 60_000;
 
-/** Adds places and reports to the registry's processes. Times are from `ProcessRegistry.now`. */
+/**
+ * Keeps the health reports that this node receives after a change, and joins them with the registry's processes. It
+ * runs on every node, and `WindowSurvey` calls `list` whenever the leader asks. Times are from `ProcessRegistry.now`.
+ */
 @Injectable()
 export class WatchedProcesses {
   readonly #streams = new WeakMap<Follower, HealthStream>();
@@ -56,15 +63,8 @@ export class WatchedProcesses {
     const watched = this.registry.list(projectId).filter((process) => this.#isWatched(process, keys));
     const streaming = watched.filter(({ presence }) => presence === 'streaming');
     const ended = watched.filter((process) => process.presence !== 'streaming' && !isRecycledLongAgo(process, now));
-    // Earlier workers show whether their instance waited for a restart. They come first, so they are dropped first.
-    const pendingSupervisors = new Set(
-      ended.filter(({ unreadKeys, follower }) => unreadKeys && !follower?.pool).map(instanceKeyOf),
-    );
-    const earlierWorkers = watched.filter(
-      (process) =>
-        isRecycledLongAgo(process, now) && (process.unreadKeys ?? pendingSupervisors.has(instanceKeyOf(process))),
-    );
-    const absent = [...earlierWorkers, ...ended].slice(-maxAbsent);
+    // The earlier workers come first, so that the limit drops them first.
+    const absent = [...findEarlierPendingWorkers(watched, ended, now), ...ended].slice(-maxEnded);
     return [...streaming, ...absent].map((process) => this.#toView(process, keys, now));
   }
 
@@ -73,6 +73,7 @@ export class WatchedProcesses {
     return follower && isOwn ? this.#streams.get(follower) : undefined;
   }
 
+  /** A `remote` process has its stream on another node, and has only sent reports to this one. */
   #isWatched(process: KnownProcess, keys: readonly string[]): boolean {
     if (process.presence === 'remote') return this.#reports.has(process);
     const stream = this.#streamOf(process);
@@ -96,6 +97,19 @@ export class WatchedProcesses {
       haltedKeys: this.tracker.haltedKeysOf(process),
     };
   }
+}
+
+/** Workers that were recycled long ago still matter if they show that their instance waited for a restart. */
+function findEarlierPendingWorkers(
+  all: readonly KnownProcess[],
+  ended: readonly KnownProcess[],
+  now: number,
+): readonly KnownProcess[] {
+  const pendingSupervisors = ended.filter(({ unreadKeys, follower }) => unreadKeys && !follower?.pool);
+  const pendingInstances = new Set(pendingSupervisors.map(instanceKeyOf));
+  return all
+    .filter((process) => isRecycledLongAgo(process, now))
+    .filter((worker) => worker.unreadKeys !== undefined || pendingInstances.has(instanceKeyOf(worker)));
 }
 
 const isRecycledLongAgo = ({ presence, follower, goodbye, lastSeenAt }: KnownProcess, now: number): boolean =>

@@ -7,9 +7,9 @@ import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { projects } from '../../../access/projects/projects.table';
-import { findAppsWithHaltedCandidate } from '../rule/stage.rules';
-import { stepWatch } from '../rule/watch.rules';
-import type { WindowLedger } from '../rule/watch.rules';
+import { findAppsWithHaltedCandidate } from '../rule/rollout-holders.rules';
+import { stepWindow } from '../rule/window-step.rules';
+import type { WindowLedger } from '../rule/window-step.rules';
 import { hasFailingHolders, listParts } from '../../rollouts/conductor/rollout-parts';
 import { reportMs, workingAppsOf } from '../rule/window.rules';
 import type { HealthWindow, Transition } from '../rule/window.rules';
@@ -22,12 +22,16 @@ import { RecentChanges } from './recent-changes';
 import { RestartSurvey } from './restart-survey';
 import { WindowSurvey } from './window-survey';
 
-interface Watch {
+/** What the leader keeps in memory about a project with an open window. */
+interface ProjectState {
+  /** The current state of the window, which is ahead of the log. */
   readonly ledger: WindowLedger | undefined;
   readonly surveyedAt: number;
-  /** The row that the ledger continues. */
+  /** The version of the window's row in the log that the ledger continues. */
   readonly modIndex: number | undefined;
+  /** Whether reports may have been missing in the last survey. */
   readonly hasGap: boolean;
+  /** The apps with a process that may still use the value of a halted rollout. */
   readonly appsWithHaltedCandidate: ReadonlySet<string>;
 }
 
@@ -38,12 +42,17 @@ const liveMethod = 'change-health/live';
 const workingMethod = 'change-health/working';
 const leaderTimeoutMs = 1_000;
 
-/** The leader's task that opens windows, judges their apps, and closes them. */
+/**
+ * Drives the windows, each of which observes a project's apps after its changes (see ../rule/window.rules.ts). The
+ * leader calls `perform` twice a second. Every five seconds, a project's step collects the reports from all nodes, lets
+ * `stepWindow` judge them, and writes any result to the log. Any node can call the `fetch` methods.
+ */
 @Injectable()
 export class WindowConductor implements LeaderTask, OnModuleInit {
   readonly name = 'watch health after changes';
-  readonly #watches = new Map<string, Watch>();
-  #term = -1;
+  readonly #stateByProject = new Map<string, ProjectState>();
+  /** The Raft term in which those states were built. */
+  #term: number | undefined;
   #pass: Promise<void> | undefined;
 
   constructor(
@@ -81,6 +90,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     return this.#askLeader(liveMethod, projectIds, () => this.#localWindows(projectIds));
   }
 
+  /** Returns the apps that have just done good work, and show no sign of a failure, by project. */
   fetchWorkingApps(projectIds: readonly string[]): Promise<ByProject<readonly string[]>> {
     return this.#askLeader(workingMethod, projectIds, () => this.#localWorkingApps(projectIds));
   }
@@ -106,30 +116,31 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
   #workingAppsIn(projectId: string, window: HealthWindow): readonly string[] {
     const { state, now } = this.consensus;
     const parts = listParts(state, projectId);
-    const watch = this.#watches.get(projectId);
+    const known = this.#stateByProject.get(projectId);
     return workingAppsOf(window, now)
       .filter((app) => !parts.some((part) => hasFailingHolders(part, app)))
-      .filter((app) => !watch?.appsWithHaltedCandidate.has(app));
+      .filter((app) => !known?.appsWithHaltedCandidate.has(app));
   }
 
   #localWindows(projectIds: readonly string[]): LiveWindows {
     if (this.consensus.status().term !== this.#term) return {};
     return Object.fromEntries(
       projectIds.map((projectId) => {
-        const watch = this.#watches.get(projectId);
-        return [projectId, watch?.hasGap ? undefined : watch?.ledger?.window];
+        const known = this.#stateByProject.get(projectId);
+        return [projectId, known?.hasGap ? undefined : known?.ledger?.window];
       }),
     );
   }
 
   async #stepAll(): Promise<void> {
     await this.changes.loadMissed();
-    this.#dropStaleWatches();
+    this.#dropStaleStates();
     const open = new Set(openRowsOf(this.consensus.state).map(({ projectId }) => projectId));
     const opening = await this.#findFollowed(this.changes.projectIds.filter((projectId) => !open.has(projectId)));
     const restarting = await this.restarts.findProjects();
     const steps: Promise<void>[] = [];
-    for (const projectId of [...new Set([...open, ...opening, ...restarting])].filter((id) => this.#isDue(id))) {
+    const dueProjectIds = [...new Set([...open, ...opening, ...restarting])].filter((id) => this.#isDue(id));
+    for (const projectId of dueProjectIds) {
       steps.push(
         this.#step(projectId).catch((error: unknown) =>
           this.logger.warn({ err: error, project: projectId }, 'failed to judge health after a change; will retry'),
@@ -141,17 +152,17 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     await Promise.all(steps);
   }
 
-  /** Another node may have led in between, or a write whose outcome was unknown may have been applied. */
-  #dropStaleWatches(): void {
+  /** Drops the states that the log has overtaken: another node has led since, or a write that timed out was applied. */
+  #dropStaleStates(): void {
     const { term } = this.consensus.status();
-    for (const [projectId, { modIndex }] of this.#watches)
-      if (term !== this.#term || this.#rowOf(projectId)?.modIndex !== modIndex) this.#watches.delete(projectId);
+    for (const [projectId, { modIndex }] of this.#stateByProject)
+      if (term !== this.#term || this.#rowOf(projectId)?.modIndex !== modIndex) this.#stateByProject.delete(projectId);
     this.#term = term;
   }
 
   #isDue(projectId: string): boolean {
-    const watch = this.#watches.get(projectId);
-    return !watch || this.consensus.now - watch.surveyedAt >= reportMs;
+    const known = this.#stateByProject.get(projectId);
+    return !known || this.consensus.now - known.surveyedAt >= reportMs;
   }
 
   /** Returns the projects that may need a window, and forgets the changes that nobody follows. */
@@ -163,42 +174,54 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
       at: this.changes.of(projectId)[0]?.at ?? now,
     }));
     const following = await this.survey.findFollowing(scopes);
-    for (const [position, projectId] of projectIds.entries())
-      if (following[position] === 'unfollowed' || !this.consensus.state.of(projects).get(projectId))
-        this.changes.forget(projectId, ({ index }) => index <= appliedIndex);
+    for (const [position, projectId] of projectIds.entries()) {
+      const isDeleted = !this.consensus.state.of(projects).get(projectId);
+      if (isDeleted || following[position] === 'unfollowed') this.#forgetChanges(projectId, appliedIndex);
+    }
     return projectIds.filter((_projectId, position) => following[position] === 'followed');
   }
 
   async #step(projectId: string): Promise<void> {
     const row = this.#rowOf(projectId);
     const current = this.windows.currentIn(projectId);
-    const isInterrupted = current !== undefined && current.closedAt !== null;
-    if (isInterrupted) return void (await this.#record(projectId, row, [current], []));
+    // An event such as a restore has ended the window, but its row is still open.
+    if (current && current.closedAt !== null) {
+      await this.#record(projectId, row, [current], []);
+      return;
+    }
 
     // The survey covers only the configs that have changed before it starts.
     const { appliedIndex } = this.consensus;
     const changes = this.changes.of(projectId);
     const evidence = await this.survey.collect(projectId, this.restarts.unreadKeysOf(projectId));
     const restarts = await this.restarts.findRestarts(projectId, evidence);
-    const { ledger, writes, transitions } = stepWatch({
+    const { ledger, writes, transitions } = stepWindow({
       window: row && windowOf(row),
-      ledger: this.#watches.get(projectId)?.ledger,
+      ledger: this.#stateByProject.get(projectId)?.ledger,
       changes,
       restarts,
       appliedIndex,
       evidence,
     });
-    if (!(await this.#record(projectId, row, writes, transitions))) return;
+    const isRecorded = await this.#record(projectId, row, writes, transitions);
+    if (!isRecorded) return;
 
     const { hasGap, now: surveyedAt } = evidence;
     const modIndex = this.#rowOf(projectId)?.modIndex;
     const appsWithHaltedCandidate = findAppsWithHaltedCandidate(evidence);
-    if (this.windows.openIn(projectId))
-      this.#watches.set(projectId, { ledger, surveyedAt, modIndex, hasGap, appsWithHaltedCandidate });
-    else if (!current && !hasGap) this.changes.forget(projectId, ({ index }) => index <= appliedIndex);
+    if (this.windows.openIn(projectId)) {
+      this.#stateByProject.set(projectId, { ledger, surveyedAt, modIndex, hasGap, appsWithHaltedCandidate });
+    } else if (!current && !hasGap) {
+      // The survey was complete, and these changes have opened no window.
+      this.#forgetChanges(projectId, appliedIndex);
+    }
   }
 
-  /** Returns false if the row has changed since it was judged. */
+  #forgetChanges(projectId: string, upToIndex: number): void {
+    this.changes.forget(projectId, ({ index }) => index <= upToIndex);
+  }
+
+  /** Writes the windows, if there are any. Returns false if the row has changed since it was judged. */
   async #record(
     projectId: string,
     judged: HealthWindowEntity | undefined,

@@ -1,3 +1,6 @@
+// Asks clients to report their work after a change. While a project has an open window (see ../rule/window.rules.ts),
+// some of its watch streams get an offer: a `health` event that names the window and the changed configs. Such a stream
+// is a reporter, and has one of the limited places that places.rules.ts hands out.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
 import { interleave } from '../../../common/interleave';
@@ -22,14 +25,17 @@ import { WatchedProcesses } from './watched-processes';
 import type { HealthStream } from './watched-processes';
 
 interface Offer {
+  /** The ID of the window. */
   readonly id: number;
   readonly startedAt: number;
+  /** The newest change. */
   readonly change: NotedChange;
   readonly keys: readonly string[];
   /** The keys that have changed or been added since the project's previous offer. */
   readonly newKeys: readonly string[];
 }
 
+/** The streams of one project on this node. */
 interface Audience {
   readonly streams: Map<HealthStream, WatchStream>;
   offer?: Offer | undefined;
@@ -42,14 +48,20 @@ const refreshIntervalMs = 1_000;
 /** A rollout has one control for every two holders that report. */
 const reportersPerHolder = 1.5;
 
-/** Gives the streams on this node their places, and sends them `health` events. */
+/**
+ * Runs on every node. It makes an offer as a stream opens, and reviews all offers every second and when a window
+ * changes.
+ */
 @Injectable()
 export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   readonly #audiences = new Map<string, Audience>();
   /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
-  /** The streams that have not been sent `acceptsTurns`, with the cluster version that they last heard of. */
-  readonly #outdated = new Map<HealthStream, number>();
+  /**
+   * The `health` event also tells clients which features the cluster accepts. These streams have not heard of all, and
+   * need another event after an upgrade. The value is the cluster version at their last event.
+   */
+  readonly #awaitingUpgrade = new Map<HealthStream, number>();
   #limits = placeLimitsOf(1, 0);
   #leaderClockOffsetMs = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -66,7 +78,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
 
   onModuleInit(): void {
     this.registry.onStream((follower, stream, process) =>
-      follower.supportsHealth ? this.#add(follower, stream, process) : undefined,
+      follower.supportsHealth ? this.#addStream(follower, stream, process) : undefined,
     );
     // Streams must not be written to while an entry is being applied.
     this.events.on(windowRecorded, () => {
@@ -106,7 +118,8 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     return selectReporters(streams, this.registry.now - this.#ageOf(startedAt), this.#limits);
   }
 
-  #add(follower: Follower, connection: WatchStream, process: KnownProcess): () => void {
+  /** Returns the function to call when the stream closes. */
+  #addStream(follower: Follower, connection: WatchStream, process: KnownProcess): () => void {
     const { grant, openedAt } = follower;
     const stream: HealthStream = {
       follower,
@@ -121,21 +134,28 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.#audiences.set(grant.projectId, audience);
     audience.streams.set(stream, connection);
     audience.selected = undefined;
-    audience.offer ??= this.#offerIn(grant.projectId);
+    audience.offer ??= this.#buildOffer(grant.projectId);
     this.processes.attach(stream);
     const { offer } = audience;
-    if (this.#sendsEvents) this.#send(stream, offer && this.#hasRoomFor(stream, offer) ? offer : undefined);
-    else this.#outdated.set(stream, this.consensus.state.clusterVersion);
+    if (this.#sendsEvents) {
+      const hasPlace = offer !== undefined && this.#hasRoomFor(stream, offer);
+      this.#send(stream, hasPlace ? offer : undefined);
+    } else {
+      this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
+    }
     return () => {
       audience.streams.delete(stream);
       audience.selected = undefined;
       if (audience.streams.size === 0) this.#audiences.delete(grant.projectId);
       this.#reporters.delete(stream);
-      this.#outdated.delete(stream);
+      this.#awaitingUpgrade.delete(stream);
     };
   }
 
-  /** A process in a crash loop may not live until the next refresh. */
+  /**
+   * Decides whether a new stream gets a place immediately. A process in a crash loop may not live until the next
+   * refresh.
+   */
   #hasRoomFor(stream: HealthStream, offer: Offer): boolean {
     if (!follows(stream.follower, offer.keys) || this.#reporters.size >= this.#limits.total) return false;
     const others = [...this.#reporters.keys()].filter(({ grant }) => grant.projectId === stream.grant.projectId);
@@ -149,10 +169,11 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.#updateLimits();
     const selections = Array.from(this.#audiences, ([projectId, audience]) => this.#select(projectId, audience));
     const placed = new Set(interleave(selections).slice(0, this.#limits.total));
-    for (const stream of new Set([...placed, ...this.#reporters.keys(), ...this.#outdated.keys()])) {
+    for (const stream of new Set([...placed, ...this.#reporters.keys(), ...this.#awaitingUpgrade.keys()])) {
       const offer = placed.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
-      const isUpgraded = this.consensus.state.clusterVersion > (this.#outdated.get(stream) ?? Infinity);
-      if (isUpgraded || isNews(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
+      const knownVersion = this.#awaitingUpgrade.get(stream);
+      const isUpgraded = knownVersion !== undefined && this.consensus.state.clusterVersion > knownVersion;
+      if (isUpgraded || needsEvent(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
       else if (offer) this.#reporters.set(stream, offer);
     }
   }
@@ -169,10 +190,10 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   /** Updates the project's offer, and returns the streams that should get it. */
   #select(projectId: string, audience: Audience): readonly HealthStream[] {
     const previous = audience.offer;
-    const offer = this.#offerIn(projectId, previous);
+    const offer = this.#buildOffer(projectId, previous);
     const hasMoreKeys = offer !== undefined && addedKeysOf(offer.keys, previous).length > 0;
-    if (hasMoreKeys || offer?.id !== previous?.id || offer?.change.index !== previous?.change.index)
-      audience.offer = offer;
+    const hasOtherWindowOrChange = offer?.id !== previous?.id || offer?.change.index !== previous?.change.index;
+    if (hasMoreKeys || hasOtherWindowOrChange) audience.offer = offer;
     if (!offer) return [];
     if (!audience.selected || hasMoreKeys) {
       const followers = [...audience.streams.keys()].filter(({ follower }) => follows(follower, offer.keys));
@@ -181,12 +202,12 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     return audience.selected;
   }
 
-  #offerIn(projectId: string, previous?: Offer): Offer | undefined {
+  #buildOffer(projectId: string, previous?: Offer): Offer | undefined {
     const window = this.windows.openIn(projectId);
     if (!window) return undefined;
     const changes = changesOf(window, this.changes.of(projectId));
     const keys = this.changes.keysOf(projectId);
-    const newChanges = changes.filter(({ index }) => index > (previous?.change.index ?? -Infinity));
+    const newChanges = changes.filter(({ index }) => !previous || index > previous.change.index);
     return {
       id: window.id,
       startedAt: window.startedAt,
@@ -196,11 +217,12 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     };
   }
 
+  /** Without an offer, the event tells the client to stop reporting. */
   #send(stream: HealthStream, offer: Offer | undefined): void {
     if (offer) this.#reporters.set(stream, offer);
     else this.#reporters.delete(stream);
-    if (this.#acceptsTurns) this.#outdated.delete(stream);
-    else this.#outdated.set(stream, this.consensus.state.clusterVersion);
+    if (this.#acceptsTurns) this.#awaitingUpgrade.delete(stream);
+    else this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
     stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
     const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
     connection?.sendHealth(() => `event: health\ndata: ${JSON.stringify(this.#toEvent(stream, offer))}\n\n`);
@@ -233,11 +255,12 @@ function addedKeysOf(keys: readonly string[], previous: Offer | undefined): read
 }
 
 /** A reporter needs no event for the changes of configs that it does not follow. */
-function isNews(offer: Offer | undefined, known: Offer | undefined, { follower }: HealthStream): boolean {
+function needsEvent(offer: Offer | undefined, known: Offer | undefined, { follower }: HealthStream): boolean {
   if (offer === known) return false;
   return !offer || offer.id !== known?.id || follows(follower, offer.newKeys);
 }
 
+/** Reports repeat the offered keys, so this keeps only as many as fit into one. */
 function fitIntoReport(keys: readonly string[]): readonly string[] {
   let bytes = 0;
   return keys.slice(0, maxOfferedKeys).filter((key) => {

@@ -33,12 +33,17 @@ interface ProcessesQuery extends Pick<Scope, 'projectId' | 'keys'> {
   readonly processKeys?: readonly string[];
 }
 
+/** `uncertain` means that a follower may exist on a node that is unreachable or has only just started. */
 type Following = 'followed' | 'unfollowed' | 'uncertain';
 
 const followersMethod = 'change-health/followers';
 const processesMethod = 'change-health/processes';
 
-/** Collects what all nodes know about the processes that follow changed configs. */
+/**
+ * Collects what all nodes know about the processes that follow changed configs, which means that they watch them. Every
+ * node responds. The leader's `WindowConductor` calls `findFollowing` to decide whether a change needs to be observed,
+ * and then `collect` every five seconds while it is.
+ */
 @Injectable()
 export class WindowSurvey implements OnModuleInit {
   constructor(
@@ -70,7 +75,9 @@ export class WindowSurvey implements OnModuleInit {
     });
   }
 
-  /** Only the leader calls this. It gets the followers of the recently changed configs, and of `unreadKeys`. */
+  /**
+   * Returns the processes that follow a recently changed config, or one of the `unreadKeys` that wait for a restart.
+   */
   async collect(projectId: string, unreadKeys: readonly string[]): Promise<WindowEvidence> {
     const { now } = this.consensus;
     const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...unreadKeys])], now };
@@ -91,10 +98,13 @@ export class WindowSurvey implements OnModuleInit {
     return { now, processes: merged, failedRestarts, hasGap: hasGap || rest.hasGap };
   }
 
+  /** After a leader change, clients may still be moving to other nodes, so their reports can be missing. */
   #hasJustTakenOver(projectId: string): boolean {
     const window = this.windows.openIn(projectId);
     const leadershipMs = this.nodes.leadershipMs() ?? 0;
-    return window !== undefined && leadershipMs < newLeaderMs && window.startedAt < this.consensus.now - leadershipMs;
+    if (!window || leadershipMs >= newLeaderMs) return false;
+    const leaderSince = this.consensus.now - leadershipMs;
+    return window.startedAt < leaderSince;
   }
 
   async #askForProcesses(query: ProcessesQuery) {
@@ -104,7 +114,7 @@ export class WindowSurvey implements OnModuleInit {
     return {
       views: nodes.flatMap(({ clock, views }) => views.map((view) => shiftView(view, query.now - clock))),
       isComplete: nodes.every(({ isComplete }) => isComplete),
-      hasGap: unreachable.length + starting.length > 0,
+      hasGap: unreachable.length > 0 || starting.length > 0,
     };
   }
 

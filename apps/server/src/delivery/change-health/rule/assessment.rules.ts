@@ -1,17 +1,26 @@
-// Assesses one app over the ten minutes of a watch.
+// Decides the health of one app after one change, from the windows that cover the change's watch: the ten minutes after
+// its publication, or after the restart that first used it. window.rules.ts defines the other terms.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { findReplacement, maxLiveAgeMs, watchedKeysOf } from './change-watch.rules';
 import type { Doubt, Watch } from './change-watch.rules';
 import { sumCountedWork } from './counted-work.rules';
-import { affectsWholeApp } from './failed-processes.rules';
+import { affectsWholeApp } from './failure-kinds.rules';
 import { adviseOn, describeFailure, describeLessLikely, describePriorFailure } from './messages.rules';
 import { startupMs } from '../../instances/process-kinds.rules';
 import { isOngoing, minHealthyMs, wasFailingAt, watchMs } from './window.rules';
-import type { Failure, WatchedApp } from './window.rules';
+import type { Failure, WatchedApp, WatchedKey } from './window.rules';
 
-/** In order of precedence: a change has the first state that one of its apps has. */
+/**
+ * In order of precedence: a change has the first state that one of its apps has.
+ * - `worse`: the change is a suspect of an ongoing failure.
+ * - `recovered`: it is a suspect of a failure that has ended.
+ * - `failing-before`: the app was already failing at the change.
+ * - `watching`: there is no result yet.
+ * - `unknown`: the watch has ended without enough evidence.
+ * - `no-harm-seen`: the app has worked well with the change for long enough.
+ */
 export const healthStates = ['worse', 'recovered', 'failing-before', 'watching', 'unknown', 'no-harm-seen'] as const;
 export type HealthState = (typeof healthStates)[number];
 
@@ -19,6 +28,7 @@ export interface Assessment {
   readonly state: HealthState;
   readonly reason?: Doubt['reason'] | undefined;
   readonly message: string;
+  /** For how long the app has worked well with the change. */
   readonly healthyMs: number;
   readonly failure?: Failure;
   /** Set if the app was failing before the change, and recovered after it. */
@@ -27,18 +37,19 @@ export interface Assessment {
   readonly isOptional?: boolean;
 }
 
+/** The states of one app in successive windows, oldest first. */
 type AppHistory = readonly [WatchedApp, ...WatchedApp[]];
 
 /** An app that had this many responses a second in each process is expected to keep working. */
 const busyRate = 0.2;
 
-export const cannotTell = (isRunning: boolean, doubt: Doubt): Assessment => ({
-  state: isRunning ? 'watching' : 'unknown',
-  ...doubt,
-  healthyMs: 0,
-});
+type UndecidedState = Extract<HealthState, 'watching' | 'unknown'>;
 
-/** Returns the states in successive windows of each app that uses the change, or may have crashed on it. */
+export const undecidedStateOf = ({ isRunning }: Watch): UndecidedState => (isRunning ? 'watching' : 'unknown');
+
+export const cannotTell = (state: UndecidedState, doubt: Doubt): Assessment => ({ state, ...doubt, healthyMs: 0 });
+
+/** Returns the history of each app that uses the change, or may have crashed on it. */
 export function historiesOf(watch: Watch): ReadonlyMap<string, AppHistory> {
   const { index, windows } = watch;
   const affected = windows.flatMap((window) => {
@@ -58,11 +69,10 @@ export function historiesOf(watch: Watch): ReadonlyMap<string, AppHistory> {
 export function assessApp(history: AppHistory, watch: Watch): Assessment {
   const { index, at, keys, until } = watch;
   const [{ app }] = history;
-  const failures = history
-    .flatMap((it) => it.failures)
-    .filter(
-      (known) => affectsWholeApp(known) || known.suspects.includes(index) || keys.some((key) => key === known.key),
-    );
+  const isRelevant = (failure: Failure): boolean =>
+    affectsWholeApp(failure) || failure.suspects.includes(index) || keys.some((key) => key === failure.key);
+  const failures = history.flatMap((state) => state.failures).filter(isRelevant);
+
   const blamed = failures.filter(({ suspects }) => suspects.includes(index));
   const failure = blamed.find(isOngoing) ?? blamed.at(-1);
   if (failure) {
@@ -70,28 +80,51 @@ export function assessApp(history: AppHistory, watch: Watch): Assessment {
     return { state: isOngoing(failure) ? 'worse' : 'recovered', message, healthyMs: 0, failure };
   }
 
-  const measured = assessWork(history, watch);
-  const isSuspected = (history.at(-1)?.suspectedSince ?? Infinity) <= until;
+  const work = assessWork(history, watch);
+  const suspectedSince = history.at(-1)?.suspectedSince;
+  const isSuspected = suspectedSince !== undefined && suspectedSince <= until;
   const hasFailedLater = failures.some(({ onsetAt }) => at <= onsetAt && onsetAt <= until);
   const prior = failures.findLast((known) => wasFailingAt(known, at));
   if (prior) {
-    const healthyMs = isOngoing(prior) || isSuspected || hasFailedLater ? 0 : measured.healthyMs;
-    const isUnread = measured.reason === 'not-read';
-    const endedFailure = (prior.recoveredAfter === index && !isUnread) || undefined;
-    const waiting = isUnread ? ` ${measured.message}` : '';
-    const recovery = endedFailure ? ' It recovered after this change.' : describeRecovery(prior);
-    const message = describePriorFailure(app, prior) + recovery + waiting;
-    const reason = isUnread ? measured.reason : undefined;
-    return { state: 'failing-before', reason, message, healthyMs, failure: prior, endedFailure };
+    const worksWell = !isOngoing(prior) && !isSuspected && !hasFailedLater;
+    return { ...assessPriorFailure(app, prior, index, work), healthyMs: worksWell ? work.healthyMs : 0 };
   }
-  const inconclusive = (isRunning: boolean, message: string): Assessment =>
-    cannotTell(isRunning, { reason: 'inconclusive', message });
-  const cleared = failures.findLast(({ lessLikely }) => lessLikely?.includes(index));
-  if (cleared) return { ...inconclusive(false, describeLessLikely(app)), failure: cleared };
+
+  const lessLikelyFor = failures.findLast(({ lessLikely }) => lessLikely?.includes(index));
+  if (lessLikelyFor) return { ...inconclusive('unknown', describeLessLikely(app)), failure: lessLikelyFor };
   if (hasFailedLater)
-    return inconclusive(watch.isRunning, `${app} began to fail later, but this change is not a suspect.`);
-  if (isSuspected) return inconclusive(watch.isOpen, `${app} shows signs of a failure, but too few for a verdict.`);
-  return measured;
+    return inconclusive(undecidedStateOf(watch), `${app} began to fail later, but this change is not a suspect.`);
+  if (isSuspected) {
+    // A suspicion can still get its verdict after the ten minutes.
+    const state = watch.isOpen ? 'watching' : 'unknown';
+    return inconclusive(state, `${app} shows signs of a failure, but too few for a verdict.`);
+  }
+  return work;
+}
+
+const inconclusive = (state: UndecidedState, message: string): Assessment =>
+  cannotTell(state, { reason: 'inconclusive', message });
+
+/** Describes a failure that began before the change with this index, and whether the change has ended it. */
+function assessPriorFailure(
+  app: string,
+  failure: Failure,
+  index: number,
+  work: Assessment,
+): Omit<Assessment, 'healthyMs'> {
+  const state = 'failing-before';
+  const description = describePriorFailure(app, failure);
+  // An app that has not read the change cannot have recovered because of it.
+  if (work.reason === 'not-read')
+    return {
+      state,
+      reason: 'not-read',
+      message: `${description}${describeRecovery(failure)} ${work.message}`,
+      failure,
+    };
+  if (failure.recoveredAfter === index)
+    return { state, message: `${description} It recovered after this change.`, failure, endedFailure: true };
+  return { state, message: description + describeRecovery(failure), failure };
 }
 
 const describeRecovery = (failure: Failure): string => (isOngoing(failure) ? '' : ' It has recovered since.');
@@ -100,30 +133,37 @@ const describeRecovery = (failure: Failure): string => (isOngoing(failure) ? '' 
 function findWaitingKeys(app: string, watch: Watch): readonly string[] {
   const window = watch.windows.at(-1);
   if (!window) return [];
-  return watchedKeysOf(window, watch).flatMap(({ key, waiting }) => {
-    if (!waiting?.apps.some((position) => window.apps[position]?.app === app)) return [];
-    return waiting.from <= watch.until && watch.until <= (waiting.endedAt ?? Infinity) ? key : [];
-  });
+  const isWaitingFor = ({ waiting }: WatchedKey): boolean => {
+    if (!waiting?.apps.some((position) => window.apps[position]?.app === app)) return false;
+    const hasEndedEarlier = waiting.endedAt !== undefined && waiting.endedAt < watch.until;
+    return waiting.from <= watch.until && !hasEndedEarlier;
+  };
+  return watchedKeysOf(window, watch)
+    .filter(isWaitingFor)
+    .map(({ key }) => key);
 }
 
+/** Decides whether the app has done enough good work with the change, regardless of its failures. */
 function assessWork(history: AppHistory, watch: Watch): Assessment {
   const [{ app, before, earlierRates }] = history;
   const { isRunning, keys, at, until } = watch;
   const periods = history.flatMap(({ work }) => work);
   const { count, healthyMs } = sumCountedWork(periods, keys, { from: at, to: until });
   const waitingKeys = findWaitingKeys(app, watch);
-  // A process can report some work before it is asked about the change.
-  if (waitingKeys.length > 0 && (count < minSampleSize || healthyMs <= maxLiveAgeMs)) {
+  // A process can report a little work before it is asked about the change, and so before it says that it waits.
+  const hasHardlyWorked = count < minSampleSize || healthyMs <= maxLiveAgeMs;
+  if (waitingKeys.length > 0 && hasHardlyWorked) {
     const message = `${app} read ${listNames(waitingKeys)} only at startup, and has not tried this change. Restart it.`;
-    // The app then waits for the later change, and may well have tried this one.
-    return cannotTell(isRunning, findReplacement(watch) ?? { reason: 'not-read', message });
+    // If the change was replaced, the app waits for the later one, and may well have tried this one.
+    return cannotTell(undecidedStateOf(watch), findReplacement(watch) ?? { reason: 'not-read', message });
   }
 
   // Even an idle app must outlive its start.
   const isStarting = watch.isRestart && (watch.windows.at(-1)?.observedUntil ?? at) - at < startupMs;
-  const isOptional = !isStarting && (earlierRates?.responses ?? 0) < busyRate;
+  const isBusy = (earlierRates?.responses ?? 0) >= busyRate;
+  const isOptional = !isStarting && !isBusy;
   const tooLittleWork = (message: string): Assessment => ({
-    ...cannotTell(isRunning, { reason: 'too-little-work', message }),
+    ...cannotTell(undecidedStateOf(watch), { reason: 'too-little-work', message }),
     isOptional,
   });
   if (!before && periods.length === 0)

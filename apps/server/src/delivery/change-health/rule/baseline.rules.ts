@@ -1,4 +1,8 @@
-// Describes how an app behaved before a window. An outage in that time must not become its normal level.
+// Determines an app's baseline: how it behaved before a window, which its later work is compared with. An outage in
+// that time must not become its normal level. window.rules.ts defines the other terms.
+//
+// For each signal, `before` has the counts that messages show, `earlierShares` the share of failed events, and
+// `earlierRates` the good events per second. A signal with too few events has no rate.
 import type { Counters } from '../../instances/counters.rules';
 import { baselineOf, minSampleSize } from '../../judging/baseline.rules';
 import { summarizeEarlierEnds } from '../../judging/earlier-ends.rules';
@@ -6,20 +10,22 @@ import { splitByEnd } from '../../judging/pools.rules';
 import { youthMs } from '../../judging/process.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
+import type { AppContext } from './app-context.rules';
+import { hasLeftCleanly } from './app-view.rules';
 import { clockToleranceMs, followedUntil } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
-import { hasLeftCleanly, isInRollout } from './stage.rules';
-import type { AppContext } from './stage.rules';
+import { isInRollout } from './rollout-holders.rules';
 import { counterPeriods, isOngoing } from './window.rules';
 import type { Failure, HealthWindow, WatchedApp } from './window.rules';
 
-/** A baseline's failure share is at most this far above a share that the app has shown since. */
-const maxStaleShare = 0.1;
+/** A baseline's share of failures may exceed a share that the app has shown since by at most this much. */
+const maxExcessShare = 0.1;
 
 /** The crashes that halted a rollout must not make crashes look normal. */
-const isUsual = (process: WatchedProcess): boolean => process.isConnected || !isInRollout(process, process.lastSeenAt);
+const countsForBaseline = (process: WatchedProcess): boolean =>
+  process.isConnected || !isInRollout(process, process.lastSeenAt);
 
-/** A process that has ended since then was still running. */
+/** Returns the process as it was at an earlier time. One that has ended since then was still running. */
 function rewindTo(at: number, process: WatchedProcess): WatchedProcess {
   const wasRunning = process.lastSeenAt + clockToleranceMs >= at;
   if (wasRunning) return { ...process, lastSeenAt: at, isConnected: true, hasLeft: false };
@@ -29,9 +35,12 @@ function rewindTo(at: number, process: WatchedProcess): WatchedProcess {
 /** Notes whether the app's processes kept ending before the window, as those of a cron job or a crash loop do. */
 export function openApp(app: string, processes: readonly WatchedProcess[], { startedAt }: HealthWindow): WatchedApp {
   const earlier = processes.filter((process) => process.startedAt < startedAt);
-  const { running, ended } = splitByEnd(earlier.filter(isUsual).map((process) => rewindTo(startedAt, process)));
+  const { running, ended } = splitByEnd(
+    earlier.filter(countsForBaseline).map((process) => rewindTo(startedAt, process)),
+  );
   const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
   const { earlierLossRate, isShortLived } = summarizeEarlierEnds(endedYoung, running, startedAt);
+  // A pool whose workers were all being replaced at that moment is not short-lived.
   const isBetweenWorkers = running.length === 0 && earlier.some((process) => followedUntil(process) >= startedAt);
   return { app, earlierLossRate, isShortLived: isShortLived && !isBetweenWorkers, work: [], failures: [] };
 }
@@ -50,19 +59,18 @@ export function carryOver(previous: HealthWindow, startedAt: number): readonly W
   return previous.apps.flatMap((app) => {
     const failures = isRollOver ? app.failures.filter(isOngoing).map(withoutSuspects) : [];
     const suspectedSince = isRollOver ? app.suspectedSince : undefined;
-    const hasJustRecovered = startedAt - (app.clearedAt ?? -Infinity) < counterPeriods.beforeMs;
-    const isAffected = hasJustRecovered || failures.length > 0 || suspectedSince !== undefined;
-    return isAffected ? { ...app, work: [], failures, suspectedSince } : [];
+    const hasJustRecovered = app.clearedAt !== undefined && startedAt - app.clearedAt < counterPeriods.beforeMs;
+    const keepsBaseline = hasJustRecovered || failures.length > 0 || suspectedSince !== undefined;
+    return keepsBaseline ? [{ ...app, work: [], failures, suspectedSince }] : [];
   });
 }
 
-/** The processes that a restart has replaced left their counts with their last applied report. */
-function earlierCountsOf(
-  { report, baseline, startedAt }: WatchedProcess,
-  { window, restarts }: AppContext,
-): readonly Counters[] {
-  if (baseline && restarts.some(({ at }) => startedAt < at)) return [baseline];
-  return report?.window === window.id && report.counters ? [report.counters.before] : [];
+/** Returns a process's counts from before the window, or from before the restart that has replaced it. */
+function earlierCountsOf(process: WatchedProcess, { window, restarts }: AppContext): Counters | undefined {
+  const { report, baseline, startedAt } = process;
+  const predatesRestart = restarts.some(({ at }) => startedAt < at);
+  if (baseline && predatesRestart) return baseline;
+  return report?.window === window.id ? report.counters?.before : undefined;
 }
 
 /** Takes each signal's baseline once, from the first reports that have one. */
@@ -70,10 +78,12 @@ export function withBaseline(context: AppContext): WatchedApp {
   const { app, window, processes, restarts } = context;
   const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
   const earlier = processes
-    .flatMap((process) => earlierCountsOf(process, context))
+    .flatMap((process) => earlierCountsOf(process, context) ?? [])
     .filter(({ seconds }) => seconds > 0);
-  // An app that had just started at the change may have a usable baseline by the time of its restart.
-  const known = Object.keys((restarts.length > 0 ? app.earlierRates : app.before) ?? {});
+  // An app that had just started at the change may have enough events by its restart. So a restart takes the baseline
+  // again for the signals that have no rate yet.
+  const knownBySignal = restarts.length > 0 ? app.earlierRates : app.before;
+  const known = Object.keys(knownBySignal ?? {});
   const missing = signalsIn(earlier, known).filter((signal) => !known.includes(signal));
   if (missing.length === 0) return app;
 
@@ -97,9 +107,10 @@ export function lowerBaseline(app: WatchedApp, newer: readonly Counters[], minCo
   const earlierShares = { ...app.earlierShares };
   for (const [signal, share = 0] of Object.entries(earlierShares)) {
     const { all, bad } = sumWork(signal, newer);
-    const newerShare = bad / all + maxStaleShare;
-    if (!isFailureSignal(signal) || all < minCount || newerShare >= share) continue;
-    earlierShares[signal] = newerShare;
+    if (!isFailureSignal(signal) || all < minCount) continue;
+    const maxShare = bad / all + maxExcessShare;
+    if (share <= maxShare) continue;
+    earlierShares[signal] = maxShare;
     before[signal] = { all, bad };
   }
   return { ...app, before: app.before && before, earlierShares };

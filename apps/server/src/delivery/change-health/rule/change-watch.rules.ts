@@ -1,5 +1,6 @@
-// Finds the windows that cover the ten minutes after a change, or after the restart that first used it, and what they
-// have missed.
+// Builds the watch of one change: the ten minutes after its publication, or after the restart that first used it, with
+// the windows that cover that time. It also finds a watch's blind spots, which keep the change from being called
+// harmless. window.rules.ts defines the other terms.
 import { overlapOf } from './counted-work.rules';
 import { exceedsOffer } from './noted-changes';
 import { maxApps, maxOvertimeMs, reportMs, watchMs } from './window.rules';
@@ -14,10 +15,11 @@ export interface WindowHistory {
 
 /** One change in one project or environment. For a restart, `at` is the time of the start. */
 export interface Watch extends NotedChange {
+  /** The end of the ten minutes. */
   readonly until: number;
-  /** Whether a window may still add evidence. */
+  /** Whether a window may still add evidence. That lasts beyond `until`, while a late failure awaits its verdict. */
   readonly isOpen: boolean;
-  /** Whether the ten minutes are still being watched. */
+  /** Whether it is open, and the ten minutes are not over yet. */
   readonly isRunning: boolean;
   /** Whether the leader's current state is missing from a running watch. */
   readonly isStale: boolean;
@@ -30,8 +32,10 @@ export interface Doubt {
   readonly message: string;
 }
 
+/** The leader's state counts as current for this long. */
 export const maxLiveAgeMs = 3 * reportMs;
 
+/** Replaces the open window from the log with the leader's newer state of it. */
 function newestWindowsOf({ windows, live }: WindowHistory): readonly HealthWindow[] {
   return windows.map((window) => {
     const isLiveNewer = window.closedAt === null && live?.id === window.id && live.observedUntil > window.observedUntil;
@@ -49,10 +53,10 @@ function toWatch(change: NotedChange, until: number, { windows, live }: WindowHi
 
 export function watchPublication(change: NotedChange, history: WindowHistory, now: number): Watch {
   const until = change.at + watchMs;
-  const windows = newestWindowsOf(history).filter(
-    ({ watchesFrom, startedAt, closedAt }) =>
-      watchesFrom <= change.index && startedAt <= until && change.at <= (closedAt ?? Infinity),
-  );
+  const windows = newestWindowsOf(history).filter(({ watchesFrom, startedAt, closedAt }) => {
+    const overlaps = startedAt <= until && (closedAt === null || change.at <= closedAt);
+    return overlaps && watchesFrom <= change.index;
+  });
   return toWatch(change, until, { ...history, windows }, now);
 }
 
@@ -63,13 +67,14 @@ export function watchRestarts(change: NotedChange, history: WindowHistory, now: 
     restarts.filter(
       ({ change: { index, keys } }) => index === change.index && keys.some((key) => change.keys.includes(key)),
     );
-  const latest = new Map(all.flatMap(restartsIn).map((restart) => [restart.app, restart]));
-  return new Map(
-    Array.from(latest, ([app, { at, lastAt }]) => {
-      const windows = all.filter((window) => restartsIn(window).some((it) => it.app === app && it.at === at));
-      return [app, toWatch({ ...change, at, isRestart: true }, lastAt + watchMs, { ...history, windows }, now)];
-    }),
-  );
+  const latestByApp = new Map(all.flatMap(restartsIn).map((restart) => [restart.app, restart]));
+  const watches = new Map<string, Watch>();
+  for (const [app, { at, lastAt }] of latestByApp) {
+    const isThisRestart = (other: Restart): boolean => other.app === app && other.at === at;
+    const windows = all.filter((window) => restartsIn(window).some(isThisRestart));
+    watches.set(app, toWatch({ ...change, at, isRestart: true }, lastAt + watchMs, { ...history, windows }, now));
+  }
+  return watches;
 }
 
 /** Returns whether the leader has yet to take its first step after the change. */
@@ -83,6 +88,7 @@ export const watchedKeysOf = (window: HealthWindow, { keys }: Watch): readonly W
 
 const gap = (message: string): Doubt => ({ reason: 'gap', message });
 
+/** Returns why the windows may have missed harm from this change, or undefined if they saw everything. */
 export function findBlindSpot(watch: Watch): Doubt | undefined {
   const { windows, keys, at, until, isStale } = watch;
   if (isStale) return gap('Reports may be missing, because a node is unavailable or the leader is new.');
@@ -90,23 +96,23 @@ export function findBlindSpot(watch: Watch): Doubt | undefined {
   const hasEndedEarly = !watch.isRunning && windows.every(({ observedUntil }) => observedUntil < until);
   const hasGap = windows.some(({ gaps }) => gaps.some((period) => overlapOf(period, { from: at, to: until }) > 0));
   if (hasEndedEarly || hasGap) return gap('The cluster could not watch all ten minutes after this change.');
+  const replacement = findReplacement(watch);
+  if (replacement) return replacement;
   const isFull = windows.some(({ apps }) => apps.length >= maxApps);
-  return (
-    findReplacement(watch) ?? (isFull ? gap(`Only the first ${maxApps} apps of a project are watched.`) : undefined)
-  );
+  return isFull ? gap(`Only the first ${maxApps} apps of a project are watched.`) : undefined;
 }
 
 /** The good work that follows a quick undo says nothing about the change that it replaced. */
 export function findReplacement(watch: Watch): Doubt | undefined {
   const { index, at, until, windows } = watch;
   const watchedKeys = windows.flatMap((window) => watchedKeysOf(window, watch));
-  if (watchedKeys.some(({ replacedDuringSigns: times }) => times && at < times.to && times.from <= until))
+  const wasReplacedDuringSigns = ({ replacedDuringSigns: period }: WatchedKey): boolean =>
+    period !== undefined && at < period.to && period.from <= until;
+  const wasReplacedUntried = ({ replacedUntried: replaced }: WatchedKey): boolean =>
+    replaced !== undefined && index < replaced.belowIndex && replaced.from <= until;
+  if (watchedKeys.some(wasReplacedDuringSigns))
     return { reason: 'replaced', message: 'A later change replaced this one while an app showed signs of a failure.' };
-  if (
-    watchedKeys.some(
-      ({ replacedUntried: replaced }) => replaced && index < replaced.belowIndex && replaced.from <= until,
-    )
-  )
+  if (watchedKeys.some(wasReplacedUntried))
     return { reason: 'replaced', message: 'A later change replaced this one, and an app reads it only at startup.' };
   return undefined;
 }

@@ -1,47 +1,61 @@
-// Records when an app has worked well, and adds up the part of that work which counts for a change.
+// Records the periods in which an app has worked well, and adds up the part of that work which counts for a change.
+// Work does not count if one of the change's configs was pending in the process that did it, since that process still
+// had the old value. window.rules.ts defines the terms.
 import { groupBy } from '../../../common/group-by';
+import type { AppContext } from './app-context.rules';
 import type { StepWork } from './samples.rules';
-import type { AppContext } from './stage.rules';
 import { maxPauseMs, reportMs } from './window.rules';
 import type { Period, WorkPeriod } from './window.rules';
 
 const maxWorkPeriods = 40;
+/** Limits the total length of the pending keys in an app's periods, which are stored in the log. */
 const maxUnreadKeyLength = 4_000;
 
-const kindOf = ({ unreadKeys = [] }: Pick<WorkPeriod, 'unreadKeys'>): string => unreadKeys.join('\n');
+const joinUnreadKeys = ({ unreadKeys = [] }: Pick<WorkPeriod, 'unreadKeys'>): string => unreadKeys.join('\n');
 
 /** Adds a step in which the app worked well. Processes with different pending configs get separate periods. */
 export function recordWork({ app, window, watchedSince }: AppContext, { goodWork }: StepWork): readonly WorkPeriod[] {
   // A period spans neither a failure nor the time that a new leader has missed.
-  const resumedAt = watchedSince > window.openedAt ? watchedSince : window.startedAt;
-  const earliest = Math.max(resumedAt, app.clearedAt ?? -Infinity);
-  const recordedUntil = Math.max(earliest, ...app.work.map(({ to }) => to));
+  const hasLeaderChanged = watchedSince > window.openedAt;
+  const observedSince = hasLeaderChanged ? watchedSince : window.startedAt;
+  const earliestStart = Math.max(observedSince, app.clearedAt ?? observedSince);
+  const recordedUntil = Math.max(earliestStart, ...app.work.map(({ to }) => to));
+
   const work = [...app.work];
-  for (const [kind, own] of groupBy(goodWork, kindOf)) {
-    const count = own.reduce((sum, done) => sum + done.count, 0);
-    const to = Math.max(recordedUntil, ...own.map(({ at }) => at));
-    const position = work.findLastIndex((period) => kindOf(period) === kind);
+  for (const [joinedKeys, reports] of groupBy(goodWork, joinUnreadKeys)) {
+    const count = reports.reduce((sum, report) => sum + report.count, 0);
+    const to = Math.max(recordedUntil, ...reports.map(({ at }) => at));
+    const position = work.findLastIndex((period) => joinUnreadKeys(period) === joinedKeys);
     const last = work[position];
-    // A pause in which the config was pending is no idle time.
-    const wasInterrupted = last && app.work.some((other) => other !== last && other.from >= last.to);
-    if (last && last.from >= earliest && to - last.to <= maxPauseMs && !wasInterrupted)
+    if (last && last.from >= earliestStart && canExtend(last, to, app.work)) {
       work[position] = { ...last, to, count: last.count + count };
-    else work.push({ from: Math.max(recordedUntil, to - 2 * reportMs), to, count, unreadKeys: own[0].unreadKeys });
+    } else {
+      const from = Math.max(recordedUntil, to - 2 * reportMs);
+      work.push({ from, to, count, unreadKeys: reports[0].unreadKeys });
+    }
   }
   return keepNewest(work);
 }
 
-function keepNewest(work: readonly WorkPeriod[]): readonly WorkPeriod[] {
-  let keyLength = 0;
-  const newestFirst = work.toSorted((a, b) => b.to - a.to).slice(0, maxWorkPeriods);
-  return newestFirst
-    .filter((period) => {
-      keyLength += kindOf(period).length;
-      return period.unreadKeys === undefined || keyLength <= maxUnreadKeyLength;
-    })
-    .reverse();
+/** A period can bridge a short idle time, but not a time in which the app worked with other pending configs. */
+function canExtend(period: WorkPeriod, to: number, allPeriods: readonly WorkPeriod[]): boolean {
+  const wasInterrupted = allPeriods.some((other) => other !== period && other.from >= period.to);
+  return to - period.to <= maxPauseMs && !wasInterrupted;
 }
 
+/** Drops the oldest periods that exceed the limits. Returns the others, oldest first. */
+function keepNewest(work: readonly WorkPeriod[]): readonly WorkPeriod[] {
+  const newestFirst = work.toSorted((a, b) => b.to - a.to).slice(0, maxWorkPeriods);
+  const kept: WorkPeriod[] = [];
+  let keyLength = 0;
+  for (const period of newestFirst) {
+    keyLength += joinUnreadKeys(period).length;
+    if (period.unreadKeys === undefined || keyLength <= maxUnreadKeyLength) kept.unshift(period);
+  }
+  return kept;
+}
+
+/** Returns the milliseconds that two periods have in common. */
 export const overlapOf = (a: Period, b: Period): number => Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from));
 
 /** Adds up the work in a period, without that of processes in which one of the configs was pending. */
@@ -55,6 +69,7 @@ export function sumCountedWork(
   let healthyMs = 0;
   let coveredUntil = within.from;
   for (const period of counted.toSorted((a, b) => a.from - b.from)) {
+    // A period's work is assumed to be spread evenly over it.
     count += (period.count * overlapOf(period, within)) / Math.max(1, period.to - period.from);
     // The periods of different processes can overlap.
     healthyMs += overlapOf(period, { from: coveredUntil, to: within.to });

@@ -1,19 +1,24 @@
-// Describes the nodes' observations of the processes in a project. Times are on the same clock as those of changes.
+// Defines the input of each step: what the nodes have observed of a project's processes. window.rules.ts defines the
+// terms. Only a sample of the processes reports its work, and a process in that sample is said to have a place. It is
+// offered a list of recently changed configs, and reports which of them it uses. Times are on the leader's clock.
 import type { Counters } from '../../instances/counters.rules';
 import { mergeProcess, silentAfterMs } from '../../judging/process.rules';
 import type { Process } from '../../judging/process.rules';
 
+/** A process sends this every five seconds while it has a place. */
 export interface WindowReport {
   readonly at: number;
   /** The ID of the window that `before` and `since` refer to. */
   readonly window: number;
   /** The index of the change that `recent` precedes. */
   readonly change: number;
+  /** The offered configs that the process has read. */
   readonly used: readonly string[];
   /** The offered configs that are pending. The work in this report does not count for their changes. */
   readonly unreadKeys?: readonly string[] | undefined;
   /** The offered configs that it read only at startup, pending or not. */
   readonly startupKeys?: readonly string[] | undefined;
+  /** Its work before the window, in the 20 s before the newest change, and since the start of the window. */
   readonly counters?: Readonly<Record<'before' | 'recent' | 'since', Counters>> | undefined;
 }
 
@@ -25,7 +30,7 @@ export interface ReportedFailure {
   readonly at: number;
 }
 
-/** A holder of a turn has failed with this config, and its turn has not been released. */
+/** An instance has failed to restart with this config in its turn, which still blocks the other instances. */
 export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'instance'> {}
 
 export interface WatchedProcess extends Process {
@@ -67,15 +72,26 @@ export const followedUntil = ({ pool, lastSeenAt }: Pick<Process, 'pool' | 'last
 export const followsAny = (process: WatchedProcess, keys: readonly string[]): boolean =>
   keys.some((key) => process.keys?.includes(key) ?? true);
 
+/** Returns the earliest of the times that are set, or undefined if none is. */
+export function earliestOf(times: readonly (number | undefined)[]): number | undefined {
+  const known = times.filter((time) => time !== undefined);
+  return known.length > 0 ? Math.min(...known) : undefined;
+}
+
+function newerReportOf(a: WindowReport | null, b: WindowReport | null): WindowReport | null {
+  if (!a || !b) return a ?? b;
+  return a.at > b.at ? a : b;
+}
+
 const latestOf = (a: number | null, b: number | null): number | null =>
   a === null || b === null ? (a ?? b) : Math.max(a, b);
 
 /** Merges two nodes' views of a process. A node that has only received its reports gives `keys: []`. */
 export const mergeWatched = (a: WatchedProcess, b: WatchedProcess): WatchedProcess => ({
   ...mergeProcess(a, b),
-  keys: a.keys && b.keys && [...new Set([...a.keys, ...b.keys])],
+  keys: a.keys === null || b.keys === null ? null : [...new Set([...a.keys, ...b.keys])],
   placedAt: latestOf(a.placedAt, b.placedAt),
-  report: (a.report?.at ?? -Infinity) > (b.report?.at ?? -Infinity) ? a.report : b.report,
+  report: newerReportOf(a.report, b.report),
   heldCandidateAt: latestOf(a.heldCandidateAt, b.heldCandidateAt),
   haltedKeys: a.haltedKeys ?? b.haltedKeys,
 });

@@ -1,6 +1,12 @@
-// Steps the scorecards of an app, and finds when each signal began to fail. That onset separates the changes
-// that may have caused a failure from those that were made during it. A scorecard's episode cannot serve as the onset,
-// because a debt takes minutes to repay.
+// Finds the signals of an app that are failing, such as its responses, and when each began to fail. That onset
+// separates the changes that may have caused a failure from those that were made during it. window.rules.ts defines the
+// terms.
+//
+// The shared rules keep a scorecard for each signal. Its debt grows while work fails, and its episode lasts until good
+// work has repaid the debt. That takes minutes, so an episode can span several failures and cannot date them. This file
+// therefore tracks runs: a run begins with failed work, and ends after a few seconds of good work.
+//
+// In each step, `judgeApp` calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this order.
 import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
@@ -11,31 +17,33 @@ import type { Scorecard } from '../../judging/scorecard.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
+import { withRestartChanges } from './app-context.rules';
+import type { AppContext, Symptom } from './app-context.rules';
+import { isInRollout } from './rollout-holders.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
-import { isInRollout, withRestartChanges } from './stage.rules';
-import type { AppContext, Symptom } from './stage.rules';
 import { counterPeriods, reportMs } from './window.rules';
 import type { NotedChange } from './window.rules';
 
-/** A run of failed work. */
-interface Onset {
+/** A stretch of failed work in one signal. */
+interface FailureRun {
   /** The latest time at which it can have begun. */
-  readonly at: number;
+  readonly onsetAt: number;
   readonly lastBadAt: number;
   readonly badCount: number;
   /** The events since `lastBadAt`. */
   readonly goodCount: number;
 }
 
+/** The state of one signal, for the whole app or for one group of its instances. */
 export interface Track {
   readonly scorecard: Scorecard;
-  readonly onset?: Onset | undefined;
+  readonly run?: FailureRun | undefined;
   /** The end of the last run that good work has followed. */
   readonly endedAt?: number | undefined;
 }
 
-/** A signal that was failing in the seconds before a change. */
+/** A signal that was already failing in the seconds before a change. */
 export interface PriorFailure {
   readonly signal: string;
   readonly onsetAt: number;
@@ -48,21 +56,27 @@ export interface TrackStep extends StepWork {
 }
 
 const { recentMs } = counterPeriods;
+/** A signal was failing before a change if this share of its events failed, and at least `minPriorFailures`. */
 export const priorFailureShare = 0.2;
 const minPriorFailures = 3;
 /** A smaller debt is everyday noise, and must not date a later failure. */
-const onsetDebt = 0.5;
+const minRunDebt = 0.5;
+/** A run ends only after this long without failed work. */
 const minCalmMs = 2 * reportMs;
 
 /** The baseline of ten minutes hides a fresh incident, so clients also report the 20 s before the newest change. */
 export function findPriorFailures(context: AppContext): readonly PriorFailure[] {
   const { app, processes, changes } = context;
   const reported = new Set(processes.map(({ report }) => report?.change));
-  const followsRecovery = ({ at }: NotedChange): boolean => at - recentMs < (app.clearedAt ?? -Infinity);
+  // The seconds before such a change belong to a failure that is already known to be over.
+  const followsRecovery = ({ at }: NotedChange): boolean =>
+    app.clearedAt !== undefined && at - recentMs < app.clearedAt;
   return changes
     .filter((change) => reported.has(change.index) && !followsRecovery(change))
     .flatMap((change) => findFailuresBefore(change, context));
 }
+
+const justBefore = (at: number): number => at - 1;
 
 function findFailuresBefore(change: NotedChange, context: AppContext): readonly PriorFailure[] {
   const recent = context.processes
@@ -73,38 +87,50 @@ function findFailuresBefore(change: NotedChange, context: AppContext): readonly 
     .flatMap((signal) => {
       const { all, bad } = sumWork(signal, recent);
       if (bad < Math.max(minPriorFailures, priorFailureShare * all)) return [];
-      const prior = { signal, onsetAt: change.at - 1, count: { all, bad } };
-      return precedesWindow(prior, context)
-        ? { ...prior, onsetAt: Math.min(change.at, context.window.startedAt) - 1 }
-        : prior;
+      const prior = { signal, onsetAt: justBefore(change.at), count: { all, bad } };
+      if (!precedesWindow(prior, context)) return [prior];
+      return [{ ...prior, onsetAt: justBefore(Math.min(change.at, context.window.startedAt)) }];
     });
 }
 
-/** Of several changes in a window's first seconds, the leader may get the preceding counts of only the last one. */
+/**
+ * Returns whether the failure must have begun before the window. If a window begins with several quick changes, clients
+ * report only the seconds before the last one, and the earlier ones must not get the blame.
+ */
 function precedesWindow({ signal, onsetAt, count }: PriorFailure, { app, window }: AppContext): boolean {
+  // Even a total outage needs this long to fail that share of the recent events.
   const minDurationMs = (count.bad / count.all) * recentMs;
   const isInBaseline = (app.before?.[signal]?.bad ?? 0) >= count.bad / 2;
-  return isInBaseline && onsetAt - minDurationMs < window.startedAt - reportMs / 2;
+  const latestBeginning = onsetAt - minDurationMs;
+  const toleranceMs = reportMs / 2;
+  return isInBaseline && latestBeginning < window.startedAt - toleranceMs;
 }
 
-const hasEnded = ({ lastBadAt, badCount, goodCount }: Onset, now: number): boolean =>
-  now - lastBadAt >= minCalmMs && goodCount >= Math.min(minSampleSize, 2 * badCount);
+/** A run has ended after some calm seconds with enough good events: twice as many as have failed, or a full sample. */
+function hasEnded({ lastBadAt, badCount, goodCount }: FailureRun, now: number): boolean {
+  const minGoodCount = Math.min(minSampleSize, 2 * badCount);
+  return now - lastBadAt >= minCalmMs && goodCount >= minGoodCount;
+}
 
-/** A change that follows the end of a run starts without its debt, so that a new failure is early and has its own onset. */
+/**
+ * Clears a run that has ended, and its debt, once the debt is nearly repaid or a new change follows. A failure after
+ * that change then gets its own onset, and the short wait of a failure that begins right after a change.
+ */
 function forgetEndedRun(track: Track, { readChanges, window }: AppContext): Track {
-  const { scorecard, onset } = track;
+  const { scorecard, run } = track;
   // An episode of mere noise would make the next failure look late, and dilute its counts.
-  if (!onset) return { ...track, scorecard: withoutEpisode(scorecard, scorecard.holders.debt) };
-  if (!hasEnded(onset, window.observedUntil)) return track;
+  if (!run) return { ...track, scorecard: withoutEpisode(scorecard, scorecard.holders.debt) };
+  if (!hasEnded(run, window.observedUntil)) return track;
 
-  const hasChangedSince = readChanges.some(({ at }) => at > onset.lastBadAt - reportMs);
-  const isRepaid = scorecard.holders.debt < onsetDebt;
-  return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: onset.lastBadAt } : track;
+  const hasChangedSince = readChanges.some(({ at }) => at > run.lastBadAt - reportMs);
+  const isRepaid = scorecard.holders.debt < minRunDebt;
+  return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: run.lastBadAt } : track;
 }
 
 const withoutEpisode = (scorecard: Scorecard, debt: number): Scorecard =>
   scorecard.episode ? { ...scorecard, holders: { ...scorecard.holders, debt }, episode: undefined } : scorecard;
 
+/** Adds the work of this step to each signal's scorecard and run. */
 export function stepTracks(
   previous: readonly Track[],
   context: AppContext,
@@ -113,75 +139,84 @@ export function stepTracks(
 ): readonly Track[] {
   const { window, readChanges, watchedSince, now } = context;
   const tracks = previous.map((track) => forgetEndedRun(track, context));
+  const lastChangeAt = readChanges.at(-1)?.at ?? window.startedAt;
   const known = tracks.map(({ scorecard }) => scorecard);
   const scorecards = stepAppScorecards(view.app, known, step.samples, {
     now,
     seconds: Math.min(now - window.observedUntil, 2 * reportMs) / 1_000,
+    // A new change is treated like a new stage of a rollout: a failure right after it needs less time for a verdict.
     isWidened: step.hasNewChange,
-    hasMissedStart: watchedSince - (readChanges.at(-1)?.at ?? window.startedAt) > newLeaderWatchMs,
+    hasMissedStart: watchedSince - lastChangeAt > newLeaderWatchMs,
     // An app that uses none of the changes can fail too. Its failure then has no suspects.
     mayUseChange: true,
   });
   return scorecards.map((scorecard) => {
-    const position = known.findIndex(({ group, signal }) => group === scorecard.group && signal === scorecard.signal);
-    const { onset, endedAt } = tracks[position] ?? {};
-    return backdate({ scorecard, onset: stepOnset(onset, scorecard, context, step), endedAt }, step);
+    const track = tracks.find(
+      ({ scorecard: { group, signal } }) => group === scorecard.group && signal === scorecard.signal,
+    );
+    const { run, endedAt } = track ?? {};
+    return backdate({ scorecard, run: stepRun(run, scorecard, context, step), endedAt }, step);
   });
 }
 
-function stepOnset(
-  onset: Onset | undefined,
+function stepRun(
+  run: FailureRun | undefined,
   { signal, group, holders }: Scorecard,
   context: AppContext,
   { samples, until }: TrackStep,
-): Onset | undefined {
-  if (!onset && holders.debt < onsetDebt) return undefined;
+): FailureRun | undefined {
+  if (!run && holders.debt < minRunDebt) return undefined;
   const { shortfall, work } = scoreSamples(signal, samplesIn(samples, group), context.app);
-  if (shortfall <= 0) return onset && { ...onset, goodCount: onset.goodCount + work.all };
-  const at = onset?.at ?? inheritedSuspicionOf(context) ?? until;
-  return { at, lastBadAt: until, badCount: (onset?.badCount ?? 0) + work.bad, goodCount: 0 };
+  if (shortfall <= 0) return run && { ...run, goodCount: run.goodCount + work.all };
+  const onsetAt = run?.onsetAt ?? inheritedSuspicionOf(context) ?? until;
+  return { onsetAt, lastBadAt: until, badCount: (run?.badCount ?? 0) + work.bad, goodCount: 0 };
 }
 
 /** A suspicion from an earlier leader stands until this one has had the time to rebuild the debts. */
 export function inheritedSuspicionOf({ app, window, watchedSince, now }: AppContext): number | undefined {
+  const { suspectedSince } = app;
   const isLeaderNew = watchedSince > window.openedAt && now - watchedSince < newLeaderWatchMs;
-  return isLeaderNew && (app.suspectedSince ?? Infinity) < watchedSince ? app.suspectedSince : undefined;
+  const isFromEarlierLeader = suspectedSince !== undefined && suspectedSince < watchedSince;
+  return isLeaderNew && isFromEarlierLeader ? suspectedSince : undefined;
 }
 
 /** Moves the onset before a change at which the signal was already failing, unless that run is known to have ended. */
 function backdate(track: Track, { priorFailures }: TrackStep): Track {
-  const { scorecard, onset, endedAt = -Infinity } = track;
-  const prior = priorFailures.find(
-    ({ signal, onsetAt }) => signal === scorecard.signal && onsetAt - recentMs > endedAt,
-  );
-  if (!prior || prior.onsetAt >= (onset?.at ?? Infinity)) return track;
-  const run = onset ?? { lastBadAt: prior.onsetAt, badCount: prior.count.bad, goodCount: 0 };
-  return { ...track, onset: { ...run, at: prior.onsetAt } };
+  const { scorecard, run, endedAt } = track;
+  const prior = priorFailures
+    .filter(({ signal }) => signal === scorecard.signal)
+    .find(({ onsetAt }) => endedAt === undefined || onsetAt - recentMs > endedAt);
+  if (!prior) return track;
+  const { onsetAt, count } = prior;
+  if (!run) return { ...track, run: { onsetAt, lastBadAt: onsetAt, badCount: count.bad, goodCount: 0 } };
+  return onsetAt < run.onsetAt ? { ...track, run: { ...run, onsetAt } } : track;
 }
 
 /** Returns whether the last step added to a debt, however small it still is. */
-export const isDeteriorating = ({ scorecard, onset }: Track): boolean =>
-  onset !== undefined && scorecard.episode?.isWorsening === true;
+export const isDeteriorating = ({ scorecard, run }: Track): boolean =>
+  run !== undefined && scorecard.episode?.isWorsening === true;
 
+/** Returns a symptom for each signal that is failing badly enough. */
 export function findFailedWork(
   tracks: readonly Track[],
   { app, readChanges, restarts, now }: AppContext,
   view: AppView,
   { priorFailures }: TrackStep,
 ): readonly Symptom[] {
-  return tracks.flatMap(({ scorecard, onset }): Symptom | readonly Symptom[] => {
-    if (!onset || hasEnded(onset, now)) return [];
+  return tracks.flatMap(({ scorecard, run }): Symptom | readonly Symptom[] => {
+    if (!run || hasEnded(run, now)) return [];
     const { signal } = scorecard;
     const group = scorecard.group === wholeApp ? undefined : scorecard.group;
-    // A group can appear during a failure of its app.
-    const ofApp = tracks.find((track) => track.scorecard.signal === signal && track.scorecard.group === wholeApp);
-    const onsetAt = Math.min(onset.at, ofApp?.onset?.at ?? Infinity);
+    const findRunOf = (otherGroup: string): FailureRun | undefined =>
+      tracks.find((track) => track.scorecard.signal === signal && track.scorecard.group === otherGroup)?.run;
+    // A group can appear during a failure of its app, which then dates it.
+    const onsetAt = Math.min(run.onsetAt, findRunOf(wholeApp)?.onsetAt ?? run.onsetAt);
     const failure = { signal, group, onsetAt, before: app.before?.[signal] };
-    const haveRestartedFailed = tracks.some(
-      (track) => track.onset && track.scorecard.signal === signal && track.scorecard.group === restartedGroup,
-    );
+    // A restart is a suspect only if the restarted processes fail.
+    const haveRestartedFailed = findRunOf(restartedGroup) !== undefined;
     const changes = withRestartChanges(readChanges, haveRestartedFailed ? restarts : []);
-    // The waits protect changes from blame, so a failure that precedes them all needs none.
+
+    // A verdict normally waits, to protect changes from false blame. A failure that precedes them all need not.
     const prior = priorFailures.find((it) => it.signal === signal);
     if (prior && changes.every(({ at }) => at > onsetAt))
       return { failure: { ...failure, after: prior.count }, isConclusive: true, changes };

@@ -1,16 +1,20 @@
-// Derives the health of one change from the windows that cover its ten minutes. A change is `no-harm-seen` only on
-// evidence: an app that uses it has worked well, and nothing is missing or suspicious.
+// Decides the health of one change, as the API returns it. assessment.rules.ts assesses each app that uses the change,
+// and defines the states. This file combines those results, across all projects that the change has reached: the most
+// urgent state wins. window.rules.ts defines the other terms.
+//
+// A change is `no-harm-seen` only on evidence: an app that uses it has worked well, and nothing is missing or
+// suspicious.
 import { listNames } from '../../../common/problems/list-names';
 import { qualifyApp } from '../../instances/consumers.rules';
 import type { Count } from '../../instances/counters.rules';
-import { assessApp, cannotTell, healthStates, historiesOf } from './assessment.rules';
+import { assessApp, cannotTell, healthStates, historiesOf, undecidedStateOf } from './assessment.rules';
 import type { Assessment, HealthState } from './assessment.rules';
 import { findBlindSpot, isAwaited, watchedKeysOf, watchPublication, watchRestarts } from './change-watch.rules';
 import type { Watch, WindowHistory } from './change-watch.rules';
 import { maxSuspects } from './window.rules';
 import type { NotedChange } from './window.rules';
 
-/** How a change reached a consumer of a shared config. */
+/** How a change reached a consumer, which is a project that links another project's shared config. */
 export interface Link {
   /** The consumer's name. */
   readonly consumer: string;
@@ -50,6 +54,7 @@ export interface ChangeHealth extends Result {
 /** An assessment of an app, or of the whole watch. */
 interface Finding extends Assessment {
   readonly watch: Watch;
+  /** The app that was assessed. Undefined for a finding about the whole watch. */
   readonly source?: Pick<AppHealth, 'app' | 'projectId' | keyof Link>;
 }
 
@@ -69,8 +74,7 @@ export function healthOf(
   const all = scopes
     .flatMap((scope) => nameConsumer(assessScope({ index, at, keys: scope.keys }, scope, now), scope))
     .sort(byPrecedence);
-  const required = all.filter(({ isOptional }) => !isOptional);
-  const deciding = required.length > 0 ? required : all.toSorted((a, b) => b.healthyMs - a.healthyMs).slice(0, 1);
+  const deciding = selectDeciding(all);
   const [first] = deciding;
   if (!first) return undefined;
   const failures = all
@@ -93,6 +97,13 @@ export function healthOf(
   };
 }
 
+/** Idle apps decide only if there are no others. The one with the most good work is then enough. */
+function selectDeciding(findings: readonly Finding[]): readonly Finding[] {
+  const required = findings.filter(({ isOptional }) => !isOptional);
+  if (required.length > 0) return required;
+  return findings.toSorted((a, b) => b.healthyMs - a.healthyMs).slice(0, 1);
+}
+
 function nameConsumer(findings: readonly Finding[], { link }: HealthScope): readonly Finding[] {
   if (!link) return findings;
   return findings.map((finding) => ({
@@ -113,7 +124,7 @@ function describeUnmeasured(all: readonly Finding[]): string {
 function toAppHealth(finding: Finding): readonly AppHealth[] {
   const { source, watch, state, reason, endedFailure, healthyMs, message, failure } = finding;
   if (!source) return [];
-  const restartedAt = watch.isRestart && new Date(watch.at).toISOString();
+  const restartedAt = watch.isRestart ? new Date(watch.at).toISOString() : undefined;
   const details = failure && {
     signal: failure.signal,
     failedAt: new Date(failure.onsetAt).toISOString(),
@@ -130,12 +141,15 @@ function assessScope(change: NotedChange, scope: HealthScope, now: number): read
   if (restarts.size === 0) return published;
 
   const restarted = [...restarts].flatMap(([app, watch]) => {
-    const own = assessApps(watch, scope).filter(({ source }) => source?.app === app);
-    const earlier = published.find((finding) => finding.source?.app === app && isBlamed(finding));
-    return earlier && !own.some(isBlamed) ? earlier : withBlindSpot(own, watch);
+    const sinceRestart = assessApps(watch, scope).filter(({ source }) => source?.app === app);
+    const earlierBlame = published.find((finding) => finding.source?.app === app && isBlamed(finding));
+    if (earlierBlame && !sinceRestart.some(isBlamed)) return [earlierBlame];
+    return withBlindSpot(sinceRestart, watch);
   });
+  // Findings about the whole watch of the publication matter only if some app is still judged by it.
   const others = published.filter(({ source }) => !source || !restarts.has(source.app));
-  return others.some(({ source }) => source) ? [...restarted, ...others] : restarted;
+  const hasOtherApps = others.some(({ source }) => source !== undefined);
+  return hasOtherApps ? [...restarted, ...others] : restarted;
 }
 
 const isBlamed = ({ state }: Assessment): boolean => state === 'worse' || state === 'recovered';
@@ -157,15 +171,17 @@ function assessPublication(watch: Watch, scope: HealthScope, now: number): reado
   const findings = withBlindSpot(apps, watch);
   if (findings.length > 0) return findings;
   const message = 'No instance has reported that it uses this change.';
-  return [{ ...cannotTell(watch.isRunning, { reason: 'too-little-work', message }), isOptional: true, watch }];
+  return [{ ...cannotTell(undecidedStateOf(watch), { reason: 'too-little-work', message }), isOptional: true, watch }];
 }
 
+/** If the watch may have missed harm, this adds a finding that says why, and withdraws every `no-harm-seen`. */
 function withBlindSpot(apps: readonly Finding[], watch: Watch): readonly Finding[] {
   const blindSpot = findBlindSpot(watch);
   if (!blindSpot) return apps;
-  // The result of a less likely suspect is final.
+  // The result of a less likely suspect is final, and its message comes first.
   const isLessLikely = apps.some(({ failure }) => failure?.lessLikely?.includes(watch.index));
-  const unproven = { ...cannotTell(watch.isRunning && !isLessLikely, blindSpot), watch };
+  const state = isLessLikely ? 'unknown' : undecidedStateOf(watch);
+  const unproven = { ...cannotTell(state, blindSpot), watch };
   const withheld = apps.map((app) => (app.state === 'no-harm-seen' ? { ...app, ...unproven } : app));
   return isLessLikely ? [...withheld, unproven] : [unproven, ...withheld];
 }

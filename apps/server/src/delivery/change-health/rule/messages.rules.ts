@@ -1,4 +1,5 @@
-// The log has only codes and numbers. These sentences say "after", because timing does not prove a cause.
+// Describes a failure of an app in a sentence for users. The log has only its codes and numbers. The sentences say
+// "after the change", because timing does not prove a cause.
 import { noCount } from '../../instances/counters.rules';
 import { describeScope, restartedGroup, wholeApp } from '../../judging/groups.rules';
 import { goodbyeAdvice } from '../../judging/losses.rules';
@@ -30,14 +31,15 @@ function describeEvidence({ signal, key, before = noCount, after }: Failure, cir
 
 /** Returns a sentence such as "web: 98 of 98 responses failed after the change, 0 of 3,260 before." */
 export function describeFailure(app: string, failure: Failure, suspect: number | undefined): string {
-  const isAfterRestart = failure.afterRestart?.some((index) => index === suspect);
-  if (!isAfterRestart)
-    return `${describeScope(app, failure.group ?? wholeApp)}: ${describeEvidence(failure, 'after the change')}.`;
-  // New code may have arrived with the restart.
-  const scope = describeScope(app, failure.group === restartedGroup ? wholeApp : (failure.group ?? wholeApp));
+  const { group = wholeApp, afterRestart = [] } = failure;
+  const isAfterRestart = suspect !== undefined && afterRestart.includes(suspect);
+  if (!isAfterRestart) return `${describeScope(app, group)}: ${describeEvidence(failure, 'after the change')}.`;
+  // This blames the restart instead of the change, because new code may have arrived with it.
+  const scope = describeScope(app, group === restartedGroup ? wholeApp : group);
   return `${scope} is worse after the restart that first used this change: ${describeEvidence(failure, 'since then')}.`;
 }
 
+/** Returns a sentence to append if the crashes may have been ordinary shutdowns by SIGTERM. */
 export const adviseOn = ({ mayBeSigterm }: Failure): string => (mayBeSigterm ? ` ${goodbyeAdvice}` : '');
 
 export const describeLessLikely = (app: string): string =>

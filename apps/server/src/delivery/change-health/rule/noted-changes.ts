@@ -1,4 +1,6 @@
-// Every node notes the recent changes of a project in memory, so that a change adds nothing to the log.
+// Keeps the recent changes of one project in memory, within fixed limits. Every node does so, so that a change adds
+// nothing to the log. Clients are offered the keys of these changes, and report which of them they use. window.rules.ts
+// defines the other terms.
 import { maxOvertimeMs, watchMs } from './window.rules';
 import type { HealthWindow, NotedChange } from './window.rules';
 
@@ -13,6 +15,7 @@ export const maxOfferedKeyBytes = 8 * 1024;
 export const exceedsOffer = (keys: readonly string[]): boolean =>
   keys.length > maxOfferedKeys || keys.reduce((bytes, key) => bytes + key.length, 0) > maxOfferedKeyBytes;
 
+/** `RecentChanges` has one for each project, and calls `note` whenever the node applies a change. */
 export class NotedChanges {
   #changes: NotedChange[] = [];
 
@@ -30,12 +33,15 @@ export class NotedChanges {
   }
 }
 
-/** The older half keeps only the last change of each config, so that a busy config does not displace the others. */
+/**
+ * Shrinks a full list. Its older half keeps only the last change of each config, so a busy config displaces no other.
+ */
 function thinOut(changes: readonly NotedChange[]): NotedChange[] {
   const older = changes.slice(0, maxNotedChanges / 2);
   const lastByKey = new Map(older.flatMap((change) => change.keys.map((key) => [key, change] as const)));
   const lastChanges = new Set(lastByKey.values());
-  const retained = older.filter((change) => lastChanges.has(change)).slice(-maxNotedChanges / 4);
+  const maxRetained = maxNotedChanges / 4;
+  const retained = older.filter((change) => lastChanges.has(change)).slice(-maxRetained);
   return [...retained, ...changes.slice(older.length)];
 }
 

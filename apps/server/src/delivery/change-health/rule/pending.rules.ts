@@ -1,14 +1,16 @@
-// A config is pending in a process that read it only at startup, and has not read its current value. The work of such a
-// process says nothing about the config's changes.
+// Finds the configs that are pending in an app, and the processes that were merely restarted for them. A config is
+// pending in a process that read it only at startup, if its value has changed since. Reports list such configs as
+// `unreadKeys`. The work of that process says nothing about the config's changes.
 import { groupBy } from '../../../common/group-by';
 import type { Counters } from '../../instances/counters.rules';
 import { pendingKeysOf } from '../../instances/pending-restarts.rules';
 import { doesWork, isLongRunning } from '../../instances/process-kinds.rules';
 import { earlyLossMs, replacementMs } from '../../judging/losses.rules';
+import type { AppContext } from './app-context.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
-import type { AppContext } from './stage.rules';
 import { reportMs } from './window.rules';
+import type { NotedChange } from './window.rules';
 
 export const knownCountersOf = ({ baseline, report }: WatchedProcess): readonly (Counters | undefined)[] => [
   baseline,
@@ -45,27 +47,40 @@ export function pendingByInstance(processes: readonly WatchedProcess[]): Readonl
   return pending;
 }
 
-/** Returns the configs that wait for a restart in an app. One that has stopped waits until its start is watched. */
+/**
+ * Returns the configs for which an app waits for a restart. While none of its processes is established, as in the
+ * middle of a restart, the processes that have ended decide.
+ */
 export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet<string> {
-  const running = processes.filter(
+  const established = processes.filter(
     ({ isConnected, startedAt, lastSeenAt }) => isConnected && lastSeenAt - startedAt >= 2 * reportMs,
   );
-  const waiting = running.length > 0 ? running : processes.filter(({ unreadKeys }) => unreadKeys?.length);
+  const waiting = established.length > 0 ? established : processes.filter(({ unreadKeys }) => unreadKeys?.length);
   return new Set([...pendingByInstance(waiting).values()].flat());
 }
 
 /**
- * Many processes say no goodbye when they are restarted. That is no evidence against a change that they never read,
- * unless they stay away. For an instance that takes turns, staying away only stops the restarts.
+ * Leaves out the pending processes that seem to have been restarted. Many say no goodbye then, and so look like crashes.
+ * That is no evidence against a change that they never read.
  */
 export function withoutRestartedAway({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
   const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
-  return processes.filter((process) => {
+  const wasRestarted = (process: WatchedProcess): boolean => {
     const { isConnected, startedAt, lastSeenAt, unreadKeys = [], takesTurns } = process;
-    const hasStayedAway = lastStartAt <= Math.max(startedAt, window.startedAt) && now - lastSeenAt >= replacementMs;
-    if (isConnected || unreadKeys.length === 0 || (hasStayedAway && !takesTurns)) return true;
-    return changes
-      .filter(({ at }) => lastSeenAt - earlyLossMs < at && at <= lastSeenAt + clockToleranceMs)
-      .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !unreadKeys.includes(key)));
-  });
+    if (isConnected || unreadKeys.length === 0) return false;
+    const hasSuccessor = lastStartAt > Math.max(startedAt, window.startedAt);
+    const hasStayedAway = !hasSuccessor && now - lastSeenAt >= replacementMs;
+    // If an instance that takes turns stays away, that only stops the restarts of the others.
+    if (hasStayedAway && !takesTurns) return false;
+    return !hasEndedAfterLiveChange(process, changes);
+  };
+  return processes.filter((process) => !wasRestarted(process));
+}
+
+/** Returns whether the process ended soon after the change of a config that it follows, and that was not pending. */
+function hasEndedAfterLiveChange(process: WatchedProcess, changes: readonly NotedChange[]): boolean {
+  const { lastSeenAt } = process;
+  return changes
+    .filter(({ at }) => lastSeenAt - earlyLossMs < at && at <= lastSeenAt + clockToleranceMs)
+    .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !isPendingIn(process, [key])));
 }

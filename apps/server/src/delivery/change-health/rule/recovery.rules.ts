@@ -1,4 +1,8 @@
 // Decides whether a failing app works again. Any of its instances can show that, since the failed ones may be replaced.
+// window.rules.ts defines the terms. The proof depends on the kind of failure:
+// - After failed work, the signal needs a streak: enough good work without a relapse.
+// - After crashes or exits, a process must stay up.
+// - After a value could not be applied, the processes must stop reporting that.
 import { noCounters } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { baselineOf } from '../../judging/baseline.rules';
@@ -8,23 +12,17 @@ import { isFailureSignal } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { noWork, sumWork } from '../../judging/work.rules';
+import { withRestartChanges } from './app-context.rules';
+import type { AppContext } from './app-context.rules';
 import { lowerBaseline } from './baseline.rules';
-import {
-  failureReportsOf,
-  findMissing,
-  hasEndedProcesses,
-  holdersOf,
-  isServiceFailure,
-  latestLostOf,
-  provesFailure,
-  runningOf,
-} from './failed-processes.rules';
+import { findMissing, holdersOf, findLatestLost } from './ended-processes.rules';
+import type { WatchedProcess } from './evidence.rules';
 import { priorFailureShare } from './failed-work.rules';
+import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
 import { isBesideOlder, isPendingIn } from './pending.rules';
+import { failureReportsOf, provesFailure, runningOf } from './reported-failures.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
-import { withRestartChanges } from './stage.rules';
-import type { AppContext } from './stage.rules';
 import { isBlamed, isOngoing, reportMs, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, WatchedApp } from './window.rules';
 
@@ -41,6 +39,7 @@ export type Streaks = ReadonlyMap<string, AppStreak>;
 /** A busy app has enough events within one report, which may be a mere pause in the failure. */
 const minStreakMs = 1.5 * reportMs;
 
+/** Adds the work of this step to the streak of each failing signal. A signal whose work still fails has none. */
 export function stepStreaks(previous: Streaks, app: WatchedApp, view: AppView, work: StepWork): Streaks {
   const streaks = new Map<string, AppStreak>();
   for (const failure of app.failures.filter(isOngoing)) {
@@ -61,7 +60,8 @@ function stepStreak(
   const counters = (ofGroup.length > 0 ? ofGroup : samples).map(({ work }) => work);
   const { all, bad, seconds } = sumWork(signal, [previous?.total ?? noCounters, ...counters]);
   // The baseline of an app that was failing before the window includes that failure, and so would excuse it.
-  const isStillFailing = !isBlamed(failure) && isFailureSignal(signal) && bad > (all * priorFailureShare) / 2;
+  const failsOften = isFailureSignal(signal) && bad > (all * priorFailureShare) / 2;
+  const isStillFailing = !isBlamed(failure) && failsOften;
   if (all === 0 || isStillFailing) return undefined;
 
   const total = { seconds, counts: { [signal]: { all, bad } } };
@@ -72,27 +72,32 @@ function stepStreak(
   return { since, total, isProven: streak.isProven && until - since >= minStreakMs };
 }
 
-/** After losses, staying up is enough: for twice as long as the lost processes lasted. */
+/**
+ * After crashes, a process must stay up for twice as long as the lost ones lasted. Returns the time of the recovery.
+ */
 function findStableSince({ readChanges, now }: AppContext, view: AppView): number | undefined {
   if (findMissing(view).length > 0) return undefined;
-  const lost = latestLostOf(view, findLosses(view));
+  const lost = findLatestLost(view, findLosses(view));
   const lastLostAt = Math.max(...lost.map(heardAtOf));
   const longestLifeMs = Math.max(...lost.map((process) => heardAtOf(process) - process.roleSince));
   const requiredMs = Math.min(watchMs, Math.max(silentAfterMs, 2 * longestLifeMs));
-  // A process that the failure has spared shows nothing until the config changes again.
-  const changedAt = readChanges.find(({ at }) => at > lastLostAt + reportMs)?.at ?? Infinity;
+  // A process that has survived the failure shows nothing until the config changes again.
+  const nextChange = readChanges.find(({ at }) => at > lastLostAt + reportMs);
   const isStable = holdersOf(view).some((holder) => {
-    const upSince = holder.startedAt > lastLostAt ? holder.startedAt : changedAt;
-    return isLive(holder, now) && heardAtOf(holder) - upSince >= requiredMs;
+    const upSince = holder.startedAt > lastLostAt ? holder.startedAt : nextChange?.at;
+    return upSince !== undefined && isLive(holder, now) && heardAtOf(holder) - upSince >= requiredMs;
   });
   return isStable ? now - reportMs : undefined;
 }
 
+/** A process that has only just started may not have tried its values yet. */
+const selectEstablished = (processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] =>
+  processes.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
+
+/** Returns whether a config that processes could not apply no longer fails. */
 function isApplied(failure: Failure, context: AppContext): boolean {
-  const { now } = context;
   const running = runningOf(context);
-  // A process that has only just started may not have tried the value yet.
-  const established = running.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
+  const established = selectEstablished(running, context.now);
   // A restarted agent names no config until its health check times out.
   const working = isServiceFailure(failure) ? established.filter(({ hasProblem }) => !hasProblem) : established;
   const remaining = failureReportsOf(running, context).filter(
@@ -101,9 +106,12 @@ function isApplied(failure: Failure, context: AppContext): boolean {
   return working.length > 0 && !provesFailure(remaining, running);
 }
 
-/** While the change stays pending in the survivors of a failed restart, the next restart would fail again. */
+/**
+ * After a failed restart, the processes that still have the old value work well. That is no recovery, because their
+ * next restart would fail too.
+ */
 function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, processes, now }: AppContext): boolean {
-  const established = processes.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
+  const established = selectEstablished(processes, now);
   return restarts
     .filter(({ change }) => afterRestart.includes(change.index))
     .some(({ change }) => {
@@ -131,12 +139,14 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
     if (recoveredAt === undefined) return failure;
     const recovered = { ...failure, recoveredAt };
     const changes = withRestartChanges(context.readChanges, context.restarts);
-    const fix = changes.findLast(({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index));
-    return { ...recovered, recoveredAfter: fix?.index };
+    const lastChangeDuringFailure = changes.findLast(
+      ({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index),
+    );
+    return { ...recovered, recoveredAfter: lastChangeDuringFailure?.index };
   });
-  const recovered = failures.filter((failure) => !app.failures.includes(failure));
-  if (recovered.length === 0) return app;
-  const goodWork = recovered.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
-  const lossesClearedAt = recovered.some(hasEndedProcesses) ? now - reportMs : app.lossesClearedAt;
+  const justEnded = failures.filter((failure) => !app.failures.includes(failure));
+  if (justEnded.length === 0) return app;
+  const goodWork = justEnded.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
+  const lossesClearedAt = justEnded.some(hasEndedProcesses) ? now - reportMs : app.lossesClearedAt;
   return { ...lowerBaseline(app, goodWork, 1), failures, clearedAt: now, lossesClearedAt };
 }

@@ -1,14 +1,20 @@
-// An app that reads its configs at startup first uses a change when it restarts, which can be days later. Such a start is
-// noted in the window, and watched as if the change had been published then.
+// An app that reads its configs only at startup first uses a change when it restarts, which can be days later. Such a
+// restart is noted in the window, and watched as if the change had been published then. window.rules.ts defines the
+// terms. In each step, the leader calls these functions in order:
+// 1. `findPendingApps` finds the apps that have just started a process while a config was pending.
+// 2. `toRestarts` finds the changes that those starts have first used.
+// 3. `withRestarts` adds them to the window, and `groupRestarted` lets the restarted processes be judged separately.
+// 4. `withTriedRestarts` marks a change as tried once those processes have worked well for long enough.
 import { groupBy } from '../../../common/group-by';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { restartedGroup } from '../../judging/groups.rules';
+import type { AppContext } from './app-context.rules';
+import type { PoolStarts } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { isBesideOlder, isPendingIn, pendingByInstance } from './pending.rules';
-import { isInRollout } from './stage.rules';
-import type { AppContext, PoolStarts } from './stage.rules';
+import { isInRollout } from './rollout-holders.rules';
 import { findUndoneChanges } from './undos.rules';
 import type { PastChange, UndoneChange } from './undos.rules';
 import { isOngoing, maxOpeningDelayMs, maxSuspects, minHealthyMs, reportMs } from './window.rules';
@@ -33,6 +39,7 @@ interface ConfigHistory {
 const maxRestartKeys = 500;
 const maxMarks = 200;
 
+/** Returns the processes that have started recently, apart from jobs that run beside an older process. */
 function findStarts(processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] {
   const byInstance = groupBy(processes, ({ instance }) => instance);
   return processes.filter((process) => {
@@ -45,16 +52,19 @@ function findStarts(processes: readonly WatchedProcess[], now: number): readonly
 }
 
 /**
- * Takes the processes of one instance. Those that have replaced a pending one must not hide that it was pending. The
- * workers of a supervisor have not replaced it, because they end with it.
+ * Takes the processes of one instance, and leaves out those that have replaced its pending ones. They would hide that
+ * the instance was pending. The workers of a supervisor have not replaced it, because they end with it.
  */
 function withoutSuccessors(processes: readonly WatchedProcess[]): readonly WatchedProcess[] {
   const pending = processes.filter(({ unreadKeys }) => unreadKeys?.length);
-  const endedAt = Math.max(...pending.map(({ lastSeenAt }) => lastSeenAt));
   if (pending.some(({ isConnected }) => isConnected)) return processes;
   const firstStartAt = Math.min(...pending.map(({ startedAt }) => startedAt));
-  const isSuccessor = ({ startedAt, lastSeenAt }: WatchedProcess): boolean =>
-    startedAt > firstStartAt && (startedAt >= endedAt - clockToleranceMs || lastSeenAt > endedAt + reportMs);
+  const endedAt = Math.max(...pending.map(({ lastSeenAt }) => lastSeenAt));
+  const isSuccessor = ({ startedAt, lastSeenAt }: WatchedProcess): boolean => {
+    const startedAfterEnd = startedAt >= endedAt - clockToleranceMs;
+    const outlivedThem = lastSeenAt > endedAt + reportMs;
+    return startedAt > firstStartAt && (startedAfterEnd || outlivedThem);
+  };
   return processes.filter((process) => pending.includes(process) || !isSuccessor(process));
 }
 
@@ -74,11 +84,12 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
   return [...groupBy(processes, ({ app }) => app)].flatMap(([app, own]) => {
     if (!own.some(({ unreadKeys }) => unreadKeys?.length)) return [];
     const starts = findStarts(own, now);
-    const readTimes = starts.length > 0 ? findReadTimes(own) : undefined;
+    if (starts.length === 0) return [];
+    const readTimes = findReadTimes(own);
     const hasHeldCandidate = own.some(
       ({ unreadKeys, heldCandidateAt }) => unreadKeys?.length && heldCandidateAt !== null,
     );
-    return readTimes?.size ? { app, starts, readTimes, hasHeldCandidate } : [];
+    return readTimes.size > 0 ? [{ app, starts, readTimes, hasHeldCandidate }] : [];
   });
 }
 
@@ -87,12 +98,18 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
  * and always for the newest one, because a process can start with older values from its cache.
  */
 function isUnread({ readTimes, hasHeldCandidate }: PendingApp, config: ConfigHistory, change: PastChange): boolean {
-  // An undo is nothing new to a process that had not read the undone change either.
-  const undoneAt = config.undone.find(({ undo }) => undo === change)?.change.at ?? -Infinity;
+  const undone = config.undone.find(({ undo }) => undo === change)?.change;
   const mayFollowStaleCache = !hasHeldCandidate && config.newest === change;
   const times = readTimes.get(config.key) ?? [];
-  return times.some((readAt) => undoneAt < readAt && (readAt < change.at || mayFollowStaleCache));
+  return times.some((readAt) => {
+    // An undo is nothing new to a process that had not read the undone change either.
+    if (undone && readAt <= undone.at) return false;
+    return readAt < change.at || mayFollowStaleCache;
+  });
 }
+
+const wasUndoneBy = (at: number, { undone }: ConfigHistory, change: PastChange): boolean =>
+  undone.some((pair) => pair.change === change && pair.undo.at <= at);
 
 /** `history` has the changes of the pending configs, oldest first. A start uses no change that was undone before it. */
 export function toRestarts(pendingApp: PendingApp, history: readonly PastChange[]): readonly Restart[] {
@@ -106,11 +123,10 @@ export function toRestarts(pendingApp: PendingApp, history: readonly PastChange[
     const { index, at } = change;
     const unread = configs.filter((config) => change.keys.includes(config.key) && isUnread(pendingApp, config, change));
     const keys = unread.map(({ key }) => key);
-    const undoTimes = unread.map(({ undone }) => undone.find((pair) => pair.change === change)?.undo.at ?? Infinity);
-    const standsUntil = Math.max(...undoTimes);
     const times = starts
-      .filter((start) => at < start.startedAt && start.startedAt < standsUntil && !isPendingIn(start, keys))
-      .map(({ startedAt }) => startedAt);
+      .filter((start) => at < start.startedAt && !isPendingIn(start, keys))
+      .map(({ startedAt }) => startedAt)
+      .filter((startedAt) => unread.some((config) => !wasUndoneBy(startedAt, config, change)));
     if (times.length === 0) return [];
     return { app, change: { index, at, keys }, at: Math.min(...times), lastAt: Math.max(...times) };
   });
@@ -159,10 +175,13 @@ export function withTriedRestarts(window: HealthWindow): HealthWindow {
 
 function hasTried({ work, failures, suspectedSince }: WatchedApp, { at, lastAt, isInTurns, change }: Restart): boolean {
   if (suspectedSince !== undefined || failures.some(isOngoing)) return false;
-  const { count, healthyMs } = sumCountedWork(work, change.keys, { from: isInTurns ? lastAt : at, to: Infinity });
+  // With turns, the last instances can restart long after the first.
+  const from = isInTurns ? lastAt : at;
+  const { count, healthyMs } = sumCountedWork(work, change.keys, { from, to: Infinity });
   return count >= minSampleSize && healthyMs >= minHealthyMs;
 }
 
+/** Updates the marks, which outlive the window, so that a change can be traced to its restart much later. */
 function withMarks(window: HealthWindow): HealthWindow {
   const { id: windowId, restarts = [], restartMarks = [] } = window;
   const earlier = restartMarks.filter((mark) => !restarts.some((restart) => isMarkOf(mark, restart)));
@@ -182,11 +201,12 @@ export function groupRestarted({ processes, restarts }: AppContext, poolStarts: 
   return processes.map((process) => {
     const { pool, startedAt, takesTurns } = process;
     const usesChange = ({ change }: Restart): boolean => {
-      // An agent is older than its service.
+      // An agent outlives the restarts of its service, so its own start time says nothing.
       if (takesTurns && startedAt <= change.at) return !isPendingIn(process, change.keys);
-      // A worker inherits what its supervisor has read.
+      // A pending worker has inherited what its supervisor read when the pool started.
       const isInherited = pool !== undefined && isPendingIn(process, change.keys);
-      return (isInherited ? (poolStarts.get(pool) ?? startedAt) : startedAt) > change.at;
+      const readAt = isInherited ? (poolStarts.get(pool) ?? startedAt) : startedAt;
+      return readAt > change.at;
     };
     return restarts.some(usesChange) ? { ...process, group: restartedGroup } : process;
   });

@@ -1,15 +1,17 @@
-// Turns an app's cumulative reports into the work of one step.
+// Computes the work that each process of an app has done since the previous step. Reports have running totals, so that
+// is the difference between two of them. window.rules.ts defines the terms.
 import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from '../../judging/debt.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
+import type { AppContext } from './app-context.rules';
 import type { WatchedProcess, WindowReport } from './evidence.rules';
 import { pendingByInstance } from './pending.rules';
-import { isInRollout } from './stage.rules';
-import type { AppContext } from './stage.rules';
+import { isInRollout } from './rollout-holders.rules';
 import { reportMs } from './window.rules';
 import type { HealthWindow, WorkPeriod } from './window.rules';
 
+/** The report of each process that the previous step has used. */
 export type LastReports = ReadonlyMap<string, WindowReport>;
 
 /** The requests and jobs that one process has handled in a step, without refusals. */
@@ -18,6 +20,7 @@ interface GoodWork extends Pick<WorkPeriod, 'count' | 'unreadKeys'> {
 }
 
 export interface StepWork {
+  /** One for each process, with its counts for every signal. */
   readonly samples: readonly Sample[];
   /** The time of the newest report. The samples have no later work. */
   readonly until: number;
@@ -25,55 +28,87 @@ export interface StepWork {
   readonly lastReports: LastReports;
 }
 
-const countRequestsAndJobs = ({ counts }: Counters): number =>
-  Object.keys(counts)
-    .filter(isResponsesOrOutcomes)
-    .reduce((sum, signal) => sum + (counts[signal]?.all ?? 0), 0);
+/** Refusals (3xx and 4xx) are left out, because they do not show that the app works. */
+function countRequestsAndJobs({ counts }: Counters): number {
+  const signals = Object.keys(counts).filter(isResponsesOrOutcomes);
+  const total = signals.reduce((sum, signal) => sum + (counts[signal]?.all ?? 0), 0);
+  return total - (counts.refusals?.bad ?? 0);
+}
 
-export function takeSamples({ window, processes, now }: AppContext, previousReports: LastReports): StepWork {
-  const maxNewMs = now - window.observedUntil + 2 * reportMs;
+/** The work that one process has reported since the previous step. */
+interface NewWork {
+  readonly process: WatchedProcess;
+  readonly at: number;
+  readonly work: Counters;
+}
+
+export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
+  const { newWork, lastReports } = findNewWork(context, previousReports);
+  // A process's own earlier counts may include an outage, so `before` is empty, and only the app's baseline applies.
+  const samples = newWork.map(({ process: { instance, group }, work }): Sample => ({
+    instance,
+    group,
+    isHolder: true,
+    before: noCounters,
+    work,
+  }));
+  const until = Math.max(context.window.startedAt, ...newWork.map(({ at }) => at));
+  return { samples, until, goodWork: toGoodWork(newWork, context), lastReports };
+}
+
+function findNewWork(
+  { window, processes, now }: AppContext,
+  previousReports: LastReports,
+): { newWork: readonly NewWork[]; lastReports: LastReports } {
+  const maxWorkAgeMs = now - window.observedUntil + 2 * reportMs;
   const lastReports = new Map<string, WindowReport>();
-  const samples: Sample[] = [];
-  const goodWork: GoodWork[] = [];
-  const connected = processes.filter(({ isConnected }) => isConnected);
-  const pending = pendingByInstance(connected);
-  const supervised = new Set(connected.flatMap(({ instance, takesTurns }) => (takesTurns ? instance : [])));
-  let until = window.startedAt;
+  const newWork: NewWork[] = [];
   for (const process of processes) {
-    const { instance, client, group, report } = process;
+    const { instance, client, report } = process;
     const key = `${window.id} ${client} ${instance}`;
     const previous = previousReports.get(key);
     if (previous) lastReports.set(key, previous);
     if (report?.window !== window.id || !report.counters) continue;
-    const { since } = report.counters;
+
+    const totals = report.counters.since;
+    const previousTotals = previous?.counters?.since ?? noCounters;
     // If the node with the newest report fails, another node may supply an older one.
-    if (since.seconds < (previous?.counters?.since.seconds ?? 0)) continue;
+    if (totals.seconds < previousTotals.seconds) continue;
     lastReports.set(key, report);
 
-    // A new leader, or a process that gets its place late, starts from the totals. They would dilute a new failure.
-    const hasOldWork = !previous && now - report.at + since.seconds * 1_000 > maxNewMs;
+    // The first report that a leader gets from a process can cover many minutes, which would dilute a new failure.
+    const hasOldWork = !previous && now - report.at + totals.seconds * 1_000 > maxWorkAgeMs;
     if (hasOldWork || isInRollout(process, report.at)) continue;
-    const work = subtract(since, previous?.counters?.since ?? noCounters);
-    // The process's own earlier counts may include an outage, so only the app's baseline applies.
-    samples.push({ instance, group, isHolder: true, before: noCounters, work });
-    until = Math.max(until, report.at);
-    const count = countRequestsAndJobs(work) - (work.counts.refusals?.bad ?? 0);
-    // A job that runs beside a pending process does not vouch for their instance. A new worker does, unless it has
-    // inherited its values from an agent.
-    const ofInstance = process.pool && !supervised.has(instance) ? [] : (pending.get(instance) ?? []);
-    if (count > 0) goodWork.push({ at: report.at, count, unreadKeys: unreadKeysOf(process, ofInstance, window) });
+    newWork.push({ process, at: report.at, work: subtract(totals, previousTotals) });
   }
-  return { samples, until, goodWork, lastReports };
+  return { newWork, lastReports };
 }
 
+/** Labels the work of each process with the configs for whose changes it does not count. */
+function toGoodWork(newWork: readonly NewWork[], { window, processes }: AppContext): readonly GoodWork[] {
+  const connected = processes.filter(({ isConnected }) => isConnected);
+  const pending = pendingByInstance(connected);
+  const instancesWithAgent = new Set(connected.filter(({ takesTurns }) => takesTurns).map(({ instance }) => instance));
+  return newWork.flatMap(({ process, at, work }) => {
+    const count = countRequestsAndJobs(work);
+    if (count <= 0) return [];
+    // A job that runs beside a pending process shows nothing about their instance. A new worker of a pool does, unless
+    // it has inherited its values from an agent.
+    const isIndependentWorker = Boolean(process.pool) && !instancesWithAgent.has(process.instance);
+    const pendingInInstance = isIndependentWorker ? [] : (pending.get(process.instance) ?? []);
+    return [{ at, count, unreadKeys: unreadKeysOf(process, pendingInInstance, window) }];
+  });
+}
+
+/** Returns the window's changed configs that are pending in the process or its instance, or undefined if none is. */
 function unreadKeysOf(
   { report, unreadKeys = [] }: WatchedProcess,
-  ofInstance: readonly string[],
+  pendingInInstance: readonly string[],
   window: HealthWindow,
 ): readonly string[] | undefined {
-  const unread = new Set([...(report?.unreadKeys ?? []), ...unreadKeys, ...ofInstance]);
+  const unread = new Set([...(report?.unreadKeys ?? []), ...unreadKeys, ...pendingInInstance]);
   if (unread.size === 0) return undefined;
-  const changed = window.keys.flatMap(({ key }) => (unread.has(key) ? key : []));
+  const changed = window.keys.map(({ key }) => key).filter((key) => unread.has(key));
   return changed.length > 0 ? changed.sort() : undefined;
 }
 

@@ -1,22 +1,35 @@
-// Names the changes that may have caused a failure.
+// Names the suspects of a failure: the changes that may have caused it. These are the changes in the ten minutes before
+// its onset, except those that were made while the app was already failing. window.rules.ts defines the other terms.
+//
+// If the failure closely follows the last change, an older change with which the app has worked well is only less
+// likely.
+import type { Symptom } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
-import { hasEndedProcesses, isServiceFailure, isServiceOutage } from './failed-processes.rules';
-import type { Symptom } from './stage.rules';
+import { hasEndedProcesses, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
 import { isBlamed, maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, NotedChange, WatchedApp } from './window.rules';
 
-/** A change with at most this much good work before the onset clears the older ones that were followed by enough. */
+/** A failure closely follows a change if the app did at most this much good work in between. */
 const closeToOnsetMs = 15_000;
+/** An older change is then less likely if at least this much good work has followed it. */
 const clearingWorkMs = 60_000;
 
-export const isSameKind = (known: Failure, { failure }: Symptom): boolean =>
-  known.key === failure.key && (known.key !== undefined || known.signal === failure.signal);
+/** Returns whether both concern the same config or, if neither names one, the same signal. */
+export function isSameKind(known: Failure, { failure }: Symptom): boolean {
+  if (known.key !== undefined || failure.key !== undefined) return known.key === failure.key;
+  return known.signal === failure.signal;
+}
 
-/** An outage shows in many signals, whereas one failing job must not hide a change that breaks every response. */
+/**
+ * Returns whether the symptom may be an effect of a known failure. An outage shows in many signals, whereas one failing
+ * job must not hide a change that breaks every response.
+ */
 export function covers(known: Failure, symptom: Symptom): boolean {
   const isOutage = known.signal === 'responses' || hasEndedProcesses(known);
   if (isServiceFailure(symptom.failure)) return isOutage || isServiceOutage(known);
-  return symptom.failure.key === undefined && (isOutage || isSameKind(known, symptom));
+  // No other failure explains a config that could not be parsed, or a listener that threw.
+  if (symptom.failure.key !== undefined) return false;
+  return isOutage || isSameKind(known, symptom);
 }
 
 /** Returns the changes in the ten minutes before the onset, the last one first. */
@@ -27,26 +40,33 @@ export function findSuspects(symptom: Symptom, { failures }: WatchedApp): readon
     .filter(({ at }) => at <= onsetAt && onsetAt - at <= watchMs)
     .filter(({ at }) => !related.some((known) => wasFailingAt(known, at)));
   // The changes before a recovery are suspects only of a relapse that no newer change explains.
-  const recoveredAt = Math.max(...failures.filter(isBlamed).map((known) => known.recoveredAt ?? -Infinity));
-  const newer = possible.filter(({ at }) => at > recoveredAt);
-  // A change can appear both at its publication and at a restart. The later one counts.
+  const recoveryTimes = failures.filter(isBlamed).flatMap(({ recoveredAt }) => recoveredAt ?? []);
+  const sinceRecovery = possible.filter(({ at }) => recoveryTimes.every((recoveredAt) => at > recoveredAt));
+  const suspects = sinceRecovery.length > 0 ? sinceRecovery : possible;
+  return withoutRepeats(suspects.toReversed()).slice(0, maxSuspects);
+}
+
+/** A change can appear both at its publication and at a restart. This keeps its first entry. */
+function withoutRepeats(changes: readonly NotedChange[]): readonly NotedChange[] {
   const byIndex = new Map<number, NotedChange>();
-  for (const change of (newer.length > 0 ? newer : possible).toReversed())
-    if (!byIndex.has(change.index)) byIndex.set(change.index, change);
-  return [...byIndex.values()].slice(0, maxSuspects);
+  for (const change of changes) if (!byIndex.has(change.index)) byIndex.set(change.index, change);
+  return [...byIndex.values()];
 }
 
 export const indexesOf = (changes: readonly NotedChange[]): readonly number[] => changes.map(({ index }) => index);
 
+/** Turns a conclusive symptom into a failure with its suspects. */
 export function toFailure(symptom: Symptom, app: WatchedApp): Failure {
   const { onsetAt } = symptom.failure;
   const possible = findSuspects(symptom, app);
   const [last] = possible;
   // This measures work instead of time, because nothing is counted while a service restarts and warms up.
-  const hasCloseSuspect =
-    last !== undefined && sumCountedWork(app.work, [], { from: last.at, to: onsetAt }).healthyMs <= closeToOnsetMs;
+  const goodWorkMsSince = (at: number, keys: readonly string[]): number =>
+    sumCountedWork(app.work, keys, { from: at, to: onsetAt }).healthyMs;
+  // For the last change, any good work counts, even that of processes which have not read it.
+  const hasCloseSuspect = last !== undefined && goodWorkMsSince(last.at, []) <= closeToOnsetMs;
   const isLessLikely = ({ at, keys }: NotedChange): boolean =>
-    hasCloseSuspect && sumCountedWork(app.work, keys, { from: at, to: onsetAt }).healthyMs >= clearingWorkMs;
+    hasCloseSuspect && goodWorkMsSince(at, keys) >= clearingWorkMs;
   const suspects = possible.filter((change) => !isLessLikely(change));
   const lessLikely = possible.filter(isLessLikely);
   const afterRestart = suspects.filter(({ isRestart }) => isRestart);

@@ -1,9 +1,12 @@
-// An agent outlives the restarts of its service, and a holder that fails is soon gone. So the watch follows restarts in
-// turns through the turns in the log, and not through the starts and reports of processes.
+// Derives restarts and failed restarts from turns. A turn is the permission for one instance to restart its service
+// (see ../../turns/rule/turn.rules.ts). window.rules.ts defines the other terms.
+//
+// The processes do not show these events: an agent outlives the restarts of its service, and an instance that fails to
+// start is soon gone. The turns are in the log, so they do.
 import { hasReportedFailure } from '../../turns/rule/turn.rules';
 import type { AppTurns, Change } from '../../turns/rule/turn.rules';
 import type { FailedRestart, WatchedProcess } from './evidence.rules';
-import { hasEndedProcesses } from './failed-processes.rules';
+import { hasEndedProcesses } from './failure-kinds.rules';
 import { isOngoing, maxOpeningDelayMs } from './window.rules';
 import type { NotedChange, Restart, WatchedApp } from './window.rules';
 
@@ -18,10 +21,12 @@ const isPublished = ({ rollout }: Change): boolean => rollout === undefined;
 
 export function findRecentTurns(apps: ReadonlyMap<string, AppTurns>, now: number): readonly RecentTurns[] {
   return [...apps].flatMap(([app, { turns, round }]) => {
-    const at = Math.max(round.lastFinishedAt ?? -Infinity, ...turns.map(({ grantedAt }) => grantedAt));
-    const finished = round.finishedCount > 0 ? round.changes : [];
-    const changes = [...finished, ...turns.flatMap((turn) => turn.changes)].filter(isPublished);
-    return now - at <= maxOpeningDelayMs && changes.length > 0 ? { app, at, changes } : [];
+    const finishedChanges = round.finishedCount > 0 ? round.changes : [];
+    const changes = [...finishedChanges, ...turns.flatMap((turn) => turn.changes)].filter(isPublished);
+    if (changes.length === 0) return [];
+    const times = [round.lastFinishedAt, ...turns.map(({ grantedAt }) => grantedAt)];
+    const at = Math.max(...times.filter((time) => time !== undefined));
+    return now - at <= maxOpeningDelayMs ? [{ app, at, changes }] : [];
   });
 }
 
@@ -65,6 +70,6 @@ export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonl
  * turn, and one failed restart must not let the next attempt reach half of the instances.
  */
 export function findOutageOnset({ failures }: WatchedApp): number | undefined {
-  const ofWork = failures.filter((failure) => failure.key === undefined && !hasEndedProcesses(failure));
-  return ofWork.find(isOngoing)?.onsetAt;
+  const workFailures = failures.filter((failure) => failure.key === undefined && !hasEndedProcesses(failure));
+  return workFailures.find(isOngoing)?.onsetAt;
 }

@@ -1,4 +1,5 @@
-// Pairs the changes of a config with their undos. A restart after both uses neither for the first time.
+// Finds the changes of a config that a later change has undone, by restoring the previous content. An app that reads
+// the config only at startup, and restarts after both, has used neither. So neither is a suspect if it then fails.
 import type { NotedChange } from './window.rules';
 
 /** A change from the history. */
@@ -13,8 +14,8 @@ export interface UndoneChange {
 }
 
 /**
- * Takes the changes oldest first. An undo restores the content from before the last change that still stands. A rotation
- * leaves the content as it is, so it is never undone, and keeps the changes before it standing.
+ * Takes the changes oldest first. A change stands until it is undone, and an undo restores the content from before the
+ * last one that stands. Rotating a secret leaves the content as it is, so it is never undone, nor are earlier changes.
  */
 export function findUndoneChanges(key: string, history: readonly PastChange[]): readonly UndoneChange[] {
   const contentOf = (change: PastChange | undefined) => change?.contentIds?.[key] ?? undefined;
@@ -23,11 +24,13 @@ export function findUndoneChanges(key: string, history: readonly PastChange[]): 
   for (const next of history.filter(({ keys }) => keys.includes(key))) {
     const last = standing.at(-1);
     const content = contentOf(next);
-    const isUndo = content !== undefined && content === contentOf(standing.at(-2)) && content !== contentOf(last);
-    if (last && isUndo) {
+    const restoresPrevious = content !== undefined && content === contentOf(standing.at(-2));
+    if (last && restoresPrevious && content !== contentOf(last)) {
       undone.push({ change: last, undo: next });
       standing.pop();
-    } else standing.push(next);
+    } else {
+      standing.push(next);
+    }
   }
   return undone;
 }

@@ -1,10 +1,17 @@
-// Judges one app in one step: it ends the failures that are over, turns conclusive symptoms into new failures with
-// their suspects, and records the work of an app that has neither.
+// Judges one app in one step. window.rules.ts defines the terms. `judgeApp` does the following, in this order:
+// 1. It measures the work since the previous step.
+// 2. It ends the failures from which the app has recovered.
+// 3. It turns conclusive symptoms into new failures, with their suspects. Other symptoms are only suspicions.
+// 4. It records the work as good, if the app shows no sign of a failure.
 import { isSuspicious } from '../../judging/failures.rules';
 import { findOutlier } from '../../judging/outlier.rules';
+import type { AppContext, Symptom } from './app-context.rules';
+import { toAppView, updatePoolStarts } from './app-view.rules';
+import type { PoolStarts } from './app-view.rules';
 import { withBaseline } from './baseline.rules';
 import { recordWork } from './counted-work.rules';
-import { affectsWholeApp, findEndedProcesses, findReportedFailures, hasEndedProcesses } from './failed-processes.rules';
+import { findEndedProcesses } from './ended-processes.rules';
+import { earliestOf } from './evidence.rules';
 import {
   findFailedWork,
   findPriorFailures,
@@ -13,25 +20,28 @@ import {
   stepTracks,
 } from './failed-work.rules';
 import type { Track } from './failed-work.rules';
+import { affectsWholeApp, hasEndedProcesses } from './failure-kinds.rules';
 import { withoutRestartedAway } from './pending.rules';
 import { stepStreaks, withRecoveries } from './recovery.rules';
 import type { Streaks } from './recovery.rules';
+import { findReportedFailures } from './reported-failures.rules';
 import { groupRestarted } from './restarts.rules';
 import { takeSamples } from './samples.rules';
 import type { LastReports } from './samples.rules';
-import { toAppView, updatePoolStarts } from './stage.rules';
-import type { AppContext, PoolStarts, Symptom } from './stage.rules';
 import { covers, findSuspects, indexesOf, isSameKind, toFailure } from './suspects.rules';
 import { isOngoing, watchMs } from './window.rules';
 import type { WatchedApp } from './window.rules';
 
+/** What the leader remembers about an app from one step to the next. It is not stored in the log. */
 export interface AppLedger {
   readonly lastReports: LastReports;
+  /** The failed work of each signal. */
   readonly tracks: readonly Track[];
+  /** The good work of each signal that has an ongoing failure. */
   readonly streaks: Streaks;
   readonly poolStarts: PoolStarts;
   /** The index of the newest change that the app uses. */
-  readonly readIndex?: number | undefined;
+  readonly lastReadIndex?: number | undefined;
 }
 
 export const newAppLedger: AppLedger = {
@@ -47,20 +57,20 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
   const poolStarts = updatePoolStarts(previous.poolStarts, input.processes);
   const context = { ...input, app: withBaseline(input), processes: groupRestarted(input, poolStarts) };
   const view = toAppView({ ...context, processes: withoutRestartedAway(context) }, poolStarts);
-  const readIndex = context.readChanges.at(-1)?.index ?? previous.readIndex;
+  const lastReadIndex = context.readChanges.at(-1)?.index ?? previous.lastReadIndex;
   const step = {
     ...takeSamples(context, previous.lastReports),
     priorFailures: findPriorFailures(context),
-    hasNewChange: readIndex !== previous.readIndex,
+    hasNewChange: lastReadIndex !== previous.lastReadIndex,
   };
   const tracks = stepTracks(previous.tracks, context, view, step);
   const streaks = stepStreaks(previous.streaks, context.app, view, step);
-  const ledger = { lastReports: step.lastReports, tracks, streaks, poolStarts, readIndex };
+  const ledger = { lastReports: step.lastReports, tracks, streaks, poolStarts, lastReadIndex };
 
   const recovered = withRecoveries(context, view, streaks);
-  // The remaining debts of a failure that is over must not raise it again.
-  if (recovered !== context.app)
-    return { app: recovered, ledger: { ...ledger, tracks: tracks.filter(isDeteriorating) } };
+  const hasRecovered = recovered !== context.app;
+  // The tracks of a failure that is over are dropped, so that they do not raise it again.
+  if (hasRecovered) return { app: recovered, ledger: { ...ledger, tracks: tracks.filter(isDeteriorating) } };
 
   const symptoms = [
     ...findReportedFailures(context),
@@ -68,7 +78,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
     ...findFailedWork(tracks, context, view, step),
   ];
   const app = symptoms.filter(({ isConclusive }) => isConclusive).reduce(addFailure, context.app);
-  const suspicions = symptoms.filter((symptom) => !isExplained(symptom, app));
+  const suspicions = symptoms.filter((symptom) => !isPartOfOngoingFailure(symptom, app));
   const isFailing = app.failures.filter(isOngoing).some(affectsWholeApp);
   const worksWell = !isFailing && !tracks.some(isDeteriorating);
   const suspicious = tracks.map(({ scorecard }) => scorecard).filter((it) => isSuspicious(it, view));
@@ -83,35 +93,35 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
   };
 }
 
-/** Returns when the app began to show signs of a failure, however slight, or Infinity if it shows none. */
-export const signsSinceOf = ({ suspectedSince = Infinity }: WatchedApp, { tracks }: AppLedger): number =>
-  Math.min(suspectedSince, ...tracks.map(({ onset }) => onset?.at ?? Infinity));
+/** Returns when the app began to show signs of a failure, however slight, or undefined if it shows none. */
+export const signsSinceOf = ({ suspectedSince }: WatchedApp, { tracks }: AppLedger): number | undefined =>
+  earliestOf([suspectedSince, ...tracks.map(({ run }) => run?.onsetAt)]);
 
 function summarizeSuspicions(
   suspicions: readonly Symptom[],
   context: AppContext,
 ): Pick<WatchedApp, 'suspectedSince' | 'unreported'> {
   if (suspicions.length === 0) return { suspectedSince: inheritedSuspicionOf(context), unreported: undefined };
-  const ofLosses = suspicions.find(({ failure }) => hasEndedProcesses(failure));
+  const endedProcesses = suspicions.find(({ failure }) => hasEndedProcesses(failure));
   return {
     suspectedSince: Math.min(...suspicions.map(({ failure }) => failure.onsetAt)),
-    unreported: ofLosses && indexesOf(findSuspects(ofLosses, context.app)),
+    unreported: endedProcesses && indexesOf(findSuspects(endedProcesses, context.app)),
   };
 }
 
-/** Returns whether a symptom is part of an ongoing failure, which is announced only once. */
-function isExplained(symptom: Symptom, app: WatchedApp): boolean {
+/** A failure is announced only once, however many symptoms it has. */
+function isPartOfOngoingFailure(symptom: Symptom, app: WatchedApp): boolean {
   const ongoing = app.failures.filter(isOngoing);
   if (ongoing.length === 0) return false;
-  const [suspect] = indexesOf(findSuspects(symptom, app));
-  return ongoing.some(
-    (known) =>
-      isSameKind(known, symptom) || (suspect === undefined ? covers(known, symptom) : known.suspects.includes(suspect)),
-  );
+  if (ongoing.some((known) => isSameKind(known, symptom))) return true;
+  const [mainSuspect] = indexesOf(findSuspects(symptom, app));
+  if (mainSuspect === undefined) return ongoing.some((known) => covers(known, symptom));
+  return ongoing.some(({ suspects }) => suspects.includes(mainSuspect));
 }
 
+/** A full list makes room by forgetting the oldest failure that is over. */
 function addFailure(app: WatchedApp, symptom: Symptom): WatchedApp {
-  if (isExplained(symptom, app)) return app;
+  if (isPartOfOngoingFailure(symptom, app)) return app;
   const failures = [...app.failures, toFailure(symptom, app)];
   if (failures.length <= maxFailures) return { ...app, failures };
   const oldest = failures.find((failure) => !isOngoing(failure));

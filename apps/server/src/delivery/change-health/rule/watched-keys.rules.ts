@@ -1,19 +1,26 @@
-// Notes the facts about a changed config that keep its changes from being `no-harm-seen`.
+// Records, in each step, the facts about a changed config that keep its changes from being called harmless:
+// - An app waits for a restart to use the config.
+// - The value was replaced while an app showed signs of a failure, as by a quick undo.
+// - The value was replaced, and an app reads it only at startup, so it is unknown which value the app has.
+// window.rules.ts defines the terms.
 import { doesWork } from '../../instances/process-kinds.rules';
+import { earliestOf } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { knownCountersOf, waitingKeysOf } from './pending.rules';
 import { reportMs } from './window.rules';
 import type { NotedChange, WatchedKey } from './window.rules';
 
-/** One app in one step. */
+/** How one app uses the changed configs in one step. */
 export interface KeyUse {
-  /** When the app began to show signs of a failure, or Infinity. */
-  readonly signsSince: number;
+  /** When the app began to show signs of a failure, or undefined if it shows none. */
+  readonly signsSince: number | undefined;
+  /** The configs for which it waits for a restart. */
   readonly waitingKeys: ReadonlySet<string>;
+  /** The configs that its working processes read only at startup. */
   readonly startupKeys: ReadonlySet<string>;
 }
 
-export function toKeyUse(processes: readonly WatchedProcess[], signsSince: number): KeyUse {
+export function toKeyUse(processes: readonly WatchedProcess[], signsSince: number | undefined): KeyUse {
   const waitingKeys = waitingKeysOf(processes);
   // A supervisor reads at startup even if its workers do not.
   const reported = processes
@@ -30,12 +37,13 @@ export function stepKey(
   now: number,
 ): WatchedKey {
   const { key, readers } = watched;
-  const signsSince = Math.min(...readers.map((position) => uses[position]?.signsSince ?? Infinity));
+  const signsSince = earliestOf(readers.map((position) => uses[position]?.signsSince));
   const isReadAtStartup = watched.isReadAtStartup ?? uses.some(({ startupKeys }) => startupKeys.has(key));
-  const waitingApps = uses.flatMap(({ waitingKeys }, position) => (waitingKeys.has(key) ? position : []));
+  const waitingApps = uses.flatMap(({ waitingKeys }, position) => (waitingKeys.has(key) ? [position] : []));
   const waiting = stepWaiting(watched, waitingApps, now);
-  if (signsSince === Infinity && !isReadAtStartup) return { ...watched, waiting };
+  if (signsSince === undefined && !isReadAtStartup) return { ...watched, waiting };
 
+  // Each change of the config but the first replaces an earlier one.
   const replacements = changes.filter(({ keys }) => keys.includes(key)).slice(1);
   return {
     ...watched,
@@ -48,17 +56,20 @@ export function stepKey(
 
 function stepWaiting({ waiting }: WatchedKey, apps: readonly number[], now: number): WatchedKey['waiting'] {
   if (apps.length > 0) return { from: waiting?.from ?? now, apps };
-  return waiting && { endedAt: now, ...waiting };
+  const hasJustEnded = waiting !== undefined && waiting.endedAt === undefined;
+  return hasJustEnded ? { endedAt: now, ...waiting } : waiting;
 }
 
-/** The signs can have begun up to one report before `signsSince`. */
 function findReplacedDuringSigns(
   { replacedDuringSigns: known }: WatchedKey,
   replacements: readonly NotedChange[],
-  signsSince: number,
+  signsSince: number | undefined,
 ): WatchedKey['replacedDuringSigns'] {
-  const replacedAt = replacements.at(-1)?.at ?? -Infinity;
-  return replacedAt <= signsSince - reportMs ? known : { from: known?.from ?? replacedAt, to: replacedAt };
+  const last = replacements.at(-1);
+  if (!last || signsSince === undefined) return known;
+  // The signs can have begun up to one report before they were noticed.
+  const isDuringSigns = last.at > signsSince - reportMs;
+  return isDuringSigns ? { from: known?.from ?? last.at, to: last.at } : known;
 }
 
 function findReplacedUntried(

@@ -1,6 +1,15 @@
-// The state of a window in the log. A window watches the apps of one project or environment after its changes.
-// It describes the apps over time instead of each change, so its size does not depend on the number of changes.
-// Times are in milliseconds since the epoch.
+// Change health tells whether apps got worse after a change was published. This file defines the state that it stores
+// in the log, and the terms of this folder. Times are in milliseconds since the epoch.
+// - A window observes the apps of one project or environment. A change opens it, and it closes ten minutes after the
+//   last one. It describes the apps over time instead of each change, so its size does not depend on the number of
+//   changes.
+// - A roll-over replaces a window that has been open for 30 minutes with a new one.
+// - A step is one evaluation of the window by the leader, every five seconds.
+// - Work is the requests and jobs that an app handles. A signal is one measure of it, such as failed responses.
+// - A failure is proven harm to an app. Its onset is the time at which it began, and its suspects are the changes that
+//   may have caused it. A suspicion is evidence that is not yet enough for a failure.
+// - A config is pending in a process that read it only at startup, if its value has changed since. Reports list such
+//   configs as `unreadKeys`. A restart is a start by which an app first uses a change of such a config.
 import type { Count } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { counterPeriodsOf, reportIntervalOf } from '../../judging/report-periods.rules';
@@ -14,13 +23,16 @@ export const maxOvertimeMs = 720_000;
 export const minHealthyMs = watchMs / 2;
 /** An older change or start opens no window, because the watch has missed its beginning. */
 export const maxOpeningDelayMs = 90_000;
+/** The time between two reports of a process, and between two steps. */
 export const reportMs = reportIntervalOf({ stageMs: watchMs });
+/** The periods over which clients count their work. `recentMs` is the time right before the newest change. */
 export const counterPeriods = { ...counterPeriodsOf({ stageMs: watchMs }), recentMs: 20_000 } as const;
 /** A longer time without work ends a period of work. */
 export const maxPauseMs = 60_000;
 export const maxApps = 100;
 export const maxSuspects = 10;
 
+/** A published change: its log index, its time and the configs that it wrote. */
 export interface NotedChange {
   readonly index: number;
   readonly at: number;
@@ -87,9 +99,12 @@ export interface Failure {
   readonly recoveredAfter?: number | undefined;
 }
 
-type Past = Pick<AppFacts, 'earlierShares' | 'earlierRates' | 'earlierLossRate' | 'isShortLived' | 'outlier'>;
+type EarlierBehavior = Pick<
+  AppFacts,
+  'earlierShares' | 'earlierRates' | 'earlierLossRate' | 'isShortLived' | 'outlier'
+>;
 
-export interface WatchedApp extends Past {
+export interface WatchedApp extends EarlierBehavior {
   readonly app: string;
   /** The counts from before the window, by signal. */
   readonly before?: Readonly<Partial<Record<string, Count>>> | undefined;
@@ -113,7 +128,10 @@ export interface WatchedKey {
   readonly replacedDuringSigns?: Period | undefined;
   /** Set if an app does its work with the value that it read at startup. */
   readonly isReadAtStartup?: true | undefined;
-  /** When the value of such a config was first replaced. Work cannot be attributed to any but its newest change. */
+  /**
+   * Set once a config that is read at startup has changed twice: when that first happened, and the index of its newest
+   * change. Work cannot be attributed to any older change.
+   */
   readonly replacedUntried?: { readonly from: number; readonly belowIndex: number } | undefined;
   /** When apps waited for a restart to use the config, and the positions of the last that did. */
   readonly waiting?: { readonly from: number; readonly endedAt?: number; readonly apps: readonly number[] } | undefined;
@@ -143,6 +161,7 @@ export interface HealthWindow {
   readonly restartMarks?: readonly RestartMark[] | undefined;
 }
 
+/** The beginning or the end of a failure, which webhooks announce. */
 export interface Transition {
   readonly kind: 'worsened' | 'recovered';
   readonly app: string;
@@ -155,26 +174,34 @@ export const isBlamed = ({ suspects }: Failure): boolean => suspects.length > 0;
 export const wasFailingAt = ({ onsetAt, recoveredAt = Infinity }: Failure, at: number): boolean =>
   onsetAt < at && at <= recoveredAt;
 
-const currentAppsOf = ({ closedAt, apps }: HealthWindow): readonly WatchedApp[] => (closedAt === null ? apps : []);
+const appsIfOpen = ({ closedAt, apps }: HealthWindow): readonly WatchedApp[] => (closedAt === null ? apps : []);
 
 /** Returns the apps that are failing now, whether or not a change is blamed. */
 export const failingAppsOf = (window: HealthWindow): readonly string[] =>
-  currentAppsOf(window).flatMap(({ app, failures }) => (failures.some(isOngoing) ? app : []));
+  appsIfOpen(window)
+    .filter(({ failures }) => failures.some(isOngoing))
+    .map(({ app }) => app);
 
 /** Returns the apps that have just done good work, and show no sign of a failure. */
-export const workingAppsOf = (window: HealthWindow, now: number): readonly string[] =>
-  currentAppsOf(window).flatMap(({ app, work, failures, suspectedSince }) => {
+export function workingAppsOf(window: HealthWindow, now: number): readonly string[] {
+  const isWorking = ({ work, failures, suspectedSince }: WatchedApp): boolean => {
     const hasJustWorked = work.some(({ to, count }) => now - to <= maxPauseMs && count >= minSampleSize);
-    return hasJustWorked && suspectedSince === undefined && !failures.some(isOngoing) ? app : [];
-  });
+    return hasJustWorked && suspectedSince === undefined && !failures.some(isOngoing);
+  };
+  return appsIfOpen(window)
+    .filter(isWorking)
+    .map(({ app }) => app);
+}
 
 /** Returns the apps that are failing now after a change. */
 export const worseAppsOf = (window: HealthWindow): readonly string[] =>
-  currentAppsOf(window).flatMap(({ app, failures }) => (failures.filter(isOngoing).some(isBlamed) ? app : []));
+  appsIfOpen(window)
+    .filter(({ failures }) => failures.filter(isOngoing).some(isBlamed))
+    .map(({ app }) => app);
 
 /** Returns the indexes of the changes that are suspects of an ongoing failure. */
 export function openSuspectsOf(window: HealthWindow): readonly number[] {
-  const ongoing = currentAppsOf(window).flatMap(({ failures }) => failures.filter(isOngoing));
+  const ongoing = appsIfOpen(window).flatMap(({ failures }) => failures.filter(isOngoing));
   return [...new Set(ongoing.flatMap(({ suspects }) => suspects))];
 }
 

@@ -1,9 +1,11 @@
-// Opens, steps, rolls over and closes the window of one project or environment. The leader keeps the current state in
-// its ledger, and writes it to the log only at an opening, a verdict, a closing and a coarse checkpoint.
+// Opens, steps, rolls over and closes the window of one project or environment. window.rules.ts defines the terms.
+//
+// The leader calls `stepWindow` every five seconds. It keeps the current state in memory, in a ledger, and writes the
+// window to the log only when it opens or closes, when a verdict changes, and at a checkpoint every two minutes.
 import { groupBy } from '../../../common/group-by';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOver, openApp } from './baseline.rules';
-import { clockToleranceMs, followedUntil, followsAny } from './evidence.rules';
+import { clockToleranceMs, earliestOf, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { changesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { selectUntried, withRestarts, withTriedRestarts } from './restarts.rules';
@@ -25,11 +27,12 @@ import type { HealthWindow, NotedChange, Period, Restart, Transition, WatchedKey
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */
   readonly window: HealthWindow;
+  /** When this leader began to observe the project. */
   readonly watchedSince: number;
   readonly apps: ReadonlyMap<string, AppLedger>;
 }
 
-export interface WatchInput {
+export interface StepInput {
   /** The newest window in the log, open or closed. */
   readonly window: HealthWindow | undefined;
   /** Undefined on a new leader. */
@@ -42,7 +45,7 @@ export interface WatchInput {
   readonly evidence: WindowEvidence;
 }
 
-export interface WatchStep {
+export interface StepResult {
   /** It replaces the previous ledger only once `writes` are in the log. Undefined if no window is open. */
   readonly ledger: WindowLedger | undefined;
   /** The windows to store atomically. A roll-over has two. */
@@ -60,13 +63,19 @@ const maxKeys = 500;
 
 export const isStepDue = ({ window }: WindowLedger, now: number): boolean => now - window.observedUntil >= reportMs;
 
-export function stepWatch(input: WatchInput): WatchStep {
-  const { window: logged, ledger: known, changes, restarts, evidence } = input;
+const withoutWrites = (ledger: WindowLedger | undefined): StepResult => ({ ledger, writes: [], transitions: [] });
+
+export function stepWindow(input: StepInput): StepResult {
+  const { window: logged, changes, restarts, evidence } = input;
   const { now } = evidence;
-  if (logged?.closedAt !== null) return openIfFollowed(input);
-  const ledger = known?.window.id === logged.id ? known : undefined;
-  if (evidence.hasGap || (ledger && !isStepDue(ledger, now))) return { ledger, writes: [], transitions: [] };
-  if (!ledger) return { ledger: openLedger(observeUntil(logged, now)), writes: [], transitions: [] };
+  const isOpen = logged?.closedAt === null;
+  if (!isOpen) return openIfFollowed(input);
+
+  const ledger = input.ledger?.window.id === logged.id ? input.ledger : undefined;
+  if (evidence.hasGap) return withoutWrites(ledger);
+  // A new leader continues from the last checkpoint.
+  if (!ledger) return withoutWrites(openLedger(observeUntil(logged, now)));
+  if (!isStepDue(ledger, now)) return withoutWrites(ledger);
 
   const next = stepLedger({ ...ledger, window: withRestarts(ledger.window, restarts) }, changes, evidence);
   const { window } = next;
@@ -79,17 +88,19 @@ export function stepWatch(input: WatchInput): WatchStep {
       return { ledger: { ...next, window: successor }, writes: [closeWindow(window, now), successor], transitions };
     }
     case 'continue': {
-      const isWritten = verdictsOf(window) !== verdictsOf(logged) || now - logged.observedUntil >= checkpointMs;
-      return { ledger: next, writes: isWritten ? [window] : [], transitions };
+      const hasNewVerdict = fingerprintVerdicts(window) !== fingerprintVerdicts(logged);
+      const isCheckpointDue = now - logged.observedUntil >= checkpointMs;
+      return { ledger: next, writes: hasNewVerdict || isCheckpointDue ? [window] : [], transitions };
     }
   }
 }
 
-function verdictsOf({ apps, keys, restarts = [] }: HealthWindow): string {
+/** Summarizes the facts that a new leader could not find again. The window is written as soon as one changes. */
+function fingerprintVerdicts({ apps, keys, restarts = [] }: HealthWindow): string {
   const failureTimes = apps.flatMap(({ failures }) => failures.flatMap((it) => [it.onsetAt, it.recoveredAt]));
-  const replacedKeys = keys.flatMap(({ key, replacedDuringSigns, replacedUntried }) =>
-    replacedDuringSigns || replacedUntried ? key : [],
-  );
+  const replacedKeys = keys
+    .filter(({ replacedDuringSigns, replacedUntried }) => replacedDuringSigns ?? replacedUntried)
+    .map(({ key }) => key);
   const restartStates = restarts.map(({ isTried }) => (isTried ? 'tried' : 'untried'));
   return [...failureTimes, ...replacedKeys.sort(), ...restartStates].join();
 }
@@ -106,19 +117,24 @@ const hasReceived = (process: WatchedProcess, { at, keys }: NotedChange): boolea
   at <= followedUntil(process) + clockToleranceMs &&
   followsAny(process, keys);
 
-/** Clients split their history at a change. The window's processes must have started after it. */
+/**
+ * A window that a restart opens has no first change. It gets one without keys, dated just before the restart, because
+ * clients count their work before and since the start of the window.
+ */
 function placeholderFor(restarts: readonly Restart[], index: number): NotedChange | undefined {
   if (restarts.length === 0) return undefined;
   return { index, at: Math.min(...restarts.map(({ at }) => at)) - clockToleranceMs, keys: [] };
 }
 
-function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evidence }: WatchInput): WatchStep {
+/** Opens a window if a process has received a recent change, or an app has restarted with an untried one. */
+function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evidence }: StepInput): StepResult {
   const { processes, now } = evidence;
   const followed = changes
-    .filter(({ index, at }) => index > (previous?.lastChange.index ?? -Infinity) && now - at <= maxOpeningDelayMs)
+    .filter(({ index }) => !previous || index > previous.lastChange.index)
+    .filter(({ at }) => now - at <= maxOpeningDelayMs)
     .filter((change) => processes.some((process) => hasReceived(process, change)));
   const first = followed[0] ?? placeholderFor(selectUntried(restarts, previous), appliedIndex);
-  if (!first) return { ledger: undefined, writes: [], transitions: [] };
+  if (!first) return withoutWrites(undefined);
   const empty: HealthWindow = {
     id: first.index,
     startedAt: first.at,
@@ -137,7 +153,7 @@ function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evi
 }
 
 /** The successor takes new baselines. It keeps the ledger, and the changes whose ten minutes are still running. */
-function rollOver(window: HealthWindow, { changes: noted, appliedIndex, evidence }: WatchInput): HealthWindow {
+function rollOver(window: HealthWindow, { changes: noted, appliedIndex, evidence }: StepInput): HealthWindow {
   const { processes, now } = evidence;
   const apps = carryOver(window, now);
   const restarts = window.restarts?.filter(({ lastAt }) => now - lastAt < watchMs);
@@ -155,36 +171,58 @@ function withFollowers(
   const { restarts = [] } = window;
   const offered = offeredKeysOf([...restarts.map(({ change }) => change), ...changes]);
   const processesByApp = groupBy(processes, ({ app }) => app);
-  const added = [...processesByApp]
+  const newApps = [...processesByApp]
     .filter(([name]) => !window.apps.some(({ app }) => app === name))
     .filter(([, own]) => own.some((process) => followsAny(process, offered)))
     .map(([name, own]) => openApp(name, own, window));
-  const apps = [...window.apps, ...added].slice(0, maxApps);
+  const apps = [...window.apps, ...newApps].slice(0, maxApps);
 
-  const usedByApp = apps.map(({ app }) => {
-    const restartKeys = restarts.flatMap((restart) => (restart.app === app ? restart.change.keys : []));
-    return new Set([...(processesByApp.get(app)?.flatMap(usedKeysOf) ?? []), ...restartKeys]);
-  });
   const knownKeys = new Map(window.keys.map((watched) => [watched.key, watched]));
-  const followed = new Set(
-    offered.filter((key) => knownKeys.has(key) || processes.some((it) => followsAny(it, [key]))),
-  );
-  const current = [...followed].map((key): WatchedKey => {
-    const readers = usedByApp.flatMap((used, position) => (used.has(key) ? position : []));
+  const isFollowed = (key: string): boolean =>
+    knownKeys.has(key) || processes.some((process) => followsAny(process, [key]));
+  const followed = new Set(offered.filter(isFollowed));
+  const usedKeysByApp = apps.map(({ app }) => findUsedKeys(app, processesByApp.get(app) ?? [], restarts));
+  const followedKeys = [...followed].map((key): WatchedKey => {
     const known = knownKeys.get(key);
+    const readers = usedKeysByApp.flatMap((used, position) => (used.has(key) ? [position] : []));
     return { ...known, key, readers: [...new Set([...(known?.readers ?? []), ...readers])] };
   });
-  const keys = [...current, ...window.keys.filter(({ key }) => !followed.has(key))].slice(0, maxKeys);
+  const olderKeys = window.keys.filter(({ key }) => !followed.has(key));
+  const keys = [...followedKeys, ...olderKeys].slice(0, maxKeys);
+
   const lastChange = changes.findLast((change) => change.keys.some((key) => followed.has(key))) ?? window.lastChange;
   return { ...window, apps, keys, lastChange };
 }
 
-const usedKeysOf = ({ report, failures, unreadKeys = [] }: WatchedProcess): readonly string[] => [
-  ...unreadKeys,
-  ...(report?.used ?? []),
-  ...failures.map(({ key }) => key),
-];
+/** An app uses the configs that its processes have read or failed on, and those that it has restarted for. */
+function findUsedKeys(
+  app: string,
+  processes: readonly WatchedProcess[],
+  restarts: readonly Restart[],
+): ReadonlySet<string> {
+  const reported = processes.flatMap(({ report, failures, unreadKeys = [] }) => [
+    ...unreadKeys,
+    ...(report?.used ?? []),
+    ...failures.map(({ key }) => key),
+  ]);
+  const restartedFor = restarts.filter((restart) => restart.app === app).flatMap(({ change }) => change.keys);
+  return new Set([...reported, ...restartedFor]);
+}
 
+/** Returns the changes of the configs that the app at this position of the window uses. */
+function selectReadChanges(
+  changes: readonly NotedChange[],
+  window: HealthWindow,
+  appPosition: number,
+  processes: readonly WatchedProcess[],
+): readonly NotedChange[] {
+  const usedKeys = new Set(window.keys.filter(({ readers }) => readers.includes(appPosition)).map(({ key }) => key));
+  // Clients are asked about only some keys of a large change. An app that loads the whole project may use the others.
+  const followsAll = processes.some(({ keys }) => keys === null);
+  return changes.filter(({ keys }) => keys.some((key) => usedKeys.has(key)) || (followsAll && exceedsOffer(keys)));
+}
+
+/** Judges each app of the window, and then updates what is known about each changed config. */
 function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidence: WindowEvidence): WindowLedger {
   const { watchedSince } = ledger;
   const { now } = evidence;
@@ -192,19 +230,14 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
   const window = withFollowers(ledger.window, changes, evidence.processes);
   const processesByApp = groupBy(evidence.processes, ({ app }) => app);
   const judged = window.apps.map((app, position) => {
-    const used = new Set(window.keys.flatMap(({ key, readers }) => (readers.includes(position) ? key : [])));
     const processes = processesByApp.get(app.app) ?? [];
-    // An app that loads the whole project may use the configs that it was not asked about.
-    const followsAll = processes.some(({ keys }) => keys === null);
-    const readChanges = changes.filter(
-      ({ keys }) => keys.some((key) => used.has(key)) || (followsAll && exceedsOffer(keys)),
-    );
+    const readChanges = selectReadChanges(changes, window, position, processes);
     const restarts = window.restarts?.filter((restart) => restart.app === app.app && !restart.isTried) ?? [];
     const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app.app) ?? [];
     const context = { window, app, processes, changes, readChanges, restarts, failedRestarts, watchedSince, now };
     const result = judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
-    // An undo can end a suspicion between two steps.
-    const signsSince = Math.min(app.suspectedSince ?? Infinity, signsSinceOf(result.app, result.ledger));
+    // An undo can end a suspicion between two steps, so that of the previous step counts too.
+    const signsSince = earliestOf([app.suspectedSince, signsSinceOf(result.app, result.ledger)]);
     return { ...result, use: toKeyUse(processes, signsSince) };
   });
   const uses = judged.map(({ use }) => use);
@@ -227,9 +260,11 @@ function withEarlierChanges(changes: readonly NotedChange[], { restarts }: Healt
   return [...byIndex.values()].sort((a, b) => a.index - b.index);
 }
 
+/** Advances the window's time, and records a gap if the last step is too long ago. */
 function observeUntil(window: HealthWindow, now: number): HealthWindow {
-  const { observedUntil: from, gaps } = window;
-  return { ...window, observedUntil: now, gaps: now - from < minGapMs ? gaps : addGap(gaps, { from, to: now }) };
+  const unobserved = { from: window.observedUntil, to: now };
+  const isGap = unobserved.to - unobserved.from >= minGapMs;
+  return { ...window, observedUntil: now, gaps: isGap ? addGap(window.gaps, unobserved) : window.gaps };
 }
 
 /** A full list extends its last gap, so that none is forgotten. */
@@ -241,12 +276,16 @@ function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
 function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
   const { observedUntil: now, startedAt, lastChange, apps, restarts = [] } = window;
   const awaitsRecovery = worseAppsOf(window).length > 0 && now - startedAt < maxOpenMs;
-  if (awaitsRecovery || now - watchedSince < newLeaderWatchMs) return 'continue';
+  const isLeaderNew = now - watchedSince < newLeaderWatchMs;
+  if (awaitsRecovery || isLeaderNew) return 'continue';
 
-  const suspectedSince = Math.min(...apps.map((app) => app.suspectedSince ?? Infinity));
+  const suspectedSince = earliestOf(apps.map((app) => app.suspectedSince));
   const closesAt = Math.max(lastChange.at, ...restarts.map(({ lastAt }) => lastAt)) + watchMs;
-  if (now >= closesAt) return suspectedSince <= closesAt && now < closesAt + maxOvertimeMs ? 'continue' : 'close';
-  // The successor would not count the losses that a suspicion rests on.
-  const rollsOverAt = startedAt + rollOverMs + (suspectedSince === Infinity ? 0 : maxOvertimeMs);
-  return now >= rollsOverAt ? 'roll-over' : 'continue';
+  if (now >= closesAt) {
+    const awaitsVerdict = suspectedSince !== undefined && suspectedSince <= closesAt;
+    return awaitsVerdict && now < closesAt + maxOvertimeMs ? 'continue' : 'close';
+  }
+  // A suspicion delays the roll-over, because the successor would not count the crashes that it rests on.
+  const delayMs = suspectedSince === undefined ? 0 : maxOvertimeMs;
+  return now >= startedAt + rollOverMs + delayMs ? 'roll-over' : 'continue';
 }

@@ -1,4 +1,4 @@
-import { withRestartChanges } from './stage.rules';
+import { withRestartChanges } from './app-context.rules';
 
 const earlier = { index: 1, at: 1_000, keys: ['checkout'] };
 const newest = { index: 2, at: 2_000, keys: ['checkout'] };

@@ -1,0 +1,117 @@
+// Converts an app's processes to the view that the shared rules in ../../judging take. Those rules compare holders,
+// which have a change, with controls, which do not. After a publication there are no controls, and every process that
+// was asked to report (it has a place) is a holder. window.rules.ts defines the other terms.
+import { joinWorkers } from '../../judging/pools.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import type { AppView, Trial } from '../../judging/trial.rules';
+import type { AppContext } from './app-context.rules';
+import { clockToleranceMs, followsAny } from './evidence.rules';
+import type { WatchedProcess } from './evidence.rules';
+import { isInRollout } from './rollout-holders.rules';
+import { reportMs, watchMs } from './window.rules';
+import type { HealthWindow, NotedChange } from './window.rules';
+
+/** An agent reports a clean shutdown even if its service has crashed. */
+export const hasLeftCleanly = ({ hasLeft, failures }: WatchedProcess): boolean =>
+  hasLeft && !failures.some(({ kind }) => kind === 'crash');
+
+/** Returns the last sign of life. A process with a place must send reports, whereas others need only be connected. */
+function heardAtOf({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {
+  if (placedAt === null) return lastSeenAt;
+  const askedAt = Math.max(placedAt, window.startedAt);
+  return Math.min(lastSeenAt, Math.max(askedAt, report?.at ?? askedAt));
+}
+
+/** Returns the latest time at which a process can still have worked. A hung process stays connected. */
+export const workedUntil = (process: WatchedProcess, window: HealthWindow): number =>
+  Math.min(process.lastSeenAt, heardAtOf(process, window) + reportMs) + clockToleranceMs;
+
+/** Nodes hand out the places within this time of the opening. */
+const placementMs = 2_000;
+
+/** Returns the last change up to that time that the process may have read. */
+function findLastChange(
+  process: WatchedProcess,
+  { changes, readChanges }: AppContext,
+  until: number,
+): NotedChange | undefined {
+  const { report } = process;
+  const lastFollowed = changes.findLast(({ at, keys }) => at <= until && followsAny(process, keys));
+  // Until a report covers a change, the process may have read any config that it follows.
+  const isUnreported = lastFollowed !== undefined && (!report || lastFollowed.index > report.change);
+  return isUnreported ? lastFollowed : readChanges.findLast(({ at }) => at <= until);
+}
+
+function toObserved(process: WatchedProcess, context: AppContext): ObservedProcess {
+  const { window } = context;
+  const { app, instance, client, group, pool, startedAt, lastSeenAt, isConnected, placedAt } = process;
+  const until = workedUntil(process, window);
+  // A crash soon after `roleSince` counts as sudden.
+  const roleSince = Math.max(startedAt, findLastChange(process, context, until)?.at ?? window.startedAt);
+
+  // A change can crash a process before it is asked to report.
+  const hasEndedBeforePlacement = !isConnected && lastSeenAt < Math.max(window.openedAt, startedAt) + placementMs;
+  const isJudged = (placedAt !== null || hasEndedBeforePlacement) && !isInRollout(process, until);
+  const role = isJudged ? 'holder' : 'none';
+  const at = heardAtOf(process, window);
+  return {
+    app,
+    instance,
+    client,
+    group,
+    pool,
+    startedAt,
+    lastSeenAt,
+    isConnected,
+    hasLeft: hasLeftCleanly(process),
+    role,
+    roleSince,
+    triesOtherChange: false,
+    report: { role, status: 'healthy', isUsed: true, reason: null, at, healthySince: roleSince },
+  };
+}
+
+/**
+ * When the first known worker of each pool started. A pool is the workers of one supervisor, such as gunicorn, which
+ * replaces them regularly. The leader must remember this, because nodes forget a replaced worker after a minute.
+ */
+export type PoolStarts = ReadonlyMap<string, number>;
+
+export function updatePoolStarts(previous: PoolStarts, processes: readonly WatchedProcess[]): PoolStarts {
+  const starts = new Map<string, number>();
+  for (const { pool, startedAt } of processes) {
+    if (!pool) continue;
+    const knownStart = starts.get(pool) ?? previous.get(pool) ?? startedAt;
+    starts.set(pool, Math.min(knownStart, startedAt));
+  }
+  return starts;
+}
+
+/** A worker is as old as its pool, unless it follows a crash. Otherwise, killing a pool would look like a crash loop. */
+function withPoolAges(processes: readonly ObservedProcess[], starts: PoolStarts): readonly ObservedProcess[] {
+  const crashed = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
+  return processes.map((process) => {
+    const { pool, startedAt } = process;
+    if (!pool || crashed.some((other) => other.pool === pool && other.lastSeenAt <= startedAt)) return process;
+    return { ...process, startedAt: starts.get(pool) ?? startedAt };
+  });
+}
+
+/** Returns the changes that some process of the app follows. This only saves time in a busy project. */
+function followedChangesOf({ changes, processes }: AppContext): readonly NotedChange[] {
+  if (processes.some(({ keys }) => keys === null)) return changes;
+  const followed = new Set(processes.flatMap(({ keys }) => keys ?? []));
+  return changes.filter(({ keys }) => keys.some((key) => followed.has(key)));
+}
+
+/** The trial begins again after a recovery from crashes, so that they do not count towards the next failure. */
+export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView {
+  const { window, app, now } = context;
+  const startedAt = Math.max(window.startedAt, app.lossesClearedAt ?? -Infinity);
+  const trial: Trial = { startedAt, stageMs: watchMs, ignore: [], isPublished: true };
+  const followed = { ...context, changes: followedChangesOf(context) };
+  const processes = context.processes
+    .filter((process) => workedUntil(process, window) >= startedAt)
+    .map((process) => toObserved(process, followed));
+  return { trial, app, processes: withPoolAges(joinWorkers(processes), poolStarts), now };
+}

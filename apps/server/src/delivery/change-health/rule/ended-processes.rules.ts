@@ -1,0 +1,151 @@
+// Decides whether an app's processes have ended because of a change. A loss is a process that ends without a goodbye
+// (the report of a clean shutdown), or goes silent. It is sudden if it closely follows the change. The shared rules in
+// ../../judging weigh the losses, and this file excuses those that a deployment explains. window.rules.ts defines the
+// other terms.
+import { judgeExits } from '../../judging/exits.rules';
+import { restartedGroup } from '../../judging/groups.rules';
+import { judgeLosses } from '../../judging/loss-comparison.rules';
+import { earlyLossMs, findLosses, mayBeSigterm, replacementMs } from '../../judging/losses.rules';
+import type { Loss } from '../../judging/losses.rules';
+import { heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
+import type { AppView, Finding } from '../../judging/trial.rules';
+import { withRestartChanges } from './app-context.rules';
+import type { AppContext, Symptom } from './app-context.rules';
+import { workedUntil } from './app-view.rules';
+import { clockToleranceMs, followsAny } from './evidence.rules';
+import type { WatchedProcess } from './evidence.rules';
+import { reportMs } from './window.rules';
+import type { NotedChange } from './window.rules';
+
+/** A process sends its first report while it connects, before it has read anything. */
+const minReadingMs = reportMs - 1_000;
+
+/** Returns the processes that are judged. The shared rules call them holders, because they have the change. */
+export const holdersOf = ({ processes }: AppView): readonly ObservedProcess[] =>
+  processes.filter(({ role }) => role === 'holder');
+
+/**
+ * Returns the changes that the app uses, and those that it may use: a change can crash every process before one of them
+ * has reported that it read the change.
+ */
+function findPossiblyReadChanges({ changes, readChanges, processes }: AppContext): readonly NotedChange[] {
+  const read = new Set(readChanges);
+  const mayBeRead = (change: NotedChange): boolean => {
+    const isFollowed = processes.some((process) => followsAny(process, change.keys));
+    return isFollowed && !processes.some((process) => hasReportedOn(process, change));
+  };
+  return changes.filter((change) => read.has(change) || mayBeRead(change));
+}
+
+/** Returns whether the process has run with the change for long enough that its report would show a read. */
+function hasReportedOn({ report, startedAt }: WatchedProcess, change: NotedChange): boolean {
+  if (!report || report.change < change.index) return false;
+  return report.at - Math.max(change.at, startedAt) >= minReadingMs;
+}
+
+function toSymptom(
+  signal: 'losses' | 'exits',
+  ended: readonly ObservedProcess[],
+  context: AppContext,
+  view: AppView,
+): Omit<Symptom, 'isConclusive'> {
+  const clients = new Set(ended.map(({ client }) => client));
+  const processes = context.processes.filter(({ client }) => clients.has(client));
+  const onsetAt = Math.min(...processes.map((process) => workedUntil(process, context.window)));
+  const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
+  const after = { all: instancesOf([...ended, ...live]).length, bad: instancesOf(ended).length };
+  const restarts = ended.some(({ group }) => group === restartedGroup) ? context.restarts : [];
+  const changes = withRestartChanges(findPossiblyReadChanges(context), restarts);
+  return { failure: { signal, onsetAt, after, mayBeSigterm: processes.some(mayBeSigterm) || undefined }, changes };
+}
+
+const isLossOf = ({ instance, at }: Loss, process: ObservedProcess): boolean =>
+  instance === process.instance && at === heardAtOf(process);
+
+/** Returns the processes of the latest series of losses. A stray loss long before must not date the failure. */
+export function findLatestLost(view: AppView, losses: readonly Loss[]): readonly ObservedProcess[] {
+  const start = losses.findLastIndex(({ at }, position) => {
+    const previous = losses[position - 1];
+    return !previous || at - previous.at > replacementMs;
+  });
+  const series = losses.slice(start);
+  return holdersOf(view).filter((holder) => series.some((loss) => isLossOf(loss, holder)));
+}
+
+/** Returns the processes that have stopped reporting, but do not count as lost yet. */
+export function findMissing(view: AppView): readonly ObservedProcess[] {
+  const { now } = view;
+  return holdersOf(view).filter((holder) => {
+    if (holder.hasLeft || isSilent(holder, now)) return false;
+    const hasDisconnected = now - holder.lastSeenAt > 2 * clockToleranceMs;
+    const isReportOverdue = now - heardAtOf(holder) > silentAfterMs / 2;
+    return hasDisconnected || isReportOverdue;
+  });
+}
+
+/** Returns whether most instances were lost within one report of each other, or none is left. */
+function isMassLoss(view: AppView, losses: readonly Loss[]): boolean {
+  const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
+  const size = instancesOf([...live, ...losses.filter(({ isReplaced }) => !isReplaced)]).length;
+  const countAround = ({ at }: Loss): number => losses.filter((other) => Math.abs(other.at - at) <= reportMs).length;
+  return live.length === 0 || losses.some((loss) => countAround(loss) > size / 2);
+}
+
+/** Backdates the time at which each process got the change, so that no loss counts for being soon after it. */
+function withoutChangeTimes(view: AppView): AppView {
+  const longAgo = view.trial.startedAt - 2 * earlyLossMs;
+  return { ...view, processes: view.processes.map((it) => ({ ...it, roleSince: Math.max(it.startedAt, longAgo) })) };
+}
+
+/**
+ * A second deployment without goodbyes ends the processes that a restart has started, and that is no crash loop yet. So
+ * the losses of that first generation count only if they are sudden or stay unreplaced. Later losses always count.
+ */
+function excuseFirstRestarted(view: AppView, losses: readonly Loss[]): readonly Loss[] {
+  const firstLoss = losses.find(({ group }) => group === restartedGroup);
+  if (!firstLoss) return losses;
+  const firstGeneration = holdersOf(view).filter(
+    ({ group, startedAt }) => group === restartedGroup && startedAt < firstLoss.at,
+  );
+  return losses.map((loss) => {
+    const process = firstGeneration.find((holder) => isLossOf(loss, holder));
+    if (!process) return loss;
+    const isSudden = loss.at - process.roleSince < earlyLossMs;
+    const isPermanent = !loss.isReplaced && view.now - loss.at >= replacementMs;
+    return isSudden || isPermanent ? loss : { ...loss, isCounted: false };
+  });
+}
+
+/**
+ * A redeployment without goodbyes loses a few processes soon after any change. So being soon after a change counts only
+ * if most instances are lost together. Other losses count if they repeat, or stay unreplaced.
+ */
+function weighLosses(view: AppView): { losses: readonly Loss[]; findings: readonly Finding[] } {
+  const timedLosses = findLosses(view);
+  if (timedLosses.length === 0) return { losses: [], findings: [] };
+  const untimedView = withoutChangeTimes(view);
+  const losses = excuseFirstRestarted(view, isMassLoss(view, timedLosses) ? timedLosses : findLosses(untimedView));
+  return { losses, findings: judgeLosses(untimedView, losses) };
+}
+
+/** Returns at most one symptom: lost processes, or else missing ones, or else the clean exit of all. */
+export function findEndedProcesses(context: AppContext, view: AppView): readonly Symptom[] {
+  const { losses, findings } = weighLosses(view);
+  const isConclusive = findings.some((finding) => finding.isConclusive);
+  // After a restart, the suspicion lasts until the successors have had the time to crash too.
+  const isRecent = losses.some(({ at, group }) => group === restartedGroup || view.now - at <= replacementMs);
+  if (isConclusive || (findings.length > 0 && isRecent))
+    return [{ ...toSymptom('losses', findLatestLost(view, losses), context, view), isConclusive }];
+
+  // A missing process is no cause for suspicion in an app that kept crashing before the window.
+  const missing = context.app.earlierLossRate ? [] : findMissing(view);
+  if (missing.length > 0) return [{ ...toSymptom('losses', missing, context, view), isConclusive: false }];
+
+  // Clean exits count only if no process is left, not even one that was not asked to report.
+  if (view.processes.some((process) => isLive(process, view.now))) return [];
+  return judgeExits(view).map((finding) => ({
+    ...toSymptom('exits', holdersOf(view), context, view),
+    isConclusive: finding.isConclusive,
+  }));
+}

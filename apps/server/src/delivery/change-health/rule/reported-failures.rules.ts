@@ -1,0 +1,74 @@
+// Finds the failures that processes report themselves: a config that they could not parse, a listener that threw, or a
+// service that crashed or failed to reload under its agent (`cg agent`). window.rules.ts defines the terms.
+import { groupBy } from '../../../common/group-by';
+import { instancesOf, silentAfterMs } from '../../judging/process.rules';
+import { withRestartChanges } from './app-context.rules';
+import type { AppContext, Symptom } from './app-context.rules';
+import { clockToleranceMs } from './evidence.rules';
+import type { ReportedFailure, WatchedProcess } from './evidence.rules';
+import { isServiceFailure, minUnhealthyShare } from './failure-kinds.rules';
+import { isInRollout } from './rollout-holders.rules';
+import type { NotedChange } from './window.rules';
+
+interface FailureReport extends ReportedFailure, Pick<WatchedProcess, 'instance'> {
+  /** Set if the service failed to start with the value, in its turn. */
+  readonly isFailedRestart?: true;
+}
+
+/** Returns the last change of each config, oldest first. */
+function lastChangesOf(keys: ReadonlySet<string>, changes: readonly NotedChange[]): readonly NotedChange[] {
+  const lastByKey = new Map<string, NotedChange>();
+  for (const change of changes) for (const key of change.keys) if (keys.has(key)) lastByKey.set(key, change);
+  return [...new Set(lastByKey.values())].sort((a, b) => a.index - b.index);
+}
+
+export const runningOf = ({ processes, now }: AppContext): readonly WatchedProcess[] =>
+  processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
+
+export const failureReportsOf = (
+  running: readonly WatchedProcess[],
+  { failedRestarts }: AppContext,
+): readonly FailureReport[] => [
+  ...running.flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance }))),
+  ...failedRestarts.map((failure) => ({ ...failure, isFailedRestart: true as const })),
+];
+
+/** One report proves a failure, unless it only says that a running service has turned unhealthy. */
+export function provesFailure(reports: readonly FailureReport[], running: readonly WatchedProcess[]): boolean {
+  if (reports.some(({ kind, isFailedRestart }) => kind !== 'crash' || isFailedRestart)) return true;
+  return instancesOf(reports).length >= minUnhealthyShare * instancesOf(running).length;
+}
+
+/** An agent cannot tell which value has crashed its service, so during a rollout that may have been the rollout's. */
+const withoutRolloutCrashes = (process: WatchedProcess): WatchedProcess => ({
+  ...process,
+  failures: process.failures.filter(({ kind, at }) => kind !== 'crash' || !isInRollout(process, at)),
+});
+
+/** Returns a symptom for each changed config that a report names. The config's last change is the suspect. */
+export function findReportedFailures(context: AppContext): readonly Symptom[] {
+  const { window } = context;
+  const changes = withRestartChanges(context.changes, context.restarts);
+  const running = runningOf(context);
+  const reported = failureReportsOf(running.map(withoutRolloutCrashes), context).toSorted((a, b) => a.at - b.at);
+  const reportsByKey = groupBy(reported, ({ key }) => key);
+  // The newest change comes first, so a failure that several configs share is named after its first suspect.
+  return window.keys.flatMap(({ key }) => {
+    const reports = reportsByKey.get(key);
+    if (!reports) return [];
+    const { kind: signal, at: reportedAt } = reports[0];
+    const onsetAt = reportedAt + clockToleranceMs;
+    // An agent names all recently changed configs at once, and any of them may be the cause.
+    const simultaneous = reported.filter(
+      ({ kind, at }) => kind === signal && Math.abs(at - reportedAt) <= clockToleranceMs,
+    );
+    const suspectedKeys = isServiceFailure({ signal }) ? simultaneous.map((report) => report.key) : [key];
+    const earlierChanges = changes.filter(({ at }) => at <= onsetAt);
+    const after = { all: instancesOf([...running, ...reports]).length, bad: instancesOf(reports).length };
+    return {
+      failure: { signal, key, onsetAt, after },
+      isConclusive: provesFailure(reports, running),
+      changes: lastChangesOf(new Set(suspectedKeys), earlierChanges),
+    };
+  });
+}

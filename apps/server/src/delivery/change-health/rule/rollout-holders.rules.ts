@@ -1,0 +1,29 @@
+// Recognizes the processes that a rollout may have harmed. A rollout gives an unpublished value (its candidate) to some
+// instances (its holders), and judges them itself. Their failures are no evidence against a published change.
+import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+
+/** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
+const candidateAftermathMs = 35_000;
+
+/** A start can take this long to fail, for example while a connection pool waits for its database. */
+const maxStartMs = 180_000;
+
+/** Returns whether a process that started with the candidate of a halted rollout may still be affected by it. */
+function mayKeepCandidate({ haltedKeys, unreadKeys = [], startedAt }: WatchedProcess, at: number): boolean {
+  if (!haltedKeys) return false;
+  const mayStillBeStarting = at - startedAt < maxStartMs;
+  const needsRestartToDropIt = unreadKeys.some((key) => haltedKeys.includes(key));
+  return mayStillBeStarting || needsRestartToDropIt;
+}
+
+export function findAppsWithHaltedCandidate({ processes, now }: WindowEvidence): ReadonlySet<string> {
+  const keepers = processes.filter((process) => process.isConnected && mayKeepCandidate(process, now));
+  return new Set(keepers.map(({ app }) => app));
+}
+
+/** Returns whether a failure of the process at that time may be due to a rollout's candidate. */
+export function isInRollout(process: WatchedProcess, at: number): boolean {
+  const { heldCandidateAt } = process;
+  const hasJustHeldCandidate = heldCandidateAt !== null && at - heldCandidateAt < candidateAftermathMs;
+  return hasJustHeldCandidate || mayKeepCandidate(process, at);
+}
