@@ -300,6 +300,15 @@ describe('a holder that read the config at startup', () => {
       expect(apps).toMatchObject([{ restartingHolders: ['a'] }]);
     });
 
+    it.each([
+      ['counts as restarting if it is a young worker of a pool', 'gunicorn', ['a']],
+      ['does not count as restarting if it is a young job', undefined, undefined],
+    ])('%s', (_name, pool, restartingHolders) => {
+      const young = { ...stopped, startedAt: stopped.lastSeenAt - 10_000, pool };
+      const [app] = verdictAt(80, aRollout('a', shortStage), [young]).apps;
+      expect(app?.restartingHolders).toEqual(restartingHolders);
+    });
+
     it('is named again if it returns without the change', () => {
       const returned = { ...pending('a', 400), client: 'next' };
       expect(verdictAt(400, aRollout('a', shortStage), [stopped, returned]).outcome).toMatchObject({
