@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,10 +66,6 @@ class LeakTest extends ConnectedTest {
   void endsEveryThreadAndConnectionOnceTheLastClientIsClosed() {
     // A client that an earlier test has left behind would be shared, and its threads not counted.
     System.gc();
-    // Closing a stream races with the HTTP client's threads, so one close would show too little.
-    for (int n = 0; n < 100; n++) {
-      connect().close();
-    }
     Guardian client = connect();
     node.offer(Map.of("a", "2"));
     awaitReport("health", "status", "\"healthy\"");
@@ -74,6 +73,33 @@ class LeakTest extends ConnectedTest {
 
     client.close();
 
+    assertEverythingEnds();
+  }
+
+  @Test
+  void endsEveryThreadAfterStreamsWereClosedWhileTheirDataArrived() throws Exception {
+    closeStreamsAfterTheirFirstByte();
+
+    assertEverythingEnds();
+  }
+
+  /** The HTTP client can be collected once this method has returned. */
+  private void closeStreamsAfterTheirFirstByte() throws Exception {
+    HttpClient client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .sslContext(Tls.unusedContext())
+            .build();
+    HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + "/v1/watch")).build();
+    // Each close races with the HTTP client's threads, so a single one would prove little.
+    for (int n = 0; n < 200; n++) {
+      try (Exchange stream = Exchange.start(client, request, Exchange.Limits.IDLE, clock)) {
+        assertThat(stream.read()).isNotNegative();
+      }
+    }
+  }
+
+  private void assertEverythingEnds() {
     eventually(
         () -> {
           System.gc();
