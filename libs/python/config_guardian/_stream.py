@@ -42,6 +42,10 @@ class Stream:
         # Index 0 requests a snapshot.
         index = published.index if is_same_project and not published.unavailable else 0
         headers = {"Last-Event-ID": str(index), **self.headers}
+        # A thread of the service may still be running the listeners of a received change.
+        applied_index = self.store.applied_index
+        if applied_index < index:
+            headers["X-Config-Applied"] = str(applied_index)
         path = with_query("/v1/watch", self.settings.keys)
         response = None
         try:

@@ -1,10 +1,12 @@
 import os
 import signal
+import socket
 import threading
 from unittest.mock import patch
 
 from config_guardian import connect
 from config_guardian._clock import Job
+from config_guardian._wire import parse_change
 
 from .process_case import EXIT_ON_SIGTERM, ProcessCase
 from .scripted_node import TIMEOUT, until
@@ -274,6 +276,28 @@ class FrozenValuesTest(ProcessCase):
         with self.assertLogs("config_guardian", "ERROR"):
             self.clock.advance(1)
         until(lambda: not self.node.open_streams)
+
+    def test_a_new_stream_does_not_claim_a_change_whose_listener_runs_on_a_thread_of_the_service(self) -> None:
+        entered, released = threading.Event(), threading.Event()
+        self.addCleanup(released.set)
+
+        def hang(old: str, new: str) -> None:
+            entered.set()
+            released.wait()
+
+        def has_reconnected() -> bool:
+            self.clock.advance(0.1)
+            return len(self.node.stream_headers) == 2
+
+        self.config.bind("banner", str).on_change(hang)
+        changes = dict([parse_change('{"key": "banner", "version": 2, "content": "second"}')])
+        threading.Thread(target=self.config._store.apply, args=(2, changes)).start()
+        until(entered.is_set)
+        for stream in self.node.open_streams.copy():
+            stream.shutdown(socket.SHUT_RDWR)
+        until(has_reconnected)
+        headers = self.node.stream_headers[1]
+        self.assertEqual((headers["Last-Event-ID"], headers.get("X-Config-Applied")), ("2", "1"))
 
     def test_a_process_that_cannot_start_threads_logs_the_fix_once(self) -> None:
         clock = SimulatedClock()
