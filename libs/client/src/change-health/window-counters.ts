@@ -33,7 +33,7 @@ export class WindowCounters {
     this.#recent = this.#countRecent(offered);
   }
 
-  /** Returns undefined if nothing is measured. */
+  /** Returns the counts for a report, or undefined if no signal is measured. */
   describe(): Readonly<Record<'before' | 'recent' | 'since', Counters>> | undefined {
     const now = this.history.sampleNow();
     if (!isMeasured(now)) return undefined;

@@ -62,10 +62,14 @@ export class WindowReports {
       this.#state = { offered, counters, isSending: false };
       this.#stopTimer();
     }
+    // A new offer is current, so it counts as a confirmation of age 0.
     this.confirm(0);
   }
 
-  /** Records that the last offer was current `ageMs` ago, and starts the reports unless they are running. */
+  /**
+   * Records that the last offer was current `ageMs` ago, and starts the reports unless they are running. For a
+   * heartbeat, that is the age of the node's state: a node that is cut off does not learn that the window has closed.
+   */
   confirm(ageMs: number): void {
     this.#confirmedAt = Math.max(this.#confirmedAt, this.clock.now() - ageMs);
     const isReporting = this.#cancelTimer !== undefined;
@@ -82,6 +86,7 @@ export class WindowReports {
     const state = this.#activeState;
     if (!state) return;
     this.#cancelTimer = this.clock.after(state.offered.reportMs, () => this.#reportAndReschedule());
+    // A report is skipped while the previous one is under way. The next one includes its counts.
     if (!state.isSending) void this.#send(state);
   }
 

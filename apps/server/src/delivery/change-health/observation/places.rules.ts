@@ -1,8 +1,9 @@
 // Decides which watch streams report their work after a change. Reports are costly, so the cluster has a limited number
-// of places, and only a stream with a place reports. A window is the observation of one project after its changes.
+// of reporter slots (`place` in names), and only a stream with a slot reports. A window is the observation of one
+// project after its changes.
 //
-// Each node fills an equal share of the places with its own streams. A new process therefore gets its place as it
-// connects, and a leader change moves none.
+// Each node fills an equal share of the slots with its own streams. A new process therefore gets its slot as it
+// connects, and keeps it through a leader change.
 import { groupBy } from '../../../common/group-by';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
 import { interleave } from '../../../common/interleave';
@@ -24,18 +25,18 @@ export interface Applicant {
   readonly follower: Pick<Follower, 'app' | 'instance' | 'group'>;
   readonly grant: Pick<ApiKeyGrant, 'name'>;
   readonly openedAt: number;
-  /** When it got its place, or null if it has none. */
+  /** When it got its slot, or null if it has none. */
   readonly placedAt: number | null;
   /** Whether its process waits for a restart. */
   readonly isPending?: boolean;
 }
 
 /**
- * Returns this node's share of the places. The reporters of rollouts count against the total, but always leave room for
- * one window, because a single API key could otherwise use up all places.
+ * Returns this node's share of the slots. The reporters of rollouts count against the total, but always leave room for
+ * one window, because a single API key could otherwise use up all slots.
  */
 export function placeLimitsOf(nodeCount: number, rolloutReporters: number): PlaceLimits {
-  const shareOf = (places: number): number => Math.max(1, Math.floor(places / nodeCount));
+  const shareOf = (slots: number): number => Math.max(1, Math.floor(slots / nodeCount));
   return {
     perApp: shareOf(maxInstancesPerApp),
     perWindow: shareOf(maxPlacesPerWindow),
@@ -43,7 +44,7 @@ export function placeLimitsOf(nodeCount: number, rolloutReporters: number): Plac
   };
 }
 
-/** Shares the places of a window among API keys, then apps, then instances. */
+/** Shares the slots of a window among API keys, then apps, then instances. */
 export function selectReporters<Stream extends Applicant>(
   streams: readonly Stream[],
   windowStartedAt: number,
@@ -56,7 +57,7 @@ export function selectReporters<Stream extends Applicant>(
 }
 
 /**
- * The highest priority first. Reporters keep their places. Next come new processes, which would show a crash loop. A
+ * The highest priority first. Reporters keep their slots. Next come new processes, which would show a crash loop. A
  * process that waits for a restart has not tried the change, so it yields to all others.
  */
 const priorities = ['reporting', 'new', 'old', 'pending-reporting', 'pending'] as const;
@@ -81,7 +82,7 @@ function orderByPriority<Stream extends Applicant>(
 }
 
 /**
- * Spreads an app's places over its groups, such as zones, and its API keys. All workers of a selected instance report.
+ * Spreads an app's slots over its groups, such as zones, and its API keys. All workers of a selected instance report.
  */
 function selectInApp<Stream extends Applicant>(streams: readonly Stream[], maxInstances: number): readonly Stream[] {
   const instances = [...groupBy(streams, ({ follower }) => follower.instance).values()];

@@ -1,6 +1,7 @@
-// Prepares what each node knows about processes for the leader, which judges them after a change. A node sends a sample
-// of its views, and the leader converts their times and merges the views of each process. A process has a place if it
-// was asked to report its work, and is pending if it needs a restart to use a changed config.
+// Prepares each node's knowledge of processes (its views) for the leader, which judges them after a change. A node
+// sends a subset of its views, and the leader converts their times and merges the views of each process. A reporter is
+// a process that was asked to report its work, and so has a `placedAt`. A process is pending if it needs a restart to
+// use a changed config.
 import { groupBy } from '../../../common/group-by';
 import { interleave } from '../../../common/interleave';
 import { mergeViews, shift } from '../../rollouts/conductor/rollout-survey';
@@ -14,12 +15,12 @@ export interface ProcessView extends WatchedProcess {
   readonly streamedAt: number | null;
 }
 
-const maxUnplacedPerApp = 20;
-const maxUnplaced = 500;
+const maxOptionalPerApp = 20;
+const maxOptional = 500;
 
 /**
- * Keeps all processes that have a place or have ended. Of the others, it prefers those with failures, and then the
- * newest, which may have replaced a lost one.
+ * Keeps all reporters, and all processes that have ended. The others are optional: it prefers those with failures, and
+ * then the newest, which may have replaced a lost one.
  */
 export function sampleProcesses(views: readonly ProcessView[]): readonly ProcessView[] {
   const isOptional = ({ isConnected, placedAt }: ProcessView): boolean => isConnected && placedAt === null;
@@ -27,17 +28,17 @@ export function sampleProcesses(views: readonly ProcessView[]): readonly Process
     .filter(isOptional)
     .sort((a, b) => b.failures.length - a.failures.length || b.startedAt - a.startedAt);
   const samples = Array.from(groupBy(optional, ({ app }) => app).values(), (ofApp) => {
-    const preferred = ofApp.slice(0, maxUnplacedPerApp);
+    const preferred = ofApp.slice(0, maxOptionalPerApp);
     return [...new Set([...findPendingInstance(ofApp), ...preferred])];
   });
-  return [...views.filter((view) => !isOptional(view)), ...interleave(samples).slice(0, maxUnplaced)];
+  return [...views.filter((view) => !isOptional(view)), ...interleave(samples).slice(0, maxOptional)];
 }
 
 /** Returns the processes of the oldest pending instance, without which a deployment would not look like a restart. */
 function findPendingInstance(newestFirst: readonly ProcessView[]): readonly ProcessView[] {
   const pending = pendingByInstance(newestFirst);
   const oldest = newestFirst.findLast(({ instance }) => pending.has(instance));
-  return newestFirst.filter(({ instance }) => instance === oldest?.instance).slice(-maxUnplacedPerApp);
+  return newestFirst.filter(({ instance }) => instance === oldest?.instance).slice(-maxOptionalPerApp);
 }
 
 /** Converts another node's times to this node's clock. */
@@ -53,11 +54,14 @@ export function shiftView(view: ProcessView, offsetMs: number): ProcessView {
   };
 }
 
-/** Reports count only if some node has seen a stream of their process. */
+/** Returns one view for each process. It drops a process of which no node has seen a stream, only reports. */
 export const mergeProcessViews = (views: readonly ProcessView[]): readonly WatchedProcess[] =>
   mergeViews(views, mergePair).filter(({ streamedAt }) => streamedAt !== null);
 
-/** The latest stream decides. A process that has moved to a node without a free place would otherwise look silent. */
+/**
+ * The node with the newer stream has the current state. A process that has moved to a node without a free reporter slot
+ * would otherwise keep its old `placedAt`, and look silent.
+ */
 function mergePair(a: ProcessView, b: ProcessView): ProcessView {
   const hasNewerStream = a.streamedAt !== null && (b.streamedAt === null || a.streamedAt > b.streamedAt);
   const { streamedAt, placedAt, failures, hasProblem, unreadKeys, baseline } = hasNewerStream ? a : b;

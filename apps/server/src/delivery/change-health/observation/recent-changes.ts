@@ -23,6 +23,9 @@ export interface StoredChange {
   readonly keys: readonly string[];
 }
 
+/**
+ * Selects the changes of project $1 between the log indexes $2 and $3. One extra key shows that a change has too many.
+ */
 const storedChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", (array_agg(key))[:${maxOfferedKeys + 1}] AS keys
   FROM config_revisions WHERE project_id = $1 AND mod_index BETWEEN $2 AND $3
   GROUP BY mod_index ORDER BY mod_index DESC LIMIT ${maxNotedChanges}`;
@@ -72,7 +75,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     return this.#byProject.peek(projectId)?.list(this.consensus.now) ?? [];
   }
 
-  /** Returns the configs whose followers are watched. The window adds those that this node has forgotten. */
+  /** Returns the configs whose followers are watched. The logged window supplies those that this node has forgotten. */
   keysOf(projectId: string): readonly string[] {
     const window = this.windows.openIn(projectId);
     if (!window) return offeredKeysOf(this.of(projectId));
@@ -88,7 +91,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
 
   /**
    * Reloads the changes of open windows from the history, after this node has restarted or installed a snapshot.
-   * Otherwise an earlier change would get the blame for theirs. The leader awaits this before each pass.
+   * Otherwise an earlier change would be blamed for their failures. The leader awaits this before each pass.
    */
   async loadMissed(): Promise<void> {
     const missedIndex = this.#missedIndex;

@@ -77,7 +77,10 @@ export class RestartSurvey implements OnModuleInit {
     this.network.on(startsMethod, () => this.#localStarts());
   }
 
-  /** Returns the projects that have both a pending config and a recent start or turn, at most once per report interval. */
+  /**
+   * Returns the projects that have both a pending config and a recent start or turn. It surveys at most once per report
+   * interval, and returns no project in between.
+   */
   async findProjects(): Promise<readonly string[]> {
     const { state } = this.consensus;
     const isSupported = this.windows.isEnabled && state.clusterVersion >= pendingRestartsFeature.since;
@@ -90,6 +93,7 @@ export class RestartSurvey implements OnModuleInit {
     for (const [projectId, own] of groupBy(views, (view) => view.projectId)) {
       const keys = distinctKeysOf(own);
       const hasRecentStart = own.some((view) => view.hasRecentStart) || this.#findTurns(projectId).length > 0;
+      // Nodes can still list the processes of a deleted project.
       if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) unreadKeys.set(projectId, keys);
     }
     this.#unreadKeys = unreadKeys;
@@ -147,6 +151,7 @@ export class RestartSurvey implements OnModuleInit {
       const processes = this.registry.list(projectId);
       const hasRecentStart = processes.some(({ startedAt }) => now - startedAt <= maxOpeningDelayMs);
       const unreadKeys = distinctKeysOf(processes);
+      // Either fact is worth sending, because another node may have the other.
       return hasRecentStart || unreadKeys.length > 0 ? { projectId, hasRecentStart, unreadKeys } : [];
     });
   }

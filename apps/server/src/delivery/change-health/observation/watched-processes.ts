@@ -14,13 +14,14 @@ export interface HealthStream extends Pick<Follower, 'grant' | 'openedAt'> {
   readonly follower: Follower;
   /** Whether its process needs a restart to use a changed config. */
   readonly isPending: boolean;
-  /** When it was asked to report, or null if it is not. `WindowOffers` sets this. */
+  /** When it was asked to report, or null if it is not a reporter. `WindowOffers` sets this. */
   placedAt: number | null;
 }
 
 const maxEnded = 1_000;
 /**
- * A pool such as gunicorn replaces its workers regularly. Those would otherwise displace the processes that crashed.
+ * A pool such as gunicorn replaces (recycles) its workers regularly. They are omitted after this time, or they would
+ * push the crashed processes out of the `maxEnded` that are listed.
  */
 const recycledWorkerMemoryMs = 60_000;
 
@@ -69,14 +70,15 @@ export class WatchedProcesses {
   }
 
   #streamOf({ presence, follower }: KnownProcess): HealthStream | undefined {
-    const isOwn = presence === 'streaming' || presence === 'disconnected';
-    return follower && isOwn ? this.#streams.get(follower) : undefined;
+    const hasLocalStream = presence === 'streaming' || presence === 'disconnected';
+    return follower && hasLocalStream ? this.#streams.get(follower) : undefined;
   }
 
   /** A `remote` process has its stream on another node, and has only sent reports to this one. */
   #isWatched(process: KnownProcess, keys: readonly string[]): boolean {
     if (process.presence === 'remote') return this.#reports.has(process);
     const stream = this.#streamOf(process);
+    // A stream of the whole project (`keys` is null) is watched even if the list of configs is empty.
     return stream !== undefined && (stream.follower.keys === null || follows(stream.follower, keys));
   }
 
@@ -105,6 +107,7 @@ function findEarlierPendingWorkers(
   ended: readonly KnownProcess[],
   now: number,
 ): readonly KnownProcess[] {
+  // A process outside any pool can be the supervisor, whose workers inherit the values that it read.
   const pendingSupervisors = ended.filter(({ unreadKeys, follower }) => unreadKeys && !follower?.pool);
   const pendingInstances = new Set(pendingSupervisors.map(instanceKeyOf));
   return all

@@ -112,7 +112,10 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     return Object.fromEntries(windows.map(([id, window]) => [id, window && this.#workingAppsIn(id, window)]));
   }
 
-  /** A window leaves the holders of a rollout out, so the good work of the other instances could hide their failures. */
+  /**
+   * Omits the apps whose instances fail with a rollout's candidate, or may still use a halted one. A window does not
+   * judge those instances, so the good work of the others could hide their failures.
+   */
   #workingAppsIn(projectId: string, window: HealthWindow): readonly string[] {
     const { state, now } = this.consensus;
     const parts = listParts(state, projectId);
@@ -123,6 +126,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
   }
 
   #localWindows(projectIds: readonly string[]): LiveWindows {
+    // States from an earlier term are outdated, because another node may have led since.
     if (this.consensus.status().term !== this.#term) return {};
     return Object.fromEntries(
       projectIds.map((projectId) => {
@@ -165,7 +169,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     return !known || this.consensus.now - known.surveyedAt >= reportMs;
   }
 
-  /** Returns the projects that may need a window, and forgets the changes that nobody follows. */
+  /** Returns the projects that may need a window, and forgets the changes that no instance follows. */
   async #findFollowed(projectIds: readonly string[]): Promise<readonly string[]> {
     const { appliedIndex, now } = this.consensus;
     const scopes = projectIds.map((projectId) => ({
@@ -204,6 +208,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
       evidence,
     });
     const isRecorded = await this.#record(projectId, row, writes, transitions);
+    // The step has judged an outdated row, so its result is discarded. A later pass starts from the new row.
     if (!isRecorded) return;
 
     const { hasGap, now: surveyedAt } = evidence;

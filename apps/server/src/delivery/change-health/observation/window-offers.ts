@@ -1,6 +1,6 @@
 // Asks clients to report their work after a change. While a project has an open window (see ../rule/window.rules.ts),
 // some of its watch streams get an offer: a `health` event that names the window and the changed configs. Such a stream
-// is a reporter, and has one of the limited places that places.rules.ts hands out.
+// is a reporter, and has one of the limited slots that places.rules.ts assigns.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
 import { interleave } from '../../../common/interleave';
@@ -39,13 +39,13 @@ interface Offer {
 interface Audience {
   readonly streams: Map<HealthStream, WatchStream>;
   offer?: Offer | undefined;
-  /** The streams that report if the node has enough places. Undefined if they must be selected again. */
+  /** The streams that report if the node has enough slots. Undefined if they must be selected again. */
   selected?: readonly HealthStream[] | undefined;
 }
 
 /** A reporter gets at most one event in this time for new changes, however many there are. */
 const refreshIntervalMs = 1_000;
-/** A rollout has one control for every two holders that report. */
+/** A rollout has one control for every two holders that report, so three reporters for every two holders. */
 const reportersPerHolder = 1.5;
 
 /**
@@ -58,8 +58,9 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
   /**
-   * The `health` event also tells clients which features the cluster accepts. These streams have not heard of all, and
-   * need another event after an upgrade. The value is the cluster version at their last event.
+   * The `health` event also tells clients which features the cluster accepts. These streams connected before it
+   * accepted all of them, and need another event after an upgrade. The value is the cluster version at their last
+   * event.
    */
   readonly #awaitingUpgrade = new Map<HealthStream, number>();
   #limits = placeLimitsOf(1, 0);
@@ -105,7 +106,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     return this.consensus.state.clusterVersion >= restartTurnsFeature.since;
   }
 
-  /** Pending restarts need the event even if no change is watched. */
+  /** Even if change health is turned off, clients need the event to learn that they may report pending configs. */
   get #sendsEvents(): boolean {
     return this.windows.isEnabled || this.#acceptsUnreadKeys;
   }
@@ -138,8 +139,8 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.processes.attach(stream);
     const { offer } = audience;
     if (this.#sendsEvents) {
-      const hasPlace = offer !== undefined && this.#hasRoomFor(stream, offer);
-      this.#send(stream, hasPlace ? offer : undefined);
+      const hasSlot = offer !== undefined && this.#hasRoomFor(stream, offer);
+      this.#send(stream, hasSlot ? offer : undefined);
     } else {
       this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
     }
@@ -153,13 +154,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   }
 
   /**
-   * Decides whether a new stream gets a place immediately. A process in a crash loop may not live until the next
+   * Decides whether a new stream gets a slot immediately. A process in a crash loop may not live until the next
    * refresh.
    */
   #hasRoomFor(stream: HealthStream, offer: Offer): boolean {
     if (!follows(stream.follower, offer.keys) || this.#reporters.size >= this.#limits.total) return false;
     const others = [...this.#reporters.keys()].filter(({ grant }) => grant.projectId === stream.grant.projectId);
     if (others.length >= this.#limits.perWindow) return false;
+    // The selection grows only if the stream also fits into its app's limit, without displacing a reporter.
     return this.#selectReporters([...others, stream], offer).length > others.length;
   }
 
@@ -168,9 +170,9 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     if (this.#audiences.size === 0 || !this.#sendsEvents) return;
     this.#updateLimits();
     const selections = Array.from(this.#audiences, ([projectId, audience]) => this.#select(projectId, audience));
-    const placed = new Set(interleave(selections).slice(0, this.#limits.total));
-    for (const stream of new Set([...placed, ...this.#reporters.keys(), ...this.#awaitingUpgrade.keys()])) {
-      const offer = placed.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
+    const withSlot = new Set(interleave(selections).slice(0, this.#limits.total));
+    for (const stream of new Set([...withSlot, ...this.#reporters.keys(), ...this.#awaitingUpgrade.keys()])) {
+      const offer = withSlot.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
       const knownVersion = this.#awaitingUpgrade.get(stream);
       const isUpgraded = knownVersion !== undefined && this.consensus.state.clusterVersion > knownVersion;
       if (isUpgraded || needsEvent(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
@@ -193,6 +195,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     const offer = this.#buildOffer(projectId, previous);
     const hasMoreKeys = offer !== undefined && addedKeysOf(offer.keys, previous).length > 0;
     const hasOtherWindowOrChange = offer?.id !== previous?.id || offer?.change.index !== previous?.change.index;
+    // An unchanged offer keeps its identity, which `needsEvent` compares.
     if (hasMoreKeys || hasOtherWindowOrChange) audience.offer = offer;
     if (!offer) return [];
     if (!audience.selected || hasMoreKeys) {
@@ -221,6 +224,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #send(stream: HealthStream, offer: Offer | undefined): void {
     if (offer) this.#reporters.set(stream, offer);
     else this.#reporters.delete(stream);
+    // Turns are the newest feature that the event announces.
     if (this.#acceptsTurns) this.#awaitingUpgrade.delete(stream);
     else this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
     stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
@@ -254,7 +258,7 @@ function addedKeysOf(keys: readonly string[], previous: Offer | undefined): read
   return keys.filter((key) => !known.has(key));
 }
 
-/** A reporter needs no event for the changes of configs that it does not follow. */
+/** A stream needs an event to stop reporting, for a new window, and for a change of a config that it follows. */
 function needsEvent(offer: Offer | undefined, known: Offer | undefined, { follower }: HealthStream): boolean {
   if (offer === known) return false;
   return !offer || offer.id !== known?.id || follows(follower, offer.newKeys);

@@ -29,7 +29,7 @@ interface FollowersQuery {
 
 interface ProcessesQuery extends Pick<Scope, 'projectId' | 'keys'> {
   readonly now: number;
-  /** Asks for exactly these processes instead of a sample. */
+  /** Asks for exactly these processes instead of the subset that `sampleProcesses` selects. */
   readonly processKeys?: readonly string[];
 }
 
@@ -62,7 +62,7 @@ export class WindowSurvey implements OnModuleInit {
     this.network.on(processesMethod, (body) => this.#localProcesses(body as ProcessesQuery));
   }
 
-  /** Tells for each scope whether an instance that can report follows it, with at most one request to each node. */
+  /** Returns for each scope whether an instance that can report follows it, with at most one request to each node. */
   async findFollowing(scopes: readonly Scope[]): Promise<readonly Following[]> {
     const query = { scopes, now: this.consensus.now };
     const own = this.#localFollowing(query);
@@ -88,7 +88,7 @@ export class WindowSurvey implements OnModuleInit {
     const missing = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
     if (sample.isComplete || missing.length === 0) return { now, processes, failedRestarts, hasGap };
 
-    // A process that seems to have ended may have moved to a node whose sample left it out.
+    // A process that seems to have ended may have moved to a node whose subset left it out.
     const rest = await this.#askForProcesses({
       ...query,
       now: this.consensus.now,
@@ -104,6 +104,7 @@ export class WindowSurvey implements OnModuleInit {
     const leadershipMs = this.nodes.leadershipMs() ?? 0;
     if (!window || leadershipMs >= newLeaderMs) return false;
     const leaderSince = this.consensus.now - leadershipMs;
+    // A window that began under this leader has missed no reports.
     return window.startedAt < leaderSince;
   }
 

@@ -44,7 +44,10 @@ export function withRestartChanges(
   return [...atPublication, ...atStarts].sort((a, b) => a.at - b.at || a.index - b.index);
 }
 
-/** Returns whether the app restarted for the change's configs without using it, as after a change and its undo. */
+/**
+ * Returns whether the app never used the change: no restart names it, but later restarts name other changes of all its
+ * configs. That happens after a change and its undo.
+ */
 function wasSkipped({ index, at, keys }: NotedChange, restarts: readonly Restart[]): boolean {
   if (restarts.some(({ change }) => change.index === index)) return false;
   // Restarts in turns name only the newest change of each config, so they do not show that an older one was skipped.

@@ -1,6 +1,6 @@
-// Converts an app's processes to the view that the shared rules in ../../judging take. Those rules compare holders,
-// which have a change, with controls, which do not. After a publication there are no controls, and every process that
-// was asked to report (it has a place) is a holder. window.rules.ts defines the other terms.
+// Converts an app's processes to an `AppView`, the input of the shared rules (see ../../judging/trial.rules.ts). Those
+// rules judge a trial: a period in which holders, which have a change, are compared with controls, which do not. After
+// a publication there are no controls, and every reporter is a holder. window.rules.ts defines the other terms.
 import { joinWorkers } from '../../judging/pools.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView, Trial } from '../../judging/trial.rules';
@@ -15,18 +15,21 @@ import type { HealthWindow, NotedChange } from './window.rules';
 export const hasLeftCleanly = ({ hasLeft, failures }: WatchedProcess): boolean =>
   hasLeft && !failures.some(({ kind }) => kind === 'crash');
 
-/** Returns the last sign of life. A process with a place must send reports, whereas others need only be connected. */
+/** Returns the last sign of life. A reporter must send reports, whereas other processes need only be connected. */
 function heardAtOf({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {
   if (placedAt === null) return lastSeenAt;
   const askedAt = Math.max(placedAt, window.startedAt);
   return Math.min(lastSeenAt, Math.max(askedAt, report?.at ?? askedAt));
 }
 
-/** Returns the latest time at which a process can still have worked. A hung process stays connected. */
+/**
+ * Returns the latest time at which a process can still have worked. A hung process stays connected, so that is at most
+ * the time at which its next report was due.
+ */
 export const workedUntil = (process: WatchedProcess, window: HealthWindow): number =>
   Math.min(process.lastSeenAt, heardAtOf(process, window) + reportMs) + clockToleranceMs;
 
-/** Nodes hand out the places within this time of the opening. */
+/** Nodes choose their reporters within this time of the opening of a window, or of the start of a process. */
 const placementMs = 2_000;
 
 /** Returns the last change up to that time that the process may have read. */
@@ -46,11 +49,12 @@ function toObserved(process: WatchedProcess, context: AppContext): ObservedProce
   const { window } = context;
   const { app, instance, client, group, pool, startedAt, lastSeenAt, isConnected, placedAt } = process;
   const until = workedUntil(process, window);
-  // A crash soon after `roleSince` counts as sudden.
+  // The shared rules take `roleSince` as the time at which it got the change. A crash soon after that is sudden.
   const roleSince = Math.max(startedAt, findLastChange(process, context, until)?.at ?? window.startedAt);
 
   // A change can crash a process before it is asked to report.
   const hasEndedBeforePlacement = !isConnected && lastSeenAt < Math.max(window.openedAt, startedAt) + placementMs;
+  // A failure with a rollout's candidate is no evidence against a published change.
   const isJudged = (placedAt !== null || hasEndedBeforePlacement) && !isInRollout(process, until);
   const role = isJudged ? 'holder' : 'none';
   const at = heardAtOf(process, window);
@@ -67,6 +71,7 @@ function toObserved(process: WatchedProcess, context: AppContext): ObservedProce
     role,
     roleSince,
     triesOtherChange: false,
+    // The shared rules need only the time of a report. Other files of this folder judge rejections and reads.
     report: { role, status: 'healthy', isUsed: true, reason: null, at, healthySince: roleSince },
   };
 }
@@ -87,7 +92,10 @@ export function updatePoolStarts(previous: PoolStarts, processes: readonly Watch
   return starts;
 }
 
-/** A worker is as old as its pool, unless it follows a crash. Otherwise, killing a pool would look like a crash loop. */
+/**
+ * Gives each worker the start time of its pool, unless it started after a crash in that pool. Recycled workers are
+ * always young, so killing a pool would otherwise look like a crash loop.
+ */
 function withPoolAges(processes: readonly ObservedProcess[], starts: PoolStarts): readonly ObservedProcess[] {
   const crashed = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
   return processes.map((process) => {
@@ -104,7 +112,9 @@ function followedChangesOf({ changes, processes }: AppContext): readonly NotedCh
   return changes.filter(({ keys }) => keys.some((key) => followed.has(key)));
 }
 
-/** The trial begins again after a recovery from crashes, so that they do not count towards the next failure. */
+/**
+ * The trial begins again after a recovery from crashes, so that those crashes do not count towards the next failure.
+ */
 export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView {
   const { window, app, now } = context;
   const startedAt = Math.max(window.startedAt, app.lossesClearedAt ?? -Infinity);

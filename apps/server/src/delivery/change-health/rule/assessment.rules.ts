@@ -69,6 +69,7 @@ export function historiesOf(watch: Watch): ReadonlyMap<string, AppHistory> {
 export function assessApp(history: AppHistory, watch: Watch): Assessment {
   const { index, at, keys, until } = watch;
   const [{ app }] = history;
+  // A failure to apply another config is irrelevant, unless this change is one of its suspects.
   const isRelevant = (failure: Failure): boolean =>
     affectsWholeApp(failure) || failure.suspects.includes(index) || keys.some((key) => key === failure.key);
   const failures = history.flatMap((state) => state.failures).filter(isRelevant);
@@ -86,6 +87,7 @@ export function assessApp(history: AppHistory, watch: Watch): Assessment {
   const hasFailedLater = failures.some(({ onsetAt }) => at <= onsetAt && onsetAt <= until);
   const prior = failures.findLast((known) => wasFailingAt(known, at));
   if (prior) {
+    // The work counts as healthy only if the earlier failure is over, and no other has followed or is suspected.
     const worksWell = !isOngoing(prior) && !isSuspected && !hasFailedLater;
     return { ...assessPriorFailure(app, prior, index, work), healthyMs: worksWell ? work.healthyMs : 0 };
   }
@@ -150,7 +152,8 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   const periods = history.flatMap(({ work }) => work);
   const { count, healthyMs } = sumCountedWork(periods, keys, { from: at, to: until });
   const waitingKeys = findWaitingKeys(app, watch);
-  // A process can report a little work before it is asked about the change, and so before it says that it waits.
+  // A process can report a little work before it is asked about the change, and so before it reports that the config is
+  // pending. Such a short or small amount of work does not show that the app has tried the change.
   const hasHardlyWorked = count < minSampleSize || healthyMs <= maxLiveAgeMs;
   if (waitingKeys.length > 0 && hasHardlyWorked) {
     const message = `${app} read ${listNames(waitingKeys)} only at startup, and has not tried this change. Restart it.`;
@@ -158,7 +161,7 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
     return cannotTell(undecidedStateOf(watch), findReplacement(watch) ?? { reason: 'not-read', message });
   }
 
-  // Even an idle app must outlive its start.
+  // An idle app is optional, except just after its restart: it must first show that it does not crash at startup.
   const isStarting = watch.isRestart && (watch.windows.at(-1)?.observedUntil ?? at) - at < startupMs;
   const isBusy = (earlierRates?.responses ?? 0) >= busyRate;
   const isOptional = !isStarting && !isBusy;
@@ -180,7 +183,7 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   return {
     state: 'no-harm-seen',
     message: `${app} had no lasting failure after ${event}.`,
-    // The last reports may arrive after the window has closed.
+    // The last reports may arrive after the window has closed, so a nearly complete watch is rounded up.
     healthyMs: watchMs - healthyMs <= maxLiveAgeMs ? watchMs : healthyMs,
     isOptional,
   };

@@ -38,14 +38,15 @@ export function openApp(app: string, processes: readonly WatchedProcess[], { sta
   const { running, ended } = splitByEnd(
     earlier.filter(countsForBaseline).map((process) => rewindTo(startedAt, process)),
   );
+  // Only short lives indicate a cron job or a crash loop. A deployment ends old processes too.
   const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
   const { earlierLossRate, isShortLived } = summarizeEarlierEnds(endedYoung, running, startedAt);
-  // A pool whose workers were all being replaced at that moment is not short-lived.
+  // A pool whose workers were all being replaced at that time is not short-lived.
   const isBetweenWorkers = running.length === 0 && earlier.some((process) => followedUntil(process) >= startedAt);
   return { app, earlierLossRate, isShortLived: isShortLived && !isBetweenWorkers, work: [], failures: [] };
 }
 
-/** A failure is announced in one window only. */
+/** Webhooks announce only failures with suspects. A carried-over failure loses them, so it is not announced again. */
 const withoutSuspects = (failure: Failure): Failure => ({
   ...failure,
   suspects: [],
@@ -53,8 +54,12 @@ const withoutSuspects = (failure: Failure): Failure => ({
   afterRestart: undefined,
 });
 
-/** Returns the apps that keep their baseline in the next window, because a new one would include a failure. */
+/**
+ * Returns the apps that keep their baseline in the next window, because a new baseline would include a failure: one
+ * that is ongoing or suspected, or that ended within the period that clients count as `before`.
+ */
 export function carryOver(previous: HealthWindow, startedAt: number): readonly WatchedApp[] {
+  // Only a roll-over keeps failures and suspicions. After a closed window, the app went unobserved.
   const isRollOver = previous.closedAt === null;
   return previous.apps.flatMap((app) => {
     const failures = isRollOver ? app.failures.filter(isOngoing).map(withoutSuspects) : [];
@@ -97,16 +102,22 @@ export function withBaseline(context: AppContext): WatchedApp {
     earlierShares[signal] = badPerEvent;
     if (goodRate !== undefined) earlierRates[signal] = goodRate;
   }
+  // The seconds before the newest change show whether an outage in the baseline had ended by then.
   const recent = reported.map((counters) => counters.recent);
   return lowerBaseline({ ...app, before, earlierShares, earlierRates }, recent, minSampleSize);
 }
 
-/** Removes an outage that has ended from the baseline. Messages then show the newer counts, as the verdict uses them. */
+/**
+ * Removes an outage that has ended from the baseline, by capping each share of failures near its share in the `newer`
+ * counts. A signal needs `minCount` newer events for that. Messages then show the newer counts, as the verdict uses
+ * them.
+ */
 export function lowerBaseline(app: WatchedApp, newer: readonly Counters[], minCount: number): WatchedApp {
   const before = { ...app.before };
   const earlierShares = { ...app.earlierShares };
   for (const [signal, share = 0] of Object.entries(earlierShares)) {
     const { all, bad } = sumWork(signal, newer);
+    // Refusals and latency are normal at some level, so a high baseline of theirs need not be an outage.
     if (!isFailureSignal(signal) || all < minCount) continue;
     const maxShare = bad / all + maxExcessShare;
     if (share <= maxShare) continue;

@@ -26,13 +26,13 @@ export interface Watch extends NotedChange {
   readonly windows: readonly HealthWindow[];
 }
 
-/** Says why a change is not `no-harm-seen`. */
+/** The reason why a change is not `no-harm-seen`. */
 export interface Doubt {
   readonly reason: 'not-read' | 'too-little-work' | 'gap' | 'replaced' | 'inconclusive';
   readonly message: string;
 }
 
-/** The leader's state counts as current for this long. */
+/** The leader's state counts as current for three steps. */
 export const maxLiveAgeMs = 3 * reportMs;
 
 /** Replaces the open window from the log with the leader's newer state of it. */
@@ -77,7 +77,7 @@ export function watchRestarts(change: NotedChange, history: WindowHistory, now: 
   return watches;
 }
 
-/** Returns whether the leader has yet to take its first step after the change. */
+/** Returns whether the first reports after the change are still to come, or its window may still open. */
 export function isAwaited({ windows, isOpen, at }: Watch, now: number): boolean {
   const last = windows.at(-1);
   return last ? isOpen && last.observedUntil < at + reportMs : now - at < maxLiveAgeMs;
@@ -102,7 +102,10 @@ export function findBlindSpot(watch: Watch): Doubt | undefined {
   return isFull ? gap(`Only the first ${maxApps} apps of a project are watched.`) : undefined;
 }
 
-/** The good work that follows a quick undo says nothing about the change that it replaced. */
+/**
+ * Returns a doubt if a later change replaced this one too early. The good work after a quick undo is no evidence for
+ * the change that was undone. watched-keys.rules.ts records both cases.
+ */
 export function findReplacement(watch: Watch): Doubt | undefined {
   const { index, at, until, windows } = watch;
   const watchedKeys = windows.flatMap((window) => watchedKeysOf(window, watch));

@@ -30,6 +30,7 @@ export function recordWork({ app, window, watchedSince }: AppContext, { goodWork
     if (last && last.from >= earliestStart && canExtend(last, to, app.work)) {
       work[position] = { ...last, to, count: last.count + count };
     } else {
+      // A new period reaches back at most two report intervals, so that earlier idle time does not count as work.
       const from = Math.max(recordedUntil, to - 2 * reportMs);
       work.push({ from, to, count, unreadKeys: reports[0].unreadKeys });
     }
@@ -69,7 +70,7 @@ export function sumCountedWork(
   let healthyMs = 0;
   let coveredUntil = within.from;
   for (const period of counted.toSorted((a, b) => a.from - b.from)) {
-    // A period's work is assumed to be spread evenly over it.
+    // A period's work is assumed to be spread evenly over it. The 1 avoids a division by zero.
     count += (period.count * overlapOf(period, within)) / Math.max(1, period.to - period.from);
     // The periods of different processes can overlap.
     healthyMs += overlapOf(period, { from: coveredUntil, to: within.to });

@@ -18,7 +18,10 @@ import type { WatchedProcess } from './evidence.rules';
 import { reportMs } from './window.rules';
 import type { NotedChange } from './window.rules';
 
-/** A process sends its first report while it connects, before it has read anything. */
+/**
+ * A process sends its first report while it connects, before it has read anything. Its second report follows one
+ * interval later, and passes this limit even if it is a second early.
+ */
 const minReadingMs = reportMs - 1_000;
 
 /** Returns the processes that are judged. The shared rules call them holders, because they have the change. */
@@ -55,6 +58,7 @@ function toSymptom(
   const onsetAt = Math.min(...processes.map((process) => workedUntil(process, context.window)));
   const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
   const after = { all: instancesOf([...ended, ...live]).length, bad: instancesOf(ended).length };
+  // A restart is a suspect only if restarted processes have ended.
   const restarts = ended.some(({ group }) => group === restartedGroup) ? context.restarts : [];
   const changes = withRestartChanges(findPossiblyReadChanges(context), restarts);
   return { failure: { signal, onsetAt, after, mayBeSigterm: processes.some(mayBeSigterm) || undefined }, changes };
@@ -78,7 +82,9 @@ export function findMissing(view: AppView): readonly ObservedProcess[] {
   const { now } = view;
   return holdersOf(view).filter((holder) => {
     if (holder.hasLeft || isSilent(holder, now)) return false;
+    // A connected process has a current `lastSeenAt`, apart from the differences between the nodes' clocks.
     const hasDisconnected = now - holder.lastSeenAt > 2 * clockToleranceMs;
+    // The suspicion begins halfway to the time at which a silent process counts as lost.
     const isReportOverdue = now - heardAtOf(holder) > silentAfterMs / 2;
     return hasDisconnected || isReportOverdue;
   });
@@ -87,6 +93,7 @@ export function findMissing(view: AppView): readonly ObservedProcess[] {
 /** Returns whether most instances were lost within one report of each other, or none is left. */
 function isMassLoss(view: AppView, losses: readonly Loss[]): boolean {
   const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
+  // A replaced instance is left out, because its successor is among the live ones.
   const size = instancesOf([...live, ...losses.filter(({ isReplaced }) => !isReplaced)]).length;
   const countAround = ({ at }: Loss): number => losses.filter((other) => Math.abs(other.at - at) <= reportMs).length;
   return live.length === 0 || losses.some((loss) => countAround(loss) > size / 2);
@@ -94,6 +101,7 @@ function isMassLoss(view: AppView, losses: readonly Loss[]): boolean {
 
 /** Backdates the time at which each process got the change, so that no loss counts for being soon after it. */
 function withoutChangeTimes(view: AppView): AppView {
+  // Any time more than `earlyLossMs` before the trial would do.
   const longAgo = view.trial.startedAt - 2 * earlyLossMs;
   return { ...view, processes: view.processes.map((it) => ({ ...it, roleSince: Math.max(it.startedAt, longAgo) })) };
 }
@@ -133,7 +141,8 @@ function weighLosses(view: AppView): { losses: readonly Loss[]; findings: readon
 export function findEndedProcesses(context: AppContext, view: AppView): readonly Symptom[] {
   const { losses, findings } = weighLosses(view);
   const isConclusive = findings.some((finding) => finding.isConclusive);
-  // After a restart, the suspicion lasts until the successors have had the time to crash too.
+  // Inconclusive losses are suspicious until an orchestrator has had the time to replace them. The losses of restarted
+  // processes stay suspicious, because their successors may crash too.
   const isRecent = losses.some(({ at, group }) => group === restartedGroup || view.now - at <= replacementMs);
   if (isConclusive || (findings.length > 0 && isRecent))
     return [{ ...toSymptom('losses', findLatestLost(view, losses), context, view), isConclusive }];

@@ -1,11 +1,11 @@
-// Defines the input of each step: what the nodes have observed of a project's processes. window.rules.ts defines the
-// terms. Only a sample of the processes reports its work, and a process in that sample is said to have a place. It is
-// offered a list of recently changed configs, and reports which of them it uses. Times are on the leader's clock.
+// Defines the input of each step: the nodes' observations of a project's processes. window.rules.ts defines the terms.
+// A reporter is offered a list of recently changed configs, and reports its work and which of those configs it uses.
+// Times are on the leader's clock.
 import type { Counters } from '../../instances/counters.rules';
 import { mergeProcess, silentAfterMs } from '../../judging/process.rules';
 import type { Process } from '../../judging/process.rules';
 
-/** A process sends this every five seconds while it has a place. */
+/** A reporter sends this every five seconds. */
 export interface WindowReport {
   readonly at: number;
   /** The ID of the window that `before` and `since` refer to. */
@@ -36,7 +36,7 @@ export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'i
 export interface WatchedProcess extends Process {
   /** The configs that it watches and may read, or null for all. Those that have not changed may be left out. */
   readonly keys: readonly string[] | null;
-  /** Since when it has been asked to report, or null if it has no place. A process that ends keeps the value. */
+  /** Since when it has been asked to report, or null if it is not a reporter. A process that ends keeps the value. */
   readonly placedAt: number | null;
   /** Its newest report, which is for the previous window right after a roll-over. */
   readonly report: WindowReport | null;
@@ -65,7 +65,7 @@ export interface WindowEvidence {
 /** A process can fail within milliseconds of a change, and different nodes may have timed the two. */
 export const clockToleranceMs = 500;
 
-/** All workers of a pool may be restarting at once, so the pool follows its configs for a while after the last one. */
+/** All workers of a pool may be restarting together, so the pool follows its configs for a while after the last one. */
 export const followedUntil = ({ pool, lastSeenAt }: Pick<Process, 'pool' | 'lastSeenAt'>): number =>
   lastSeenAt + (pool ? silentAfterMs : 0);
 

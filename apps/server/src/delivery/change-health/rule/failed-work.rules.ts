@@ -68,7 +68,7 @@ const minCalmMs = 2 * reportMs;
 export function findPriorFailures(context: AppContext): readonly PriorFailure[] {
   const { app, processes, changes } = context;
   const reported = new Set(processes.map(({ report }) => report?.change));
-  // The seconds before such a change belong to a failure that is already known to be over.
+  // If the app recovered during or after the 20 s before a change, their counts belong to a failure that is over.
   const followsRecovery = ({ at }: NotedChange): boolean =>
     app.clearedAt !== undefined && at - recentMs < app.clearedAt;
   return changes
@@ -76,9 +76,11 @@ export function findPriorFailures(context: AppContext): readonly PriorFailure[] 
     .flatMap((change) => findFailuresBefore(change, context));
 }
 
+/** An onset one millisecond before a change keeps that change from being a suspect. */
 const justBefore = (at: number): number => at - 1;
 
 function findFailuresBefore(change: NotedChange, context: AppContext): readonly PriorFailure[] {
+  // Failures with a rollout's candidate do not show that the published values were failing.
   const recent = context.processes
     .filter((process) => process.report?.change === change.index && !isInRollout(process, change.at - recentMs))
     .flatMap(({ report }) => report?.counters?.recent ?? []);
@@ -100,8 +102,10 @@ function findFailuresBefore(change: NotedChange, context: AppContext): readonly 
 function precedesWindow({ signal, onsetAt, count }: PriorFailure, { app, window }: AppContext): boolean {
   // Even a total outage needs this long to fail that share of the recent events.
   const minDurationMs = (count.bad / count.all) * recentMs;
+  // The baseline ends at the start of the window, so it has at least half of the failures only if they are that old.
   const isInBaseline = (app.before?.[signal]?.bad ?? 0) >= count.bad / 2;
   const latestBeginning = onsetAt - minDurationMs;
+  // The estimate must precede the window clearly, because clients count their work only at intervals.
   const toleranceMs = reportMs / 2;
   return isInBaseline && latestBeginning < window.startedAt - toleranceMs;
 }
@@ -122,6 +126,7 @@ function forgetEndedRun(track: Track, { readChanges, window }: AppContext): Trac
   if (!run) return { ...track, scorecard: withoutEpisode(scorecard, scorecard.holders.debt) };
   if (!hasEnded(run, window.observedUntil)) return track;
 
+  // `lastBadAt` is the time of a report, so the failed work can have ended up to one interval earlier.
   const hasChangedSince = readChanges.some(({ at }) => at > run.lastBadAt - reportMs);
   const isRepaid = scorecard.holders.debt < minRunDebt;
   return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: run.lastBadAt } : track;
@@ -143,9 +148,11 @@ export function stepTracks(
   const known = tracks.map(({ scorecard }) => scorecard);
   const scorecards = stepAppScorecards(view.app, known, step.samples, {
     now,
+    // The cap keeps a delayed step from adding the debt of a long period that was not observed.
     seconds: Math.min(now - window.observedUntil, 2 * reportMs) / 1_000,
     // A new change is treated like a new stage of a rollout: a failure right after it needs less time for a verdict.
     isWidened: step.hasNewChange,
+    // A leader that took over long after the change cannot tell whether a failure began right after it.
     hasMissedStart: watchedSince - lastChangeAt > newLeaderWatchMs,
     // An app that uses none of the changes can fail too. Its failure then has no suspects.
     mayUseChange: true,
@@ -167,6 +174,7 @@ function stepRun(
 ): FailureRun | undefined {
   if (!run && holders.debt < minRunDebt) return undefined;
   const { shortfall, work } = scoreSamples(signal, samplesIn(samples, group), context.app);
+  // The shortfall is the failed work beyond what the baseline allows.
   if (shortfall <= 0) return run && { ...run, goodCount: run.goodCount + work.all };
   const onsetAt = run?.onsetAt ?? inheritedSuspicionOf(context) ?? until;
   return { onsetAt, lastBadAt: until, badCount: (run?.badCount ?? 0) + work.bad, goodCount: 0 };
@@ -209,14 +217,15 @@ export function findFailedWork(
     const group = scorecard.group === wholeApp ? undefined : scorecard.group;
     const findRunOf = (otherGroup: string): FailureRun | undefined =>
       tracks.find((track) => track.scorecard.signal === signal && track.scorecard.group === otherGroup)?.run;
-    // A group can appear during a failure of its app, which then dates it.
+    // A group can appear while its app is already failing, and then takes the app's earlier onset.
     const onsetAt = Math.min(run.onsetAt, findRunOf(wholeApp)?.onsetAt ?? run.onsetAt);
     const failure = { signal, group, onsetAt, before: app.before?.[signal] };
     // A restart is a suspect only if the restarted processes fail.
     const haveRestartedFailed = findRunOf(restartedGroup) !== undefined;
     const changes = withRestartChanges(readChanges, haveRestartedFailed ? restarts : []);
 
-    // A verdict normally waits, to protect changes from false blame. A failure that precedes them all need not.
+    // A verdict normally waits, to protect changes from false blame. A failure that precedes all changes blames none,
+    // and so is conclusive immediately.
     const prior = priorFailures.find((it) => it.signal === signal);
     if (prior && changes.every(({ at }) => at > onsetAt))
       return { failure: { ...failure, after: prior.count }, isConclusive: true, changes };

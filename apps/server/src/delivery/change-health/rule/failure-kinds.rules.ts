@@ -5,7 +5,10 @@
 //   See reported-failures.rules.ts.
 import type { Failure } from './window.rules';
 
-/** A running agent reports `crash` for a service that turns unhealthy, which one instance of many may do at any time. */
+/**
+ * An agent also reports `crash` for a running service that turns unhealthy. One instance of many may do so at any time,
+ * so it takes this share of the instances to count.
+ */
 export const minUnhealthyShare = 0.2;
 
 /** An agent reports these when its service crashes or fails to reload. It cannot tell which config is the cause. */
@@ -20,5 +23,5 @@ export const hasEndedProcesses = ({ signal }: Pick<Failure, 'signal'>): boolean 
 export const isServiceOutage = (failure: Failure): boolean =>
   isServiceFailure(failure) && failure.after.bad >= minUnhealthyShare * failure.after.all;
 
-/** Any other failure concerns one config, and says nothing about the changes of other configs. */
+/** Otherwise, the failure concerns only one config, and is no evidence against the changes of other configs. */
 export const affectsWholeApp = (failure: Failure): boolean => failure.key === undefined || isServiceOutage(failure);

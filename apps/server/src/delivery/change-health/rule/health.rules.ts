@@ -59,7 +59,10 @@ interface Finding extends Assessment {
 }
 
 const rankOf = (state: HealthState): number => healthStates.indexOf(state);
-/** If several apps have the same state, one that waits for a restart explains the result best. */
+/**
+ * The most urgent state comes first, then the least good work. In a tie, an app that waits for a restart explains the
+ * result best.
+ */
 const byPrecedence = (a: Finding, b: Finding): number =>
   rankOf(a.state) - rankOf(b.state) ||
   a.healthyMs - b.healthyMs ||
@@ -93,11 +96,12 @@ export function healthOf(
     lessLikely: [...lessLikely].filter((other) => !suspects.has(other)).slice(0, maxSuspects),
     apps: all.flatMap(toAppHealth),
     healthyMs: Math.min(...deciding.map(({ healthyMs }) => healthyMs)),
+    // A result that rests on good work also names the apps that had too little.
     message: first.message + (first.healthyMs > 0 ? describeUnmeasured(all) : ''),
   };
 }
 
-/** Idle apps decide only if there are no others. The one with the most good work is then enough. */
+/** Idle (optional) apps decide only if there are no others. The one with the most good work is then enough. */
 function selectDeciding(findings: readonly Finding[]): readonly Finding[] {
   const required = findings.filter(({ isOptional }) => !isOptional);
   if (required.length > 0) return required;
@@ -178,7 +182,8 @@ function assessPublication(watch: Watch, scope: HealthScope, now: number): reado
 function withBlindSpot(apps: readonly Finding[], watch: Watch): readonly Finding[] {
   const blindSpot = findBlindSpot(watch);
   if (!blindSpot) return apps;
-  // The result of a less likely suspect is final, and its message comes first.
+  // A less likely suspect stays `unknown` even while its watch runs. Its own finding explains that better than the
+  // blind spot, and so comes first.
   const isLessLikely = apps.some(({ failure }) => failure?.lessLikely?.includes(watch.index));
   const state = isLessLikely ? 'unknown' : undecidedStateOf(watch);
   const unproven = { ...cannotTell(state, blindSpot), watch };

@@ -40,6 +40,7 @@ function thinOut(changes: readonly NotedChange[]): NotedChange[] {
   const older = changes.slice(0, maxNotedChanges / 2);
   const lastByKey = new Map(older.flatMap((change) => change.keys.map((key) => [key, change] as const)));
   const lastChanges = new Set(lastByKey.values());
+  // This frees at least a quarter of the list, even if every change has another config.
   const maxRetained = maxNotedChanges / 4;
   const retained = older.filter((change) => lastChanges.has(change)).slice(-maxRetained);
   return [...retained, ...changes.slice(older.length)];

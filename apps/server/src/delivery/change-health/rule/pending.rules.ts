@@ -1,6 +1,6 @@
 // Finds the configs that are pending in an app, and the processes that were merely restarted for them. A config is
 // pending in a process that read it only at startup, if its value has changed since. Reports list such configs as
-// `unreadKeys`. The work of that process says nothing about the config's changes.
+// `unreadKeys`. The work of that process is no evidence for the config's changes.
 import { groupBy } from '../../../common/group-by';
 import type { Counters } from '../../instances/counters.rules';
 import { pendingKeysOf } from '../../instances/pending-restarts.rules';
@@ -20,7 +20,10 @@ export const knownCountersOf = ({ baseline, report }: WatchedProcess): readonly 
 export const isPendingIn = ({ unreadKeys }: WatchedProcess, keys: readonly string[]): boolean =>
   unreadKeys?.some((key) => keys.includes(key)) ?? false;
 
-/** A cron job, for example, runs beside an older process of its instance. So does a new worker, but that is a start. */
+/**
+ * Returns whether an older process of the same instance ran for this one's whole life, as with a cron job. Such a
+ * process is no restart of the instance. A pool's new worker is exempt, because it replaces an earlier worker.
+ */
 export const isBesideOlder = (process: WatchedProcess, others: readonly WatchedProcess[]): boolean =>
   !process.pool &&
   others.some(
@@ -52,6 +55,7 @@ export function pendingByInstance(processes: readonly WatchedProcess[]): Readonl
  * middle of a restart, the processes that have ended decide.
  */
 export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet<string> {
+  // A process is established after two report intervals, by which time it has reported its pending configs.
   const established = processes.filter(
     ({ isConnected, startedAt, lastSeenAt }) => isConnected && lastSeenAt - startedAt >= 2 * reportMs,
   );
@@ -60,8 +64,8 @@ export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet
 }
 
 /**
- * Leaves out the pending processes that seem to have been restarted. Many say no goodbye then, and so look like crashes.
- * That is no evidence against a change that they never read.
+ * Leaves out the pending processes that seem to have ended for a restart. Many send no goodbye then, and so look like
+ * crashes. That is no evidence against a change that they never read.
  */
 export function withoutRestartedAway({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
   const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
@@ -69,9 +73,10 @@ export function withoutRestartedAway({ processes, changes, window, now }: AppCon
     const { isConnected, startedAt, lastSeenAt, unreadKeys = [], takesTurns } = process;
     if (isConnected || unreadKeys.length === 0) return false;
     const hasSuccessor = lastStartAt > Math.max(startedAt, window.startedAt);
-    const hasStayedAway = !hasSuccessor && now - lastSeenAt >= replacementMs;
-    // If an instance that takes turns stays away, that only stops the restarts of the others.
-    if (hasStayedAway && !takesTurns) return false;
+    const isUnreplaced = !hasSuccessor && now - lastSeenAt >= replacementMs;
+    // A process without a successor is a loss. One that takes turns is not: its absence only blocks further restarts.
+    if (isUnreplaced && !takesTurns) return false;
+    // A change that the process could use without a restart may have crashed it.
     return !hasEndedAfterLiveChange(process, changes);
   };
   return processes.filter((process) => !wasRestarted(process));

@@ -1,8 +1,10 @@
-// Decides whether a failing app works again. Any of its instances can show that, since the failed ones may be replaced.
-// window.rules.ts defines the terms. The proof depends on the kind of failure:
-// - After failed work, the signal needs a streak: enough good work without a relapse.
+// Decides whether a failing app works again. Any of its instances can prove that, since the failed ones may have been
+// replaced. window.rules.ts defines the terms, and app-view.rules.ts builds the `AppView`, whose holders are the app's
+// reporters. The proof depends on the kind of failure:
+// - After failed work, the signal needs a streak: enough good work without a relapse (see
+//   ../../judging/streak.rules.ts).
 // - After crashes or exits, a process must stay up.
-// - After a value could not be applied, the processes must stop reporting that.
+// - After a value could not be applied, the processes must stop reporting that failure.
 import { noCounters } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { baselineOf } from '../../judging/baseline.rules';
@@ -28,6 +30,7 @@ import type { Failure, WatchedApp } from './window.rules';
 
 /** The good work of a failed signal, summed over the app. */
 interface AppStreak {
+  /** The time of its first reports, which becomes the time of the recovery. */
   readonly since: number;
   readonly total: Counters;
   readonly isProven: boolean;
@@ -36,7 +39,10 @@ interface AppStreak {
 /** The streaks by signal. */
 export type Streaks = ReadonlyMap<string, AppStreak>;
 
-/** A busy app has enough events within one report, which may be a mere pause in the failure. */
+/**
+ * A busy app has enough events within one report, which may be a mere pause in the failure. So a streak needs three
+ * reports. They span two intervals, and half an interval is allowed for jitter.
+ */
 const minStreakMs = 1.5 * reportMs;
 
 /** Adds the work of this step to the streak of each failing signal. A signal whose work still fails has none. */
@@ -49,6 +55,7 @@ export function stepStreaks(previous: Streaks, app: WatchedApp, view: AppView, w
   return streaks;
 }
 
+/** Returns undefined if there is no work yet or the work still fails. The next step then begins a new streak. */
 function stepStreak(
   previous: AppStreak | undefined,
   failure: Failure,
@@ -57,36 +64,45 @@ function stepStreak(
 ): AppStreak | undefined {
   const { signal, group, after } = failure;
   const ofGroup = samplesIn(samples, group);
+  // If the failed group has no reports, as when its instances were replaced, the whole app's work counts.
   const counters = (ofGroup.length > 0 ? ofGroup : samples).map(({ work }) => work);
   const { all, bad, seconds } = sumWork(signal, [previous?.total ?? noCounters, ...counters]);
-  // The baseline of an app that was failing before the window includes that failure, and so would excuse it.
+  // A failure without suspects may have begun before the window, so that the baseline includes and excuses it. The app
+  // must then also fail at most half as often as the threshold for "already failing". Refusals and latency are exempt,
+  // because they are normal at some level.
   const failsOften = isFailureSignal(signal) && bad > (all * priorFailureShare) / 2;
   const isStillFailing = !isBlamed(failure) && failsOften;
   if (all === 0 || isStillFailing) return undefined;
 
   const total = { seconds, counts: { [signal]: { all, bad } } };
+  // The failure's counts determine how many good events are enough. `noWork` leaves only the app's baseline.
   const harm = { signal, withChange: after, isHarmed: true, baseline: baselineOf(signal, noWork, app) };
+  // `total` is the whole streak, so it is scored from the beginning in each step.
   const streak = extendStreak(newStreak, total, { app, signals: [harm], now });
   if (streak.failedReports > 0) return undefined;
   const since = previous?.since ?? until;
   return { since, total, isProven: streak.isProven && until - since >= minStreakMs };
 }
 
-/**
- * After crashes, a process must stay up for twice as long as the lost ones lasted. Returns the time of the recovery.
- */
-function findStableSince({ readChanges, now }: AppContext, view: AppView): number | undefined {
+/** Returns the time of the recovery from crashes or exits, or undefined if no process has stayed up for long enough. */
+function findRecoveryFromCrashes({ readChanges, now }: AppContext, view: AppView): number | undefined {
+  // A process that has just stopped reporting may be the next crash.
   if (findMissing(view).length > 0) return undefined;
   const lost = findLatestLost(view, findLosses(view));
+  // After clean exits, or once the nodes have forgotten the losses, this is -Infinity, and any live process can count.
   const lastLostAt = Math.max(...lost.map(heardAtOf));
+  // `roleSince` is when a process started or got the change, whichever is later.
   const longestLifeMs = Math.max(...lost.map((process) => heardAtOf(process) - process.roleSince));
+  // A process must last twice as long as the lost ones did: at least until a hang would show, and at most one watch.
   const requiredMs = Math.min(watchMs, Math.max(silentAfterMs, 2 * longestLifeMs));
-  // A process that has survived the failure shows nothing until the config changes again.
+  // A process that survived the crashes may never have been affected, so its uptime counts only from the next change. A
+  // lost process can have run for one interval after its last report, so a change in that time may be the cause.
   const nextChange = readChanges.find(({ at }) => at > lastLostAt + reportMs);
   const isStable = holdersOf(view).some((holder) => {
     const upSince = holder.startedAt > lastLostAt ? holder.startedAt : nextChange?.at;
     return upSince !== undefined && isLive(holder, now) && heardAtOf(holder) - upSince >= requiredMs;
   });
+  // The proof rests on reports that are up to one interval old.
   return isStable ? now - reportMs : undefined;
 }
 
@@ -98,8 +114,10 @@ const selectEstablished = (processes: readonly WatchedProcess[], now: number): r
 function isApplied(failure: Failure, context: AppContext): boolean {
   const running = runningOf(context);
   const established = selectEstablished(running, context.now);
-  // A restarted agent names no config until its health check times out.
+  // After an agent restarts, it reports a failed config only once its health check times out. Until then, only
+  // `hasProblem` shows that its service is not healthy.
   const working = isServiceFailure(failure) ? established.filter(({ hasProblem }) => !hasProblem) : established;
+  // An agent cannot tell which config broke its service, so the same kind of failure counts for any config.
   const remaining = failureReportsOf(running, context).filter(
     ({ key, kind }) => key === failure.key || (isServiceFailure(failure) && kind === failure.signal),
   );
@@ -116,6 +134,7 @@ function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, pro
     .filter(({ change }) => afterRestart.includes(change.index))
     .some(({ change }) => {
       const predating = established.filter(({ startedAt }) => startedAt < change.at);
+      // A cron job that runs alongside an old process has the new value, but is no restart of the service.
       const hasRestarted = established.some(
         (process) => process.startedAt > change.at && !isBesideOlder(process, processes),
       );
@@ -126,7 +145,7 @@ function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, pro
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
   if (hasOnlyPendingSurvivors(failure, context)) return undefined;
   if (failure.key !== undefined) return isApplied(failure, context) ? context.now : undefined;
-  if (hasEndedProcesses(failure)) return findStableSince(context, view);
+  if (hasEndedProcesses(failure)) return findRecoveryFromCrashes(context, view);
   const streak = streaks.get(failure.signal);
   return streak?.isProven ? streak.since : undefined;
 }
@@ -139,6 +158,7 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
     if (recoveredAt === undefined) return failure;
     const recovered = { ...failure, recoveredAt };
     const changes = withRestartChanges(context.readChanges, context.restarts);
+    // This change may be the fix. A suspect is not, although a restart can list it again during the failure.
     const lastChangeDuringFailure = changes.findLast(
       ({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index),
     );
@@ -147,6 +167,9 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   const justEnded = failures.filter((failure) => !app.failures.includes(failure));
   if (justEnded.length === 0) return app;
   const goodWork = justEnded.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
+  // This is the time from `findRecoveryFromCrashes`. Later losses count towards a new failure.
   const lossesClearedAt = justEnded.some(hasEndedProcesses) ? now - reportMs : app.lossesClearedAt;
-  return { ...lowerBaseline(app, goodWork, 1), failures, clearedAt: now, lossesClearedAt };
+  // A proven streak has enough events already, so it needs no further minimum to correct the baseline.
+  const minCount = 1;
+  return { ...lowerBaseline(app, goodWork, minCount), failures, clearedAt: now, lossesClearedAt };
 }

@@ -33,13 +33,15 @@ export const failureReportsOf = (
   ...failedRestarts.map((failure) => ({ ...failure, isFailedRestart: true as const })),
 ];
 
-/** One report proves a failure, unless it only says that a running service has turned unhealthy. */
+/** One report proves a failure, unless it is a `crash` outside a turn, which may be just one unhealthy instance. */
 export function provesFailure(reports: readonly FailureReport[], running: readonly WatchedProcess[]): boolean {
   if (reports.some(({ kind, isFailedRestart }) => kind !== 'crash' || isFailedRestart)) return true;
   return instancesOf(reports).length >= minUnhealthyShare * instancesOf(running).length;
 }
 
-/** An agent cannot tell which value has crashed its service, so during a rollout that may have been the rollout's. */
+/**
+ * An agent cannot tell which value has crashed its service, so a crash during a rollout may be due to the candidate.
+ */
 const withoutRolloutCrashes = (process: WatchedProcess): WatchedProcess => ({
   ...process,
   failures: process.failures.filter(({ kind, at }) => kind !== 'crash' || !isInRollout(process, at)),
@@ -52,13 +54,14 @@ export function findReportedFailures(context: AppContext): readonly Symptom[] {
   const running = runningOf(context);
   const reported = failureReportsOf(running.map(withoutRolloutCrashes), context).toSorted((a, b) => a.at - b.at);
   const reportsByKey = groupBy(reported, ({ key }) => key);
-  // The newest change comes first, so a failure that several configs share is named after its first suspect.
+  // `window.keys` has the latest changed config first. If several configs share a failure, that one gives it its `key`.
   return window.keys.flatMap(({ key }) => {
     const reports = reportsByKey.get(key);
     if (!reports) return [];
     const { kind: signal, at: reportedAt } = reports[0];
+    // Without the tolerance, a failure could seem to precede the change that caused it.
     const onsetAt = reportedAt + clockToleranceMs;
-    // An agent names all recently changed configs at once, and any of them may be the cause.
+    // An agent names all recently changed configs together, and any of them may be the cause.
     const simultaneous = reported.filter(
       ({ kind, at }) => kind === signal && Math.abs(at - reportedAt) <= clockToleranceMs,
     );

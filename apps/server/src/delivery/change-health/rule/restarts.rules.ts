@@ -36,16 +36,18 @@ interface ConfigHistory {
   readonly undone: readonly UndoneChange[];
 }
 
+/** These limits bound the size of a window in the log. */
 const maxRestartKeys = 500;
 const maxMarks = 200;
 
-/** Returns the processes that have started recently, apart from jobs that run beside an older process. */
+/** Returns the processes that have started recently, apart from side processes such as cron jobs. */
 function findStarts(processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] {
   const byInstance = groupBy(processes, ({ instance }) => instance);
   return processes.filter((process) => {
     const ageMs = now - process.startedAt;
-    // A forked worker, or a process that has moved from another node, needs a moment to report its pending configs.
+    // A forked worker, or a process that has moved from another node, needs some time to report its pending configs.
     const hasReported = !process.isConnected || ageMs >= reportMs;
+    // A start with a rollout's candidate does not try the published value.
     if (!hasReported || ageMs > maxOpeningDelayMs || isInRollout(process, now)) return false;
     return !isBesideOlder(process, byInstance.get(process.instance) ?? []);
   });
@@ -60,6 +62,7 @@ function withoutSuccessors(processes: readonly WatchedProcess[]): readonly Watch
   if (pending.some(({ isConnected }) => isConnected)) return processes;
   const firstStartAt = Math.min(...pending.map(({ startedAt }) => startedAt));
   const endedAt = Math.max(...pending.map(({ lastSeenAt }) => lastSeenAt));
+  // A successor starts after the pending processes end or, in an overlapping deployment, clearly outlives them.
   const isSuccessor = ({ startedAt, lastSeenAt }: WatchedProcess): boolean => {
     const startedAfterEnd = startedAt >= endedAt - clockToleranceMs;
     const outlivedThem = lastSeenAt > endedAt + reportMs;
@@ -99,6 +102,7 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
  */
 function isUnread({ readTimes, hasHeldCandidate }: PendingApp, config: ConfigHistory, change: PastChange): boolean {
   const undone = config.undone.find(({ undo }) => undo === change)?.change;
+  // A halted candidate also makes a config pending, so a process that held one need not have missed any change.
   const mayFollowStaleCache = !hasHeldCandidate && config.newest === change;
   const times = readTimes.get(config.key) ?? [];
   return times.some((readAt) => {
@@ -123,6 +127,7 @@ export function toRestarts(pendingApp: PendingApp, history: readonly PastChange[
     const { index, at } = change;
     const unread = configs.filter((config) => change.keys.includes(config.key) && isUnread(pendingApp, config, change));
     const keys = unread.map(({ key }) => key);
+    // A start uses the change if it follows the change, and has not loaded an older value, as from its cache.
     const times = starts
       .filter((start) => at < start.startedAt && !isPendingIn(start, keys))
       .map(({ startedAt }) => startedAt)
@@ -181,7 +186,7 @@ function hasTried({ work, failures, suspectedSince }: WatchedApp, { at, lastAt, 
   return count >= minSampleSize && healthyMs >= minHealthyMs;
 }
 
-/** Updates the marks, which outlive the window, so that a change can be traced to its restart much later. */
+/** Updates the marks (see `RestartMark`), so that a change can be traced to its restart after the window has closed. */
 function withMarks(window: HealthWindow): HealthWindow {
   const { id: windowId, restarts = [], restartMarks = [] } = window;
   const earlier = restartMarks.filter((mark) => !restarts.some((restart) => isMarkOf(mark, restart)));
@@ -201,7 +206,7 @@ export function groupRestarted({ processes, restarts }: AppContext, poolStarts: 
   return processes.map((process) => {
     const { pool, startedAt, takesTurns } = process;
     const usesChange = ({ change }: Restart): boolean => {
-      // An agent outlives the restarts of its service, so its own start time says nothing.
+      // An agent outlives the restarts of its service, so only its pending configs show what the service uses.
       if (takesTurns && startedAt <= change.at) return !isPendingIn(process, change.keys);
       // A pending worker has inherited what its supervisor read when the pool started.
       const isInherited = pool !== undefined && isPendingIn(process, change.keys);

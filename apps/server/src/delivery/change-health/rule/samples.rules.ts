@@ -1,5 +1,7 @@
 // Computes the work that each process of an app has done since the previous step. Reports have running totals, so that
-// is the difference between two of them. window.rules.ts defines the terms.
+// work is the difference between two of them. It is returned in two forms: as samples (`Sample`, one for each process),
+// which the shared rules in ../../judging score to find failures, and as good work, which can make a change
+// `no-harm-seen`. window.rules.ts defines the other terms.
 import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from '../../judging/debt.rules';
@@ -11,7 +13,7 @@ import { isInRollout } from './rollout-holders.rules';
 import { reportMs } from './window.rules';
 import type { HealthWindow, WorkPeriod } from './window.rules';
 
-/** The report of each process that the previous step has used. */
+/** The last report that was counted for each process. Its totals are subtracted from those of the next one. */
 export type LastReports = ReadonlyMap<string, WindowReport>;
 
 /** The requests and jobs that one process has handled in a step, without refusals. */
@@ -44,7 +46,8 @@ interface NewWork {
 
 export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
   const { newWork, lastReports } = findNewWork(context, previousReports);
-  // A process's own earlier counts may include an outage, so `before` is empty, and only the app's baseline applies.
+  // Every process has the published change, and so is a holder. Its own earlier counts may include an outage, so
+  // `before` is empty, and only the app's baseline applies.
   const samples = newWork.map(({ process: { instance, group }, work }): Sample => ({
     instance,
     group,
@@ -60,14 +63,18 @@ function findNewWork(
   { window, processes, now }: AppContext,
   previousReports: LastReports,
 ): { newWork: readonly NewWork[]; lastReports: LastReports } {
+  // New work can predate the previous step by two report intervals: one that the report covers, and one for its age.
   const maxWorkAgeMs = now - window.observedUntil + 2 * reportMs;
   const lastReports = new Map<string, WindowReport>();
   const newWork: NewWork[] = [];
   for (const process of processes) {
     const { instance, client, report } = process;
+    // The totals start again with each window.
     const key = `${window.id} ${client} ${instance}`;
     const previous = previousReports.get(key);
+    // The previous report stays in effect if this one is skipped below.
     if (previous) lastReports.set(key, previous);
+    // Right after a roll-over, a report can still have the totals of the previous window.
     if (report?.window !== window.id || !report.counters) continue;
 
     const totals = report.counters.since;
@@ -76,23 +83,27 @@ function findNewWork(
     if (totals.seconds < previousTotals.seconds) continue;
     lastReports.set(key, report);
 
-    // The first report that a leader gets from a process can cover many minutes, which would dilute a new failure.
+    // The first report that a leader gets from a process can cover many minutes, which would dilute a new failure. The
+    // age of its oldest work is the age of the report plus the time that the report covers.
     const hasOldWork = !previous && now - report.at + totals.seconds * 1_000 > maxWorkAgeMs;
+    // Work with a rollout's candidate is no evidence about the published values. The rollout judges it.
     if (hasOldWork || isInRollout(process, report.at)) continue;
     newWork.push({ process, at: report.at, work: subtract(totals, previousTotals) });
   }
   return { newWork, lastReports };
 }
 
-/** Labels the work of each process with the configs for whose changes it does not count. */
+/** Labels the work of each process with its pending configs. The work does not count for their changes. */
 function toGoodWork(newWork: readonly NewWork[], { window, processes }: AppContext): readonly GoodWork[] {
   const connected = processes.filter(({ isConnected }) => isConnected);
   const pending = pendingByInstance(connected);
+  // A process that takes restart turns is treated as the agent of its instance.
   const instancesWithAgent = new Set(connected.filter(({ takesTurns }) => takesTurns).map(({ instance }) => instance));
   return newWork.flatMap(({ process, at, work }) => {
     const count = countRequestsAndJobs(work);
     if (count <= 0) return [];
-    // A job that runs beside a pending process shows nothing about their instance. A new worker of a pool does, unless
+    // A process also takes on the pending configs of its instance: a cron job with the new value does not prove that
+    // the service works with it. A pool's worker is the service itself, so only its own pending configs apply, unless
     // it has inherited its values from an agent.
     const isIndependentWorker = Boolean(process.pool) && !instancesWithAgent.has(process.instance);
     const pendingInInstance = isIndependentWorker ? [] : (pending.get(process.instance) ?? []);
@@ -109,6 +120,7 @@ function unreadKeysOf(
   const unread = new Set([...(report?.unreadKeys ?? []), ...unreadKeys, ...pendingInInstance]);
   if (unread.size === 0) return undefined;
   const changed = window.keys.map(({ key }) => key).filter((key) => unread.has(key));
+  // The keys are sorted because `recordWork` groups the work by this list.
   return changed.length > 0 ? changed.sort() : undefined;
 }
 

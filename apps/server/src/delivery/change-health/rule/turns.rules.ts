@@ -2,7 +2,7 @@
 // (see ../../turns/rule/turn.rules.ts). window.rules.ts defines the other terms.
 //
 // The processes do not show these events: an agent outlives the restarts of its service, and an instance that fails to
-// start is soon gone. The turns are in the log, so they do.
+// start is soon gone. The turns are in the log, and show both.
 import { hasReportedFailure } from '../../turns/rule/turn.rules';
 import type { AppTurns, Change } from '../../turns/rule/turn.rules';
 import type { FailedRestart, WatchedProcess } from './evidence.rules';
@@ -21,6 +21,7 @@ const isPublished = ({ rollout }: Change): boolean => rollout === undefined;
 
 export function findRecentTurns(apps: ReadonlyMap<string, AppTurns>, now: number): readonly RecentTurns[] {
   return [...apps].flatMap(([app, { turns, round }]) => {
+    // A turn is removed when it ends, so only the round still has the changes of finished turns.
     const finishedChanges = round.finishedCount > 0 ? round.changes : [];
     const changes = [...finishedChanges, ...turns.flatMap((turn) => turn.changes)].filter(isPublished);
     if (changes.length === 0) return [];
@@ -31,8 +32,9 @@ export function findRecentTurns(apps: ReadonlyMap<string, AppTurns>, now: number
 }
 
 /**
- * Returns whether a turn only restores a published change after a candidate. That is so if all agents started after
- * the change, and one of them ran with it before it held a candidate. For older agents, the restart marks decide.
+ * Returns whether a turn only restores a published change after a candidate. That is so if all agents started after the
+ * change, and one of them ran with it before it held a candidate. An agent with `haltedKeys` did not, because it
+ * started with the candidate. For agents that predate the change, `selectUntried` decides by the restart marks.
  */
 function isReturnAfterCandidate(agents: readonly WatchedProcess[], publishedAt: number): boolean {
   const hasRunItBefore = ({ heldCandidateAt, haltedKeys }: WatchedProcess): boolean =>
@@ -54,7 +56,7 @@ export function toTurnRestarts(
   });
 }
 
-/** A failure with a candidate halts its rollout, and says nothing about the published values. */
+/** A failure with a candidate halts its rollout, and is no evidence against the published values. */
 export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonly FailedRestart[] {
   return [...apps].flatMap(([app, { turns }]) =>
     turns.filter(hasReportedFailure).flatMap(({ instance, changes, stop }) => {
@@ -66,8 +68,9 @@ export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonl
 }
 
 /**
- * Returns since when an app's work has been failing. Crashes do not count, because an instance that is down needs no
- * turn, and one failed restart must not let the next attempt reach half of the instances.
+ * Returns since when an app's work has been failing. A change that is made during such an outage may restart half of
+ * the instances at a time. Crashes and reported failures do not count: an instance that is down needs no turn, and one
+ * failed restart must not let the next attempt reach half of the instances.
  */
 export function findOutageOnset({ failures }: WatchedApp): number | undefined {
   const workFailures = failures.filter((failure) => failure.key === undefined && !hasEndedProcesses(failure));

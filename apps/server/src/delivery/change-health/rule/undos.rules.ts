@@ -25,6 +25,7 @@ export function findUndoneChanges(key: string, history: readonly PastChange[]): 
     const last = standing.at(-1);
     const content = contentOf(next);
     const restoresPrevious = content !== undefined && content === contentOf(standing.at(-2));
+    // If the last change kept the content, it was a rotation, which equal content does not undo.
     if (last && restoresPrevious && content !== contentOf(last)) {
       undone.push({ change: last, undo: next });
       standing.pop();

@@ -69,7 +69,8 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
 
   const recovered = withRecoveries(context, view, streaks);
   const hasRecovered = recovered !== context.app;
-  // The tracks of a failure that is over are dropped, so that they do not raise it again.
+  // The tracks of a failure that is over are dropped, so that they do not raise it again. Symptoms wait for the next
+  // step, because `view` still has the losses from before the recovery.
   if (hasRecovered) return { app: recovered, ledger: { ...ledger, tracks: tracks.filter(isDeteriorating) } };
 
   const symptoms = [
@@ -109,7 +110,10 @@ function summarizeSuspicions(
   };
 }
 
-/** A failure is announced only once, however many symptoms it has. */
+/**
+ * A failure is announced only once, however many symptoms it has. A symptom belongs to one of the same kind, or with
+ * its main suspect. Without a suspect, it belongs to one that can explain it.
+ */
 function isPartOfOngoingFailure(symptom: Symptom, app: WatchedApp): boolean {
   const ongoing = app.failures.filter(isOngoing);
   if (ongoing.length === 0) return false;
@@ -126,7 +130,7 @@ function addFailure(app: WatchedApp, symptom: Symptom): WatchedApp {
   if (failures.length <= maxFailures) return { ...app, failures };
   const oldest = failures.find((failure) => !isOngoing(failure));
   if (!oldest) return app;
-  // Without the work in its ten minutes, a suspect of the forgotten failure cannot look harmless.
+  // The work up to ten minutes after its onset is dropped too. Its suspects would otherwise become `no-harm-seen`.
   const work = app.work.filter(({ from }) => from > oldest.onsetAt + watchMs);
   return { ...app, work, failures: failures.filter((failure) => failure !== oldest) };
 }

@@ -22,7 +22,7 @@ export interface KeyUse {
 
 export function toKeyUse(processes: readonly WatchedProcess[], signsSince: number | undefined): KeyUse {
   const waitingKeys = waitingKeysOf(processes);
-  // A supervisor reads at startup even if its workers do not.
+  // Only processes that do work count, because a supervisor reads at startup even if its workers do not.
   const reported = processes
     .filter((process) => doesWork(knownCountersOf(process)))
     .flatMap(({ report }) => report?.startupKeys ?? []);

@@ -54,9 +54,10 @@ export interface StepResult {
 }
 
 const rollOverMs = 1_800_000;
+/** A window that waits for a recovery closes or rolls over after a day at the latest. */
 const maxOpenMs = 86_400_000;
 const checkpointMs = 120_000;
-/** A new leader knows only the last checkpoint, so a shorter interruption cannot be told from none. */
+/** A new leader knows only the last checkpoint, so it cannot distinguish a shorter interruption from none. */
 const minGapMs = checkpointMs + maxOpeningDelayMs;
 const maxGaps = 10;
 const maxKeys = 500;
@@ -72,6 +73,7 @@ export function stepWindow(input: StepInput): StepResult {
   if (!isOpen) return openIfFollowed(input);
 
   const ledger = input.ledger?.window.id === logged.id ? input.ledger : undefined;
+  // Missing reports would look like lost processes. Counters are cumulative, so a later step includes the work.
   if (evidence.hasGap) return withoutWrites(ledger);
   // A new leader continues from the last checkpoint.
   if (!ledger) return withoutWrites(openLedger(observeUntil(logged, now)));
@@ -111,7 +113,10 @@ const openLedger = (window: HealthWindow): WindowLedger => ({
   apps: new Map(),
 });
 
-/** The process may have ended since, because the change can crash every instance before the window opens. */
+/**
+ * Returns whether the process followed the configs at the time of the change. It may have ended since, because the
+ * change can crash every instance before the window opens.
+ */
 const hasReceived = (process: WatchedProcess, { at, keys }: NotedChange): boolean =>
   process.startedAt <= at + clockToleranceMs &&
   at <= followedUntil(process) + clockToleranceMs &&
@@ -157,6 +162,7 @@ function rollOver(window: HealthWindow, { changes: noted, appliedIndex, evidence
   const { processes, now } = evidence;
   const apps = carryOver(window, now);
   const restarts = window.restarts?.filter(({ lastAt }) => now - lastAt < watchMs);
+  // The ID must grow. If no change has followed the first one, the current log index serves instead.
   const id = window.lastChange.index > window.id ? window.lastChange.index : appliedIndex;
   const empty = { ...window, id, startedAt: now, openedAt: now, keys: [], apps, gaps: [], restarts };
   return withFollowers(empty, changesOf(window, noted), processes);
@@ -253,6 +259,7 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
 /** Adds the changes from before the window that its restarts have first used. */
 function withEarlierChanges(changes: readonly NotedChange[], { restarts }: HealthWindow): readonly NotedChange[] {
   if (!restarts) return changes;
+  // This drops the placeholder of a window that a restart has opened.
   const published = changes.filter(({ keys }) => keys.length > 0);
   const byIndex = new Map(
     [...restarts.map(({ change }) => change), ...published].map((change) => [change.index, change]),
@@ -277,6 +284,7 @@ function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-o
   const { observedUntil: now, startedAt, lastChange, apps, restarts = [] } = window;
   const awaitsRecovery = worseAppsOf(window).length > 0 && now - startedAt < maxOpenMs;
   const isLeaderNew = now - watchedSince < newLeaderWatchMs;
+  // The window must stay open to see a recovery, and until a new leader has had the time to find failures again.
   if (awaitsRecovery || isLeaderNew) return 'continue';
 
   const suspectedSince = earliestOf(apps.map((app) => app.suspectedSince));

@@ -5,11 +5,13 @@
 //   changes.
 // - A roll-over replaces a window that has been open for 30 minutes with a new one.
 // - A step is one evaluation of the window by the leader, every five seconds.
+// - A reporter is a process that is asked to report its work. Only a limited number of processes are.
 // - Work is the requests and jobs that an app handles. A signal is one measure of it, such as failed responses.
 // - A failure is proven harm to an app. Its onset is the time at which it began, and its suspects are the changes that
 //   may have caused it. A suspicion is evidence that is not yet enough for a failure.
 // - A config is pending in a process that read it only at startup, if its value has changed since. Reports list such
-//   configs as `unreadKeys`. A restart is a start by which an app first uses a change of such a config.
+//   configs as `unreadKeys`. A restart is a start by which an app first uses a change of such a config. The change
+//   is tried once the restarted processes have worked well with it.
 import type { Count } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { counterPeriodsOf, reportIntervalOf } from '../../judging/report-periods.rules';
@@ -157,7 +159,7 @@ export interface HealthWindow {
   /** The periods in which no leader had complete reports. */
   readonly gaps: readonly Period[];
   readonly restarts?: readonly Restart[] | undefined;
-  /** Each window passes these on to the next, oldest first. */
+  /** Each window inherits these from the previous one. Oldest first. */
   readonly restartMarks?: readonly RestartMark[] | undefined;
 }
 

@@ -21,6 +21,7 @@ import { listParts } from './rollout-parts';
 /** One rollout as it is sent to the streams of a project. */
 interface Offer {
   readonly rollout: Progress;
+  /** Identifies one run of the rollout. */
   readonly attempt: number;
   /** A halted rollout has no candidates, and asks its former holders to report as controls. */
   readonly isHalted: boolean;
@@ -48,8 +49,8 @@ interface ProjectFrames {
 const noRankReports = -1;
 
 /**
- * Controls get an attempt of their own. Otherwise a client of 0.4.0 would keep its candidates when it becomes a control,
- * and never take them after an outage during which it was one.
+ * Controls get a different attempt number than holders. Otherwise a client of 0.4.0 would keep its candidates when it
+ * becomes a control, and never take them after an outage during which it was one.
  */
 export const controlAttemptOf = (attempt: number): number => attempt - 1;
 
@@ -90,6 +91,7 @@ export class CandidateFrames {
     const previous = this.#byProject.get(projectId);
     if (!previous) return false;
     const { offers } = this.#load(projectId);
+    // The revision covers the content of an offer, and the selection its recipients.
     const isSame = ({ revision, selection }: Offer, position: number): boolean =>
       previous.offers[position]?.revision === revision && previous.offers[position].selection === selection;
     if (offers.length !== previous.offers.length || !offers.every(isSame)) return true;
@@ -126,7 +128,7 @@ export class CandidateFrames {
   #encode(app: string, offers: readonly StreamOffer[]): Buffer {
     // Not read in `refresh`: while events are published, the applied index does not include their entries yet.
     const index = this.consensus.appliedIndex;
-    const texts = offers.flatMap((offer) => {
+    const encodedOffers = offers.flatMap((offer) => {
       const resolved = offer.rows.flatMap((row) => this.secrets.tryResolve(row) ?? []);
       // Without the key for one of its secrets, this node cannot offer the rollout. Its holders here then stay silent.
       if (resolved.length < offer.rows.length) return [];
@@ -135,7 +137,7 @@ export class CandidateFrames {
       const unclosedObject = JSON.stringify(this.#describeOffer(app, offer)).slice(0, -1);
       return `${unclosedObject},"candidates":[${items.join()}]}`;
     });
-    return Buffer.from(`event: candidates\ndata: {"index":${index},"rollouts":[${texts.join()}]}\n\n`);
+    return Buffer.from(`event: candidates\ndata: {"index":${index},"rollouts":[${encodedOffers.join()}]}\n\n`);
   }
 
   /**
@@ -147,6 +149,7 @@ export class CandidateFrames {
       id: rollout.rolloutId,
       attempt: role === 'control' ? controlAttemptOf(attempt) : attempt,
       everyone: rollout.percent === 100,
+      // An unjudged holder gets the candidates but sends no reports, because a large app has too many holders.
       cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? noRankReports : null }],
       reportMs: reportIntervalOf(rollout),
       // Older nodes reject a report with counts.
@@ -188,7 +191,10 @@ function cacheKeyOf(app: string, offers: readonly StreamOffer[], watchedKeys: Wa
   return cacheKey;
 }
 
-/** After a halt, counting needs no warm-up. Clients of 0.5.0 get a short window, to soon forget earlier failures. */
+/**
+ * After a halt, counting needs no warm-up. Clients of 0.5.0 report rates over the last `recentMs`, which is short here
+ * so that the failures from before the halt soon drop out.
+ */
 const recoveryFieldsOf = (rollout: Progress): object => ({
   halted: true,
   signals: { ...legacyWindowsOf(rollout), warmUpMs: 0, recentMs: 5_000 },

@@ -173,7 +173,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     if (rollout?.attempt !== open.attempt) return this.#close(open);
     if (isActive(rollout)) return;
     if (!isInRecoveryWindow(state, rollout, now)) return this.#close(open);
-    // For a moment after the halt, the former holders have not been asked to report yet.
+    // Just after the halt, the former holders have not been asked to report yet.
     if (expectsReports(state, rollout, now)) await this.#surveyRecovery(open, rollout);
   }
 
@@ -217,6 +217,6 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 function isWorthStoring({ rows, recovery }: EvidenceSummary): boolean {
   if (rows.length > 0) return true;
   if (recovery === null) return false;
-  // Even an unconfirmed recovery is useful if it names instances that never came back.
+  // Even an unconfirmed recovery is useful if it names instances that never reconnected, or need a restart.
   return recovery.state !== 'unknown' || recovery.gone.length > 0 || recovery.needRestart !== undefined;
 }

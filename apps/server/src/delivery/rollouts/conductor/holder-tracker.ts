@@ -39,7 +39,7 @@ type Holding =
   | { readonly state: 'holding' }
   | { readonly state: 'released'; readonly at: number };
 
-/** The part that a stream has in rollouts. */
+/** One stream's participation in rollouts. */
 interface Participation {
   holding: Holding;
   /** The attempts that began while its service had never worked. It takes no part in them. */
@@ -62,6 +62,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   readonly #recordsByProject = new Map<string, readonly ProcessRecords[]>();
   /** Has only the streams that support rollouts. */
   readonly #participations = new WeakMap<Follower, Participation>();
+  /** See `haltedKeysOf`. */
   readonly #haltedKeys = new WeakMap<KnownProcess, readonly string[]>();
   readonly #recoveryTimers = new Map<string, NodeJS.Timeout>();
 
@@ -119,6 +120,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     const running = this.#recordsIn(projectId).find(
       (records) => !records.isHalted && records.keys.some((key) => keys.includes(key)),
     );
+    // A running rollout has already decided which streams it skips. For a future one, their current state decides.
     const canTakePart = (follower: Follower): boolean =>
       running
         ? this.#takesPart(follower, running)
@@ -198,6 +200,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     for (const records of newestFirst) {
       const isAffected = follows(follower, records.keys) && this.#takesPart(follower, records);
       const role = isAffected ? records.attach(follower, process) : 'none';
+      // The candidate of a newer rollout may explain a crash, which this older rollout then need not count.
       if (holdsCandidate) records.noteOtherChange(follower);
       holdsCandidate ||= holdsChange(role);
     }
@@ -218,7 +221,10 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     if (this.frames.refresh(projectId)) this.watchers.wakeProject(projectId);
   }
 
-  /** A service that has never worked would halt any change. One that starts later may fail because of the change. */
+  /**
+   * Excludes the services that have never worked from a new attempt, because they would halt any change. A service that
+   * connects later is not excluded, because it may fail due to the change.
+   */
   #skipBrokenServices(
     projectId: string,
     { rollout: { attempt }, progress: { apps }, consumerName }: RolloutPart,
@@ -249,7 +255,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
         this.#haltedKeys.set(process, [...(this.haltedKeysOf(process) ?? []), ...records.keys]);
   }
 
-  /** Brings the project's records and roles up to date with its rollouts, and returns the records. */
+  /** Updates the project's records and roles from its rollouts in the log, and returns the records. */
   #syncWithLog(projectId: string): readonly ProcessRecords[] {
     const { state, now } = this.consensus;
     const parts = listParts(state, projectId).toSorted((a, b) => b.rollout.attempt - a.rollout.attempt);

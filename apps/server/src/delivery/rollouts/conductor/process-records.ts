@@ -42,6 +42,7 @@ interface ProcessRecord {
   report: HealthReport | null;
 }
 
+/** Bounds the memory. It exceeds the number of reporting instances, because each can have several processes. */
 const maxRecords = 8 * maxReporters;
 /** Processes that do not report may fill only this part of the records. */
 const maxRecordsForNewcomers = maxRecords / 4;
@@ -89,12 +90,13 @@ export class ProcessRecords {
     if (this.#hasLeft(process)) this.#assign(process, this.roleOf(process));
   }
 
-  /** Ignores a report for a role that the instance does not have. A rejection is final. */
+  /** Ignores a report for a role that the instance does not have. After a rejection of the change, it ignores all. */
   recordReport(process: KnownProcess, report: HealthReport): void {
     if (this.roleOf(process) !== report.role) return;
     const record = this.#assign(process, report.role);
     if (!record || record.report?.status === 'rejected') return;
     record.report = report;
+    // A process that has moved from another node had its role before this node saw it.
     record.roleSince = Math.min(record.roleSince, report.healthySince);
   }
 
@@ -148,7 +150,7 @@ function findObsolete(processes: readonly ObservedProcess[], now: number): Reado
   const ended = processes.filter(({ isConnected }) => !isConnected);
   const expired = ended.filter(({ lastSeenAt }) => now - lastSeenAt > lossMemoryMs);
   const cleanExits = ended.filter(({ hasLeft }) => hasLeft).sort((a, b) => b.lastSeenAt - a.lastSeenAt);
-  // The workers of a pool inherit their age from its first holder.
+  // A pool's first holder is kept, because the later workers inherit their age from it.
   const firstHolders = findFirstHolders(ended);
   return new Set([...expired, ...cleanExits.slice(maxCleanExits)].filter((process) => !firstHolders.has(process)));
 }

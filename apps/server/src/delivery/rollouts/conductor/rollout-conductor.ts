@@ -90,9 +90,11 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     const { state } = this.consensus;
     const rows = keysOf(rollout).flatMap((key) => state.of(candidates).get(projectId, key) ?? []);
     try {
+      // The `await` lets the `catch` below handle a failed rotation too.
       if (state.of(changeRequests).get(requestId)?.rotation) return await this.#finishRotation(rollout);
       const items: ChangesetItem[] = [];
       for (const row of rows) items.push(await this.#toItem(row));
+      // The rollout may have been halted or updated during the validation.
       if (activeRolloutOf(this.consensus.state, requestId)?.modIndex !== modIndex) return;
       const changeset = JSON.parse(rollout.changeset) as PendingChangeset;
       await this.consensus.executeAsSystem(finishRollout, { ...changeset, items, judged: { requestId, modIndex } });
@@ -111,7 +113,11 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     await this.consensus.executeAsSystem(finishRotation, { ...write, modIndex });
   }
 
-  /** Validates the candidate again, because its schema and secrets may have new versions. */
+  /**
+   * Rebuilds the changeset item that publishes a candidate. The content is validated again, because its schema and
+   * secrets may have new versions. `item` is the JSON of the original item's other fields, such as `operation` and
+   * `expectedVersion`, which overwrite the placeholders here.
+   */
   async #toItem({ projectId, key, schemaId, content, secrets, item }: CandidateEntity): Promise<ChangesetItem> {
     const input = {
       projectId,
@@ -129,10 +135,12 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     // A failover of a shared database can lose log entries, and one of them may have halted the rollout.
     if (rollout.modIndex < this.consensus.lastLostIndex)
       return this.#halt(rollout, 'The shared PostgreSQL lost writes, so the outcome of this rollout is unknown.');
+    // The decision to publish is already in the log, so there is nothing left to judge.
     if (rollout.state === 'finishing') return this.finish(rollout);
     this.checks.runIfDue(rollout);
     const survey = await this.survey.survey(rollout);
     const hasChangedDuringSurvey = activeRolloutOf(this.consensus.state, rollout.requestId) !== rollout;
+    // The reports may be for an earlier stage or attempt. The next pass takes a new survey.
     if (hasChangedDuringSurvey) return;
     // A project has unlinked the shared config, so its instances would look lost. Any update drops that project's apps.
     if (hasLostLinks(this.consensus.state, rollout)) return this.#update(rollout, 'note', appsOf(rollout));
@@ -157,7 +165,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     await this.consensus.executeAsSystem(haltOnEvidence, { requestId, attempt, reason, ...(apps && { apps }) });
   }
 
-  /** Picks the instances of the next stage. It does nothing while some may be unknown, and a later step tries again. */
+  /** Picks the instances of the next stage. While a node's instances may be missing, it leaves that to a later step. */
   async #advance(rollout: RolloutEntity, apps: readonly AppProgress[]): Promise<void> {
     const { requestId: rolloutId, stages, stage } = rollout;
     const configs = configsOf(rollout);
@@ -169,7 +177,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     await this.#update(rollout, 'advance', nextApps);
   }
 
-  /** The result is derived from the logged apps, so they must be up to date. */
+  /** The rollout's final result is derived from the apps' progress in the log, so that is written first. */
   async #updateAndFinish(rollout: RolloutEntity, apps: readonly AppProgress[]): Promise<void> {
     await this.#update(rollout, 'note', apps);
     const updated = activeRolloutOf(this.consensus.state, rollout.requestId);

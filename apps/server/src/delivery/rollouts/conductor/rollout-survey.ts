@@ -131,7 +131,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     clearInterval(this.#timer);
   }
 
-  /** Notes when this node became the leader. The leader calls this in each pass, since no event tells of a new term. */
+  /** Notes when this node became the leader. The leader calls this in each pass, since a new term emits no event. */
   noteLeadership(): void {
     this.leadershipMs();
   }
@@ -156,6 +156,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const participants = distinct(running);
     const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(instanceKeyOf));
     const listed = withPolling ? (await this.instances.listAcross(query)).items : [];
+    // A listed instance that has no stream, and is not lost, must be polling.
     const polling = listed
       .map((item) => qualifyName(item.consumer, item))
       .filter((item) => !item.lost && !streaming.has(instanceKeyOf(item)));
@@ -178,6 +179,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const leader = nodes.find((node) => node.leader)?.leader;
     const rolloutAgeMs = now - Date.parse(startedAt);
     const hasTakenOver = leader !== undefined && leader.sinceMs < rolloutAgeMs - takeoverToleranceMs;
+    // If no node responds as the leader, an election is under way or the leader is unreachable.
     const isLeaderNew = !leader || (hasTakenOver && leader.sinceMs < newLeaderMs);
     const checks = leader?.checks ?? [];
     const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
@@ -211,14 +213,17 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   /** Keeps track of outages between rollouts too, so that a node that has long been down does not delay a start. */
   async #ping(): Promise<void> {
     this.#detectOwnOutage();
+    // A node that is not ready may be the one that is cut off. Nodes of 0.4.0 do not know the ping.
     if (this.readiness.reason === null && this.#usesCurrentFormat) await this.askPeers(pingMethod, {});
   }
 
   /** After this node was frozen or cut off, its instances look silent through no fault of theirs. */
   #detectOwnOutage(): void {
     const now = performance.now();
+    // This runs at least once per ping interval, so any longer delay means that the process was frozen.
     const frozenMs = now - this.#checkedAt - pingIntervalMs;
     const absentMs = Math.max(frozenMs, this.consensus.stateAgeMs);
+    // A node that has never been ready has had no clients to lose.
     if (absentMs > maxNodeAgeMs && this.#readyAt !== undefined) this.#outageAt = now;
     this.#checkedAt = now;
   }
@@ -247,6 +252,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const all = await this.askAll(version4Methods.followers, query, () => this.#version4Followers(query));
     const nodes = all.nodes.map(({ participants, ...node }) => ({
       ...node,
+      // That format has no times to convert.
       clock: 0,
       processes: participants.map(fromVersion4Participant),
     }));
@@ -310,10 +316,11 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return { clock: this.tracker.now, isStarting: hadRecentOutage || this.#awaitsEarlierInstances(projectId) };
   }
 
-  /** Returns whether this node has only just started, so that the instances that it had before may not be back yet. */
+  /** Returns whether this node has only just started, so that its earlier instances may not have reconnected yet. */
   #awaitsEarlierInstances(projectId: string): boolean {
     if (this.#readyAt === undefined) return true;
     const project = this.consensus.state.of(projects).get(projectId);
+    // A project that was created after this node started had no earlier instances.
     const isProjectNewer = project !== undefined && Date.parse(project.createdAt) >= this.#readyAt;
     return !isProjectNewer && this.consensus.now - this.#readyAt < warmUpMs;
   }

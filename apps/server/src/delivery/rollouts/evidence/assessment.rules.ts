@@ -93,6 +93,7 @@ function explainMissingEvidence(app: AppProgress): Conclusion | undefined {
 
 /** Decides whether an app without failures has done enough work to call the change safe. */
 function assessCounts(app: AppProgress, row: Row | undefined): Conclusion {
+  // The first row is the app's main signal, so any other signal there means that no request or job was counted.
   const hasCountedWork = row ? isResponsesOrOutcomes(row.signal) : app.hasWorked !== false;
   if (!hasCountedWork) return { code: 'not-measured', message: noWorkCounted };
   if (!row) return { code: 'pending', message: 'There are no counts for this app.' };
@@ -105,7 +106,8 @@ function assessCounts(app: AppProgress, row: Row | undefined): Conclusion {
       code: 'few-responses',
       message: 'Its main signal is ignored, so its counts cannot show that the change is safe.',
     };
-  // The row also counts refusals, and the work of holders that use only a part of the change.
+  // The row also counts refusals, and the work of holders that use only a part of the change. `hasWorked` does not, so
+  // it must not contradict the row.
   const hasEnoughWork = row.with.all >= minCounts.responses && app.hasWorked !== false;
   if (hasEnoughWork) return { code: 'good', message: describeRow(row) };
   return { code: 'few-responses', message: 'Too few responses or outcomes with the change to call it safe.' };

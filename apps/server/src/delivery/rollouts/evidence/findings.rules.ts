@@ -130,7 +130,8 @@ function findingOf(
   // The episode has the counts since the suspected failure began.
   const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, { trial: rollout, app }));
   if (suspicious) return labelRegression(suspicious.episode);
-  // Only the halting rule can suspect an app that has reported no read, through the failures of its pending holders.
+  // The totals of an app that has reported no read are no evidence. Only the halting rule can suspect such an app,
+  // through the failures of its holders that wait for a restart.
   if (!app.isRead) return undefined;
   if (isClearlyFailing(row, app)) return labelRegression(row);
   return labelToleratedFailure(row);

@@ -1,6 +1,6 @@
 // Decides whether the former holders, the instances that had a rollout's change, work again after its halt. The leader
 // calls `watchRecovery` with each new set of reports. Only good work counts, such as successful responses or jobs. An
-// instance that is merely connected, or gets no traffic, has not shown anything.
+// instance that is merely connected, or gets no traffic, proves no recovery.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
@@ -60,7 +60,7 @@ export const newWatch: RecoveryWatch = {
 const maxNames = 50;
 /** The first report may include requests that began before the halt. */
 const toleratedFailedReports = 1;
-/** A process in a crash loop can work well for a moment. */
+/** A process in a crash loop can work well briefly. */
 const minUptimeAfterCrashMs = 30_000;
 
 /** `lostAt` marks a process that crashed or went silent, whereas `leftAt` marks a clean shutdown. */
@@ -99,7 +99,10 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   };
 }
 
-/** Returns whether a process still runs with the halted value. It can at any age, for example in a lazy Spring bean. */
+/**
+ * Returns whether a process still runs with the halted value. Even a process that is older than the rollout can, for
+ * example if a lazy Spring bean first read the config during it.
+ */
 const keepsCandidate = ({ processes }: FormerHolder): boolean => processes.some(isPending);
 
 /** An app that never read the change has nothing to recover from. A holder can fail without reporting a read, though. */
@@ -190,7 +193,7 @@ const restartAdvice = 'Restart any that read the value only at startup, or that 
 
 /**
  * An instance that worked well with the change would also work well if it kept it, so that case gets a caveat. Once the
- * result is final, no reports arrive, so the message says nothing about the present.
+ * result is final, no reports arrive, so the message makes no claim about the present.
  */
 export function describeRecovery(
   { state, seconds, failing, gone, needRestart = [] }: Recovery,

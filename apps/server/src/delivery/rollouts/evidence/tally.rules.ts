@@ -87,7 +87,7 @@ export function countWork(
     .filter(({ app }) => apps.has(app))
     .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process), now) ?? []);
   const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
-  // Work that may or may not have used the change counts only against it.
+  // Work that may or may not have used the change is counted only if it is evidence against the change.
   const counted = deltas.filter((delta) => !isOfUnknownSide(delta) || addsToSuspicion(delta, rollout, suspicious));
   for (const { process, side, increase } of [...counted, ...baselines]) {
     const appTally = apps.get(process.app);

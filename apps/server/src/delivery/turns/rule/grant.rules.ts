@@ -66,11 +66,15 @@ export function toInstanceCount(maxUnavailable: string, instanceCount: number): 
 
 function maxTurnsOf(app: AppTurns, ask: Ask, instanceCount: number): number {
   const limit = toInstanceCount(ask.maxUnavailable, instanceCount);
+  // A recovery is urgent, so it skips the trial on one instance, and restarts at least half of them at a time.
   if (ask.isRecovery) return Math.max(limit, toInstanceCount('50%', instanceCount));
   return isProven(app, ask) ? limit : 1;
 }
 
-/** A rollout of a fix must be able to reach its holders, although the value that failed is still the published one. */
+/**
+ * A stopped turn does not block a rollout's candidate for the config that failed, unless that candidate failed itself.
+ * The rollout of a fix must be able to proceed while the failed value is still the published one.
+ */
 function isBypassedByRollout(turn: Turn, ask: Ask): boolean {
   if (!turn.stop) return false;
   const candidates = ask.changes.filter(({ rollout }) => rollout !== undefined);
@@ -105,7 +109,7 @@ export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: 
   const own = current.turns.find((turn) => isSameClient(turn, ask) || hasReplacedHolder(turn, ask));
   if (own && isSameClient(own, ask) && keepsTurn(own, ask)) return { status: 'granted', app: current };
 
-  // An instance that comes back without the values gets one retry, so that it cannot restart in a loop.
+  // An instance that restarts without the values gets one retry, so that it cannot restart in a loop.
   const isRetry = own !== undefined && !isSameClient(own, ask) && haveSameChanges(own.changes, ask.changes);
   if (isRetry && own.isRetry) return { status: 'stopped', app: stopAsLoop(current, own, now) };
 
@@ -124,6 +128,7 @@ export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: 
     exits: exits || undefined,
     isRetry: isRetry || undefined,
   };
+  // The first turn for unproven values starts the count of finished restarts again.
   const opensRound = taken.length === 0 && !isProven(app, ask);
   const round = opensRound ? { ...app.round, changes, finishedCount: 0 } : app.round;
   return { status: 'granted', app: { turns: [...app.turns, turn], round } };

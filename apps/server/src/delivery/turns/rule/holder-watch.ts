@@ -18,8 +18,8 @@ const graceAfterExitMs = 180_000;
 /** The connection of a lost machine can stay open for a long time. */
 const maxTurnMs = 900_000;
 /**
- * Webhooks hear of a stop this much later. By then, the other instances have reported that they wait, and a rollout has
- * halted, which releases its turns.
+ * Webhooks announce a stop this much later. By then, the other instances have reported that they wait, and a rollout
+ * has halted, which releases its turns.
  */
 const announcementDelayMs = 3_000;
 
@@ -27,11 +27,12 @@ function stateOf({ exits, changes }: Turn, processes: readonly ListedInstance[] 
   if (!processes) return 'absent';
   // An application that exits to restart reports its values as applied before it is ready.
   if (exits) return 'restarting';
-  // Such a turn is only for the configs of other projects, whose state is not listed here.
+  // A turn without changes is only for the configs of other projects, whose state is not listed here.
   if (changes.length === 0) return 'restarting';
   return processes.every(hasAppliedAllValues) ? 'settled' : 'restarting';
 }
 
+/** An `appliedIndex` of 0 means that the process has not applied any values yet. */
 const hasAppliedAllValues = ({ appliedIndex, unreadKeys, problem }: ListedInstance): boolean =>
   appliedIndex > 0 && unreadKeys === undefined && problem === undefined;
 
@@ -51,10 +52,10 @@ export class HolderWatch {
       const state = stateOf(turn, byInstance.get(turn.instance));
       const durationMs = this.#trackTimeInState(turn, state, now);
       const maxAbsenceMs = turn.exits ? graceAfterExitMs : graceMs;
-      const hasStayedAway = state === 'absent' && durationMs >= maxAbsenceMs;
+      const isAbsentTooLong = state === 'absent' && durationMs >= maxAbsenceMs;
       const hasTimedOut = now - turn.grantedAt >= maxTurnMs;
       if (state === 'settled' && durationMs >= graceMs) next = withoutTurn(next, turn);
-      else if (hasStayedAway || hasTimedOut) next = recordGone(next, turn, now);
+      else if (isAbsentTooLong || hasTimedOut) next = recordGone(next, turn, now);
     }
     return next;
   }
@@ -67,7 +68,7 @@ export class HolderWatch {
   }
 }
 
-/** A holder that a healthy instance has replaced stops nothing. */
+/** Stops the turn, which blocks the other instances. If a healthy instance has replaced the holder, it ends instead. */
 const recordGone = (app: AppTurns, turn: Turn, now: number): AppTurns =>
   turn.hasSuccessor ? withoutTurn(app, turn) : replaceTurn(app, turn, { ...turn, stop: { kind: 'gone', at: now } });
 

@@ -19,7 +19,7 @@ const namesOf = (items: readonly { readonly instance: string }[]): readonly stri
 export const selectTakingTurns = (instances: readonly ListedInstance[]): readonly ListedInstance[] =>
   instances.filter(({ takesTurns, lost }) => takesTurns && !lost);
 
-/** A holder that is away does not count, because its successor may already be connected under a new name. */
+/** A disconnected holder does not count, because its successor may already be connected under a new name. */
 export const countInstances = (connected: readonly ListedInstance[]): number => namesOf(connected).length;
 
 /** Returns undefined unless an instance restarts, or waits to. `connected` has the app's instances that take turns. */
@@ -33,7 +33,7 @@ export function describeRestarts(
   const waitingCount = namesOf(waiting).length;
   if (holders.length + waitingCount === 0) return undefined;
 
-  // An instance still seems to wait for a moment after its turn. It must not count as both waiting and done.
+  // An instance still seems to wait briefly after its turn. It must not count as both waiting and done.
   const nonHolderCount = countInstances(connected.filter(({ instance }) => !holders.includes(instance)));
   const doneCount = Math.min(round.finishedCount, nonHolderCount - waitingCount);
   const counts = { doneCount, waitingCount, totalCount: doneCount + holders.length + waitingCount };

@@ -26,6 +26,7 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
     case 'failed':
       return recordFailed(app, result, result.failure, current, now);
     case 'skipped': {
+      // A turn with a reported failure stays, so that it keeps blocking the other instances.
       const unused = app.turns.find((turn) => isSameClient(turn, result) && !hasReportedFailure(turn));
       return withoutTurn(app, unused);
     }
@@ -36,6 +37,7 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
 const hasValuesOf = ({ values }: Start, { changes }: Turn, current: CurrentValues): boolean =>
   changes.every((change) => includesChange(values, change) || !current.isCurrent(change));
 
+/** The start of another program in the same app is no evidence about the turn, so the commands must match too. */
 const hasStartedSinceGrant = (start: Start, turn: Turn): boolean =>
   start.command === turn.command && start.startedAt >= turn.grantedAt;
 
@@ -62,10 +64,14 @@ export function recordGoodbye(app: AppTurns, client: ClientName): AppTurns {
   return turn ? replaceTurn(app, turn, { ...turn, hasLeft: true }) : app;
 }
 
-/** The start of one holder says nothing about another, which may have failed on a different machine. */
+/**
+ * Ends at most the turn that the start belongs to, because another holder may have failed on a different machine. Only
+ * a start that belongs to no turn can end several.
+ */
 function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   const own = findOwnTurn(app, start, current);
   if (own) {
+    // The holder itself restarts with the latest values. A successor may have older ones, as from its cache.
     const isDone = isSameClient(own, start) || hasValuesOf(start, own, current);
     return isDone ? finish(app, own, start, now) : noteReturnWithoutValues(app, own, start);
   }
@@ -112,6 +118,7 @@ function recordStartWithoutTurn(app: AppTurns, start: Start, current: CurrentVal
   for (const turn of app.turns) {
     if (!hasStartedSinceGrant(start, turn) || !hasValuesOf(start, turn, current)) continue;
     if (turn.stop) {
+      // A start from before the failure does not show that its cause is gone.
       const isOlderThanFailure = hasReportedFailure(turn) && start.startedAt < turn.stop.at;
       if (!isOlderThanFailure) next = finish(next, turn, start, now);
     } else if (!turn.hasSuccessor) {

@@ -39,7 +39,7 @@ export interface RestartFailure {
 
 /** Why and when a turn stopped. */
 export interface Stop {
-  /** `gone`: the holder has not come back. `loop`: it has come back twice without the values. */
+  /** `gone`: the holder has not reconnected or finished in time. `loop`: it has restarted twice without the values. */
   readonly kind: RestartFailure['kind'] | 'gone' | 'loop';
   readonly exitCode?: number | undefined;
   readonly at: number;
