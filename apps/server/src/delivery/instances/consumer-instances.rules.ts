@@ -10,7 +10,7 @@ export const withheldFromOwner = "See the instance's log. A consumer's reason is
 
 export type ConsumerInstances = Required<Pick<InstancesDto, 'items' | 'pendingRestarts' | 'restarts' | 'workingApps'>>;
 
-/** Takes the consumer's list of the instances that watch its copies. */
+/** `list` has the consumer's instances that watch its linked configs (`keys`). Other configs and apps are left out. */
 export function toOwnerView(consumer: Consumer, list: ConsumerInstances): ConsumerInstances {
   const { projectId, name, keys } = consumer;
   const apps = new Set(list.items.map(({ app }) => app));
@@ -39,6 +39,7 @@ function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): In
     consumer: name,
     app,
     instance,
+    // The SDK's name comes from the User-Agent header, which is free text.
     sdk: '',
     node,
     connectedSince,

@@ -53,7 +53,7 @@ export function findPastConsumerIds(state: StateView, ownerIds: ReadonlySet<stri
 export const qualifyApp = (consumerName: string | undefined, app: string): string =>
   consumerName === undefined ? app : consumerName + separator + app;
 
-/** Finds the consumer whose qualified app name starts the text, as in `checkout/production:web/pod-1`. */
+/** Returns the consumer that the prefix of a qualified name refers to, as in `checkout/production:web/pod-1`. */
 export function findConsumerOf(consumers: readonly Consumer[], text: string): Consumer | undefined {
   const end = text.indexOf(separator);
   if (end < 0) return undefined;

@@ -8,7 +8,7 @@ export const rolloutCountersFeature = { since: 6 } as const satisfies VersionCha
 
 export const builtInSignals = ['responses', 'stalls', 'calls', 'probes', 'refusals', 'latency'] as const;
 
-/** A signal is named by its kind, except that each name given to `config.record` is a signal with this prefix. */
+/** A program counts the results of its jobs with `config.record(name, …)`. Each name is a signal with this prefix. */
 export const outcomePrefix = 'outcomes:';
 export const maxOutcomes = 10;
 
@@ -36,7 +36,7 @@ export interface SignalCounts {
   readonly stalledSeconds: number;
 }
 
-/** Clients of 0.5.0 report a long sliding window (`total`) and a short one (`recent`) in place of `since`. */
+/** Clients of 0.5.0 report a long sliding window (`total`) and a short one (`recent`) instead of `since`. */
 export type Signals = Readonly<Record<'before' | 'total' | 'recent', SignalCounts>>;
 
 /** The counts in a health report: `counters` from a current client, `signals` from a 0.5.0 client, or neither. */
@@ -50,6 +50,7 @@ export const noCounters: Counters = { seconds: 0, counts: {} };
 
 export const addCounts = (a: Count, b: Count): Count => ({ all: a.all + b.all, bad: a.bad + b.bad });
 
+/** For stalls, each second is one event, which is bad if the process was blocked. */
 const windowToCounters = (window: SignalCounts, factor = 1): Counters => ({
   seconds: window.seconds * factor,
   counts: {
@@ -61,6 +62,7 @@ const windowToCounters = (window: SignalCounts, factor = 1): Counters => ({
 export const countersOf = ({ counters, signals }: Measurements = {}): ReportedCounters | undefined =>
   counters ?? (signals && { before: windowToCounters(signals.before), since: windowToCounters(signals.total) });
 
+/** Also true for a report without any counts. */
 export const isLegacyReport = ({ counters }: Measurements): boolean => counters === undefined;
 
 /**
@@ -70,11 +72,13 @@ export const isLegacyReport = ({ counters }: Measurements): boolean => counters 
 export function workInStep({ counters, signals }: Measurements, previous: Counters, stepSeconds: number): Counters {
   if (counters) return subtract(counters.since, previous);
   if (!signals) return noCounters;
-  // Sliding windows cannot be subtracted, so this estimates: a step of 5 s gets a twelfth of a window of 60 s.
+  // Sliding windows cannot be subtracted, so this estimates: a step of 5 s gets a twelfth of a window of 60 s. A step
+  // that is longer than the window gets the whole window.
   const shareOfWindow = stepSeconds / Math.max(stepSeconds, signals.recent.seconds);
   return windowToCounters(signals.recent, shareOfWindow);
 }
 
+/** Returns the work between two readings of cumulative counters. A counter that has fallen gives 0. */
 export function subtract(current: Counters, previous: Counters): Counters {
   const counts: Record<string, Count> = {};
   for (const signal in current.counts) {

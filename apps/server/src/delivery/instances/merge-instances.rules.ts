@@ -21,10 +21,10 @@ const presenceRanks: Readonly<Record<SeenInstance['presence'], number>> = {
  */
 export function mergeInstances(instances: readonly InstanceAtNode[]): readonly InstanceAtNode[] {
   const newest = new Map<string, InstanceAtNode>();
-  for (const candidate of instances) {
-    const instanceKey = identityKeyOf(candidate);
+  for (const view of instances) {
+    const instanceKey = identityKeyOf(view);
     const current = newest.get(instanceKey);
-    if (!current || isNewer(candidate, current)) newest.set(instanceKey, candidate);
+    if (!current || isNewer(view, current)) newest.set(instanceKey, view);
   }
   return [...newest.values()].sort((a, b) => compare(sortKey(a), sortKey(b)));
 }

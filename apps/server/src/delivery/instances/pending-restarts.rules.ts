@@ -5,12 +5,13 @@ import type { SeenInstance } from './instance';
 import type { PendingRestartDto } from './instances.dto';
 
 export interface ReportingProcess {
-  /** The configs that are pending in it: it read them only at startup, and their values have changed since. */
+  /** The pending configs: the process read them only at startup, and their values have changed since. */
   readonly unreadKeys?: readonly string[] | undefined;
+  /** Whether it has served a request or run a job. */
   readonly doesWork: boolean;
   /** False if it may be a cron job. See process-kinds.rules.ts. */
   readonly isLongRunning: boolean;
-  /** Whether it restarts the instance's service, and so knows which values that runs with. */
+  /** True for an agent that restarts the instance's service, and so knows which values the service runs with. */
   readonly takesTurns?: boolean | undefined;
   /** Undefined if it watches every config, or if that is not known. */
   readonly watched?: { has(key: string): boolean } | undefined;
@@ -35,7 +36,7 @@ const maxListedInstances = 10;
 
 const instanceKeyOf = ({ app, instance }: InstanceName): string => JSON.stringify([app, instance]);
 
-const follows = ({ watched }: ReportingProcess, key: string): boolean => watched?.has(key) ?? true;
+const watches = ({ watched }: ReportingProcess, key: string): boolean => watched?.has(key) ?? true;
 
 export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRestarts {
   const running = all.filter(({ presence }) => presence !== 'lost');
@@ -45,7 +46,7 @@ export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRe
     instances.set(instanceKey, { app, instance, processes, pendingKeys: new Set(pendingKeysOf(processes)) });
   }
   return {
-    restarts: [...groupBy(instances.values(), ({ app }) => app)].flatMap(([app, own]) => summarizeApp(app, own)),
+    restarts: [...groupBy(instances.values(), ({ app }) => app)].flatMap(([app, ofApp]) => summarizeApp(app, ofApp)),
     unreadKeysOf: (name) => {
       const keys = [...(instances.get(instanceKeyOf(name))?.pendingKeys ?? [])];
       return keys.length > 0 ? keys : undefined;
@@ -53,18 +54,18 @@ export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRe
   };
 }
 
-/**
- * Takes the processes of one instance. A config is pending if it is in a process that does the instance's work or
- * takes its turns, or else in all its long-running ones.
- */
+/** Takes the processes of one instance, and returns the configs for which the instance as a whole needs a restart. */
 export function pendingKeysOf(processes: readonly ReportingProcess[]): readonly string[] {
   const reports = processes.map((process) => ({ ...process, unread: new Set(process.unreadKeys) }));
   const isPending = (key: string): boolean => {
-    const followers = reports.filter((process) => process.unread.has(key) || follows(process, key));
-    const serving = followers.filter(({ doesWork, takesTurns }) => doesWork || takesTurns);
+    const watchers = reports.filter((process) => process.unread.has(key) || watches(process, key));
+    // One pending process is enough if it is the service itself, or the agent that restarts the service.
+    const serving = watchers.filter(({ doesWork, takesTurns }) => doesWork || takesTurns);
     if (serving.some(({ unread }) => unread.has(key))) return true;
-    const longRunning = followers.filter(({ isLongRunning }) => isLongRunning);
-    const deciding = longRunning.length > 0 ? longRunning : followers;
+    // Otherwise, the config must be pending in all long-running processes. A short one, such as a cron job, may have
+    // the new value while the service does not, so it decides only if the instance has no long-running process.
+    const longRunning = watchers.filter(({ isLongRunning }) => isLongRunning);
+    const deciding = longRunning.length > 0 ? longRunning : watchers;
     return deciding.every(({ unread }) => unread.has(key));
   };
   const reportedKeys = new Set(processes.flatMap(({ unreadKeys = [] }) => unreadKeys));
@@ -74,11 +75,11 @@ export function pendingKeysOf(processes: readonly ReportingProcess[]): readonly 
 function summarizeApp(app: string, instances: readonly Instance[]): readonly PendingRestartDto[] {
   const keys = new Set(instances.flatMap(({ pendingKeys }) => [...pendingKeys]));
   return [...keys].sort().map((key) => {
-    const followers = instances.filter(
-      ({ processes, pendingKeys }) => pendingKeys.has(key) || processes.some((process) => follows(process, key)),
+    const watchers = instances.filter(
+      ({ processes, pendingKeys }) => pendingKeys.has(key) || processes.some((process) => watches(process, key)),
     );
-    const pending = followers.filter(({ pendingKeys }) => pendingKeys.has(key));
+    const pending = watchers.filter(({ pendingKeys }) => pendingKeys.has(key));
     const names = pending.slice(0, maxListedInstances).map(({ instance }) => instance);
-    return { key, app, pendingCount: pending.length, instanceCount: followers.length, instances: names };
+    return { key, app, pendingCount: pending.length, instanceCount: watchers.length, instances: names };
   });
 }

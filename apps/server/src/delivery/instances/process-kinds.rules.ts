@@ -1,4 +1,4 @@
-// Tells a service from a process that only runs beside it for a moment, such as a cron job or a script.
+// Distinguishes a service from a process that runs briefly on the same instance, such as a cron job or a script.
 import { outcomePrefix } from './counters.rules';
 import type { Counters } from './counters.rules';
 
@@ -18,7 +18,7 @@ export const isLongRunning = ({ pool, startedAt, lastSeenAt }: Lifetime): boolea
 
 const isRequestOrJob = (signal: string): boolean => signal === 'responses' || signal.startsWith(outcomePrefix);
 
-/** Takes a process's counters for any periods, and returns whether it has served a request or run a job in one. */
+/** Returns whether a process has served a request or run a job in any of the periods that the counters cover. */
 export const doesWork = (periods: readonly (Counters | undefined)[]): boolean =>
   periods
     .flatMap((period) => Object.entries(period?.counts ?? {}))

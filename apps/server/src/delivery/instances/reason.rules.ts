@@ -7,7 +7,10 @@ const maxReasonLength = 500;
 /** Replaces control and formatting characters, which could disturb a terminal or cannot be stored. */
 export const toPlainText = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Cs}]+/gu, ' ');
 
-/** The forms in which error messages quote a value. None is shorter than the trimmed value. */
+/**
+ * The forms in which error messages quote a value. None is shorter than the trimmed value, so the callers skip a secret
+ * that is too long to occur in the text.
+ */
 const formsOf = (value: string): readonly string[] =>
   [value, value.trim(), encodeURIComponent(value), ...filteredFormsOf(value)].filter((form) => form !== '');
 
@@ -21,7 +24,7 @@ export const quotesSecret = (text: string, secretValues: readonly string[]): boo
     .flatMap(formsOf)
     .some((form) => text.includes(form));
 
-/** Like `quotesSecret`, for many short texts. The cost of a check does not depend on the number of secrets. */
+/** Like `quotesSecret`, for many short strings. The cost of a check does not depend on the number of secrets. */
 export function createShortTextCheck(secretValues: readonly string[], maxLength: number): (text: string) => boolean {
   const shortValues = secretValues.filter((value) => value.trim().length <= maxLength);
   const forms = new Set(shortValues.flatMap(formsOf).filter((form) => form.length <= maxLength));

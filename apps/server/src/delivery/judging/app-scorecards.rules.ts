@@ -20,7 +20,7 @@ export function stepAppScorecards(
   allSamples: readonly Sample[],
   { now, seconds, isWidened, hasMissedStart, mayUseChange }: AppStep,
 ): readonly Scorecard[] {
-  // The outlier is the one instance of an app that was found to fail for its own reasons.
+  // The outlier is the one instance of an app that was found to fail for its own reasons, so its work is not scored.
   const samples = allSamples.filter(({ instance }) => instance !== app.outlier);
   const signals = signalsIn(
     samples.map(({ work }) => work),
@@ -57,5 +57,6 @@ function groupsToTrack(samples: readonly Sample[], scorecards: readonly Scorecar
 function withoutOutlier(scorecard: Scorecard, { outlier }: AppFacts): Scorecard {
   const suspect = scorecard.episode?.suspect;
   if (!suspect || suspect.instance !== outlier) return scorecard;
+  // The episode's counts include the outlier's work. If a debt remains, the next step starts a new episode.
   return { ...scorecard, holders: { ...scorecard.holders, debt: suspect.peers.debt }, episode: undefined };
 }

@@ -17,17 +17,18 @@ const healthyShare = 0.05;
 const maxOwnShare = 0.4;
 
 /**
- * `goodRate` is the number of good events per second of one process, or undefined if the sample is too small.
- * A small sample is also padded with perfect events, so that it cannot excuse much: one failure in two requests gives
- * a share of 5% instead of 50%.
+ * `goodRate` is the number of good events per second of one process, or undefined if there are too few events. Too few
+ * events are also padded with successes, so that they cannot excuse much: one failure in two requests gives a share of
+ * 5% instead of 50%.
  */
 export function toSignalBaseline(signal: string, { all, bad, seconds }: Work): SignalBaseline {
   const paddedCount = Math.max(all, minSampleSize);
+  // The floor of one second avoids a division by zero.
   const toRate = (count: number): number | undefined =>
     all < minSampleSize ? undefined : count / Math.max(1, seconds);
   if (signal !== 'latency') return { badPerEvent: bad / paddedCount, goodRate: toRate(Math.max(0, all - bad)) };
-  // Latency counts only good responses. It has their total time in place of `bad`.
-  // Padding lowers the mean of a small sample, which is harmless: latency is not scored without a `goodRate`.
+  // Latency counts only good responses, and its `bad` is their total time. Padding lowers the mean of a few responses,
+  // which is harmless: latency is not scored without a `goodRate`.
   const paddedMeanMs = bad / paddedCount;
   return { badPerEvent: paddedMeanMs, goodRate: toRate(all) };
 }
@@ -41,7 +42,8 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
   const appBadPerEvent = app.earlierShares?.[signal];
   const appRate = app.earlierRates?.[signal];
   // Instances that got the change earlier can make other instances fail, for example by overloading a shared database.
-  // The cap keeps such an outage from becoming the baseline of those instances.
+  // `maxOwnShare` keeps such an outage from becoming the baseline of those instances. It does not apply to latency,
+  // which is in milliseconds, or to an app that was not healthy at the start, for which a high share may be normal.
   const isShare = signal !== 'latency';
   const wasAppHealthy = appBadPerEvent !== undefined && appBadPerEvent < healthyShare;
   const ownBadPerEvent = isShare && wasAppHealthy ? Math.min(own.badPerEvent, maxOwnShare) : own.badPerEvent;

@@ -70,8 +70,9 @@ export function scoreSamples(
 export function debtPerSecondOf({ shortfall, scale }: Score): number {
   const isIdle = scale === 0;
   if (isIdle) return -idleDecayPerSecond;
-  // The floor of 1 damps a step that requires only a fraction of an event.
+  // With the floor of 1, a step that requires only a fraction of an event adds only that fraction.
   const missingShare = shortfall / Math.max(1, scale);
+  // The surplus of very fast responses can be many times the scale. It repays no faster than an outage adds debt.
   return Math.max(-1, missingShare);
 }
 

@@ -25,8 +25,9 @@ export function summarizeEarlierEnds(
   const totalUptimeMs = [...ended, ...running].reduce((sum, process) => sum + uptimeOf(process), 1);
   const earlierLossRate = (crashCount * hourMs) / totalUptimeMs;
 
-  // One redeployment is not enough: it ends only as many processes as it starts, and the new ones keep running.
+  // One redeployment does not make an app short-lived: it ends only as many processes as it starts.
   const haveMoreEnded = ended.length > running.length;
+  // Nor is an app short-lived if a running process has clearly outlived all that ended, which here means twice as long.
   const longestEndedMs = ended.reduce((max, process) => Math.max(max, uptimeOf(process)), 0);
   const hasLastingProcess = running.some(({ startedAt }) => now - startedAt >= 2 * longestEndedMs);
   return { earlierLossRate, isShortLived: haveMoreEnded && !hasLastingProcess };

@@ -1,6 +1,7 @@
 // Detects a change that makes processes shut down cleanly, for example because it disables their only task.
 // A clean exit is normally no evidence against a change. It becomes evidence if every holder (a process that has the
 // change) exits soon after receiving it. The finding is conclusive if no holder has stayed up `replacementMs` later.
+// An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
 import { listNames } from '../../common/problems/list-names';
 import { earlyLossMs, replacementMs } from './losses.rules';
 import { instancesOf } from './process.rules';
@@ -8,7 +9,7 @@ import type { ObservedProcess } from './process.rules';
 import { scaleToStage } from './trial.rules';
 import type { AppView, Finding } from './trial.rules';
 
-/** A younger process that exits cleanly may be a job that has simply finished. */
+/** A process that is younger when it receives the change may be a cron job, which exits once it has finished. */
 const establishedMs = 120_000;
 
 /** `roleSince` is when the holder received the change. */
@@ -18,12 +19,14 @@ const hasExitedEarly = ({ hasLeft, lastSeenAt, roleSince }: ObservedProcess): bo
 /** Returns one finding, or none. */
 export function judgeExits({ trial, app, processes, now }: AppView): readonly Finding[] {
   const holders = processes.filter(({ role }) => role === 'holder');
-  // The processes of a short-lived app, such as a cron job, kept ending before the change too.
+  // The processes of a short-lived app, such as a cron job, kept ending before the change too. In any other app, one
+  // holder that did not exit early shows that the change does not stop every process.
   if (app.isShortLived || !holders.every(hasExitedEarly)) return [];
   const minAgeMs = scaleToStage(establishedMs, trial);
   const established = holders.filter(({ startedAt, roleSince }) => roleSince - startedAt >= minAgeMs);
   if (established.length === 0) return [];
 
+  // The exits may be part of a redeployment, so the orchestrator gets the time to start replacements.
   const conclusiveAt = findEndOfFirstHolders(established) + replacementMs;
   const names = listNames(instancesOf(holders));
   const text = `${app.app}: every instance that took the change exited within a minute: ${names}.`;

@@ -9,6 +9,7 @@
 //
 // A small debt makes a scorecard suspicious. A large one sets `failingSince`, and becomes conclusive after a wait.
 // A single broken machine is an exception, which outlier.rules.ts decides.
+// An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
 import { suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
 import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules';
@@ -20,8 +21,8 @@ const minute = 60_000;
 
 /**
  * How long the holders must be failing before that is conclusive. The wait is longer if the failure began well after
- * the change, if the controls do not confirm that the change is the cause, or if the signal is noisy. For example,
- * latency is noisy, because it also rises during a warm-up. Failed responses are reliable.
+ * the change (`later`), if an unrelated incident could be the cause (`ambiguous`), or if the signal is noisy. For
+ * example, latency is noisy, because it also rises during a warm-up. Failed responses are reliable.
  * A failure that began under an earlier leader (`inherited`) counts as `later`, because its onset is unknown.
  */
 const waitsMs = {
@@ -54,6 +55,7 @@ export function isSuspicious(
   { trial, app }: Pick<AppView, 'trial' | 'app'>,
 ): scorecard is SuspiciousScorecard {
   const { episode, holders, signal } = scorecard;
+  // Without an episode, the holders have no debt. `ignore` has the kinds of signals that the user chose not to judge.
   if (!episode || trial.ignore.some((ignored) => ignored === kindOf(signal))) return false;
   // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
   if (app.isShortLived && !isOutage(episode)) return false;
@@ -79,7 +81,7 @@ function findEndOfWait(view: AppView, scorecard: SuspiciousScorecard): number | 
   if (failingSince === undefined || findIsolatedFailure(view, scorecard)) return undefined;
   const waitEndsAt = failingSince + waitMsOf(view, scorecard);
   if (onset !== 'inherited') return waitEndsAt;
-  // The failure began under an earlier leader.
+  // The failure began under an earlier leader, so this leader must also watch the controls for `newLeaderWatchMs`.
   const remainingWatchMs = newLeaderWatchMs - scorecard.watchedSeconds * 1_000;
   return Math.max(waitEndsAt, view.now + remainingWatchMs);
 }
@@ -87,7 +89,11 @@ function findEndOfWait(view: AppView, scorecard: SuspiciousScorecard): number | 
 function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): number {
   const { signal, episode } = scorecard;
   const isEarly = episode.onset === 'early';
-  // An app with one instance has no controls, so the timing alone has to show the cause.
+  // A failure gets the shorter, `attributable` wait in three cases:
+  // - The change is published, so it has no controls. A verdict then undoes nothing, and a false one costs less than a
+  //   late one.
+  // - The controls are healthy, which rules out an incident that affects the whole app.
+  // - The app's only instance failed right after it got the change. It has no controls, so the timing has to suffice.
   const isAttributable = trial.isPublished || areControlsHealthy(scorecard) || (isEarly && app.size === 1);
   const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
   const { reliable, noisy } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
@@ -98,5 +104,6 @@ function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): numb
   return scaleToStage(waitMs, trial);
 }
 
+/** Controls that did no work during the episode have no debt either, but that does not show that they are healthy. */
 const areControlsHealthy = ({ holders, episode }: SuspiciousScorecard): boolean =>
   episode.without.all > 0 && episode.peakControlDebt < holders.debt * maxControlDebtShare;

@@ -9,6 +9,7 @@ export const wholeApp = '';
 /** The label of the processes that have restarted to use a published change. It is shown to users. */
 export const restartedGroup = 'restarted instances';
 
+/** Bounds the number of scorecards of an app. */
 const maxGroups = 20;
 
 interface GroupMember {
@@ -16,7 +17,10 @@ interface GroupMember {
   readonly instance: string;
 }
 
-/** A label that only one instance has is no group. But a single restarted instance must be judged by itself. */
+/**
+ * A group needs at least two instances. `restartedGroup` is the exception, because the instances that still use the old
+ * value would dilute the failures of a single restarted one.
+ */
 function isJudgedAsGroup(label: string, members: readonly GroupMember[]): boolean {
   if (label === noGroup) return false;
   return label === restartedGroup || members.some(({ instance }) => instance !== members[0]?.instance);

@@ -4,6 +4,7 @@
 //
 // The expected number of losses comes from the controls, and from the app's crash rate before the change. The whole app
 // is one scope of this comparison, and each group of its instances, such as a zone, is another.
+// An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
 import { listNames } from '../../common/problems/list-names';
 import { hourMs } from './earlier-ends.rules';
 import { describeScope, groupsOf, isInScope, wholeApp } from './groups.rules';
@@ -18,7 +19,10 @@ import type { AppView, Finding } from './trial.rules';
 const toleratedFactor = 2;
 /** Large apps lose machines all the time, even if no control has been lost yet. */
 const toleratedLossesPerHolder = 0.02;
-/** With no usual losses, the loss of the only holder reaches this, and so do two of ten, but not one of ten. */
+/**
+ * Losses are conclusive once `excessOf` reaches this. If the app normally loses no process, the loss of the only holder
+ * reaches it, and so do two losses among ten holders, but not one.
+ */
 const maxExcess = 2.5;
 
 /** Measures how unlikely so many events are by chance: the log-likelihood ratio of a Poisson count. */
@@ -32,7 +36,7 @@ export function judgeLosses(view: AppView, losses: readonly Loss[]): readonly Fi
   const holderLosses = losses.filter(({ isHolder }) => isHolder);
   if (holderLosses.length === 0) return [];
   const groups = groupsOf(view.processes).map(([group]) => group);
-  // A group that has all the losses tells the reader more than its app does.
+  // A group that has all the losses comes first, because it locates the problem more precisely than the app does.
   const hasAllLosses = (group: string): boolean => holderLosses.every((loss) => loss.group === group);
   const scopes = [...groups.filter(hasAllLosses), wholeApp, ...groups.filter((group) => !hasAllLosses(group))];
   return scopes.flatMap((scope) => judgeScope(scope, view, losses) ?? []);
@@ -42,19 +46,23 @@ function judgeScope(scope: string, view: AppView, losses: readonly Loss[]): Find
   const { trial, now } = view;
   const lost = losses.filter((loss) => loss.isHolder && isInScope(loss, scope));
   const counted = lost.filter(({ isCounted }) => isCounted);
-  // A recent loss may yet turn out to be part of a crash loop: its successor has not had the time to fail.
+  // A recent loss that is not counted yet may turn out to be part of a crash loop: its successor has not had the time
+  // to fail.
   const recent = lost.filter(({ at }) => now - at < scaleToStage(youthMs, trial));
   const possibleCount = new Set([...counted, ...recent]).size;
   if (possibleCount === 0) return undefined;
 
   const live = holdersIn(scope, view).filter((holder) => isLive(holder, now));
   const unreplaced = lost.filter(({ isReplaced }) => !isReplaced);
+  // A replaced holder is left out, so that it does not count in addition to its successor. The floor of 1 keeps
+  // `expected` above zero, because `excessOf` divides by it.
   const holderCount = Math.max(1, instancesOf([...live, ...unreplaced]).length);
   const expected = toleratedFactor * estimateUsualLosses(scope, view, losses) + toleratedLossesPerHolder * holderCount;
 
   // One restart can be a coincidence, and the successor is about to show whether it was.
   const isOneRestart = lost.length === 1 && unreplaced.length === 0;
   const isConclusive = !isOneRestart && excessOf(counted.length, expected) >= maxExcess;
+  // The finding is a reason to wait if counting the recent losses too would make it conclusive.
   const mayBecomeConclusive = recent.length > 0 && excessOf(possibleCount, expected) >= maxExcess;
   if (!isConclusive && !mayBecomeConclusive) return undefined;
   const advice = lost.some((loss) => loss.mayBeSigterm) ? goodbyeAdvice : undefined;
@@ -72,6 +80,7 @@ function describeLosses(scope: string, view: AppView, losses: readonly Loss[]): 
 
   const lostControlCount = lossesInScope.length - lostHolders.length;
   const controlCount = view.processes.filter((it) => it.role === 'control' && isInScope(it, scope)).length;
+  // A lost control may since have been made a holder, so there can be more lost controls than controls.
   const without =
     controlCount > 0 ? `, ${lostControlCount} of ${Math.max(lostControlCount, controlCount)} without` : '';
   return `${describeScope(view.app.app, scope)}: ${withChange}${without}: ${listNames(instancesOf(lostHolders))}.`;
@@ -83,12 +92,16 @@ interface Period {
   readonly to: number;
 }
 
-/** A hung process stays connected, so its period ends when its next report was due. */
+/**
+ * A hung process stays connected, so its period ends when its next report was due: one report interval (half of
+ * `overdueMs`) after the last one.
+ */
 const endOf = (process: ObservedProcess): number => Math.min(process.lastSeenAt, heardAtOf(process) + overdueMs / 2);
 
 /** `roleSince` is when a holder received the change. */
 const periodWithChange = (holder: ObservedProcess): Period => ({ from: holder.roleSince, to: endOf(holder) });
 
+/** The time before a holder received the change counts as time without it. */
 const periodWithoutChange = (process: ObservedProcess): Period => ({
   from: process.startedAt,
   to: process.role === 'holder' ? process.roleSince : endOf(process),
@@ -101,6 +114,7 @@ function estimateUsualLosses(scope: string, view: AppView, losses: readonly Loss
   return Math.max(
     (lossesPerHour * totalMs(withChange, view)) / hourMs,
     estimateFromControls(wholeApp, withChange, view, losses),
+    // The group's own controls. For the whole app, this would repeat the previous estimate.
     scope === wholeApp ? 0 : estimateFromControls(scope, withChange, view, losses),
   );
 }
@@ -118,21 +132,23 @@ function estimateFromControls(
     .filter((process) => reportsHealth(process.role) && isInScope(process, scope))
     .map(periodWithoutChange);
 
-  // A burst, such as the failure of a machine, hits both sides in proportion to their sizes at that time.
+  // A burst, such as the failure of a machine, hits both sides in proportion to their sizes at that time. So with two
+  // holders per control, each lost control predicts two lost holders.
   const holdersPerControlAt = (at: number): number =>
     countRunningAt(at, withChange) / Math.max(1, countRunningAt(at, withoutChange));
   const inBursts = controlLosses.reduce((sum, { at }) => sum + holdersPerControlAt(at), 0);
-  // A steady rate also applies in the last stage, when no control is left.
+  // The controls' losses per running time give a steady rate, which also applies in the last stage, when no control is
+  // left. The floor keeps that rate finite if the controls have barely run.
   const controlMs = Math.max(overdueMs, totalMs(withoutChange, view));
   const atSteadyRate = (controlLosses.length * totalMs(withChange, view)) / controlMs;
   return Math.max(inBursts, atSteadyRate);
 }
 
-/** The margin includes the processes that were lost in the same burst. */
+/** A process that ended up to `overdueMs` earlier counts too, because it may have been lost in the same burst. */
 const countRunningAt = (at: number, periods: readonly Period[]): number =>
   periods.filter(({ from, to }) => from <= at && at <= to + overdueMs).length;
 
-/** Adds up the periods, without the parts from before the trial or from which losses are no longer remembered. */
+/** Adds up the parts of the periods that lie within the trial, and within the last `lossMemoryMs`. */
 function totalMs(periods: readonly Period[], { trial, now }: AppView): number {
   const earliest = Math.max(trial.startedAt, now - lossMemoryMs);
   const lengthOf = ({ from, to }: Period): number => Math.max(0, to - Math.max(from, earliest));

@@ -6,6 +6,7 @@
 // - sudden: it came right after the process received the change (`roleSince`);
 // - repeated: the process had only started during the trial, as in a crash loop; or
 // - permanent: no new process has replaced it, and it was not part of a scale-in.
+// An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
 import { groupBy } from '../../common/group-by';
 import { hasDropped, heardAtOf, isLive, isSilent, reportsHealth, youthMs } from './process.rules';
 import type { ObservedProcess, Process } from './process.rules';
@@ -20,6 +21,7 @@ export interface Loss {
   /** False for the loss of a control. */
   readonly isHolder: boolean;
   readonly isReplaced: boolean;
+  /** Whether it is evidence: sudden, repeated or permanent, and not explained by another change. */
   readonly isCounted: boolean;
   readonly mayBeSigterm: boolean;
 }
@@ -28,7 +30,7 @@ export interface Loss {
 export const lossMemoryMs = 1_800_000;
 /** An orchestrator replaces a lost process within this time. */
 export const replacementMs = 180_000;
-/** A loss this soon after receiving the change is sudden, until it is replaced. */
+/** A loss this soon after receiving the change is sudden, unless the process has been replaced. */
 export const earlyLossMs = 60_000;
 /** A loss this soon is sudden even if it is replaced: a change can crash running processes and spare new ones. */
 const immediateMs = 10_000;
@@ -43,7 +45,10 @@ export const overdueMs = 10_000;
 export const goodbyeAdvice =
   'A plain process must turn SIGTERM into an ordinary exit, or stopping it counts as a crash.';
 
-/** The advice does not apply to a process that hangs, or that handles the signal. */
+/**
+ * Returns whether `goodbyeAdvice` applies. It does not if the process is still connected (it hangs), said goodbye, or
+ * handles the signal.
+ */
 export const mayBeSigterm = ({ isConnected, hasLeft, handlesSigterm }: Process): boolean =>
   !isConnected && !hasLeft && !handlesSigterm;
 
@@ -63,7 +68,8 @@ export function findLosses(view: AppView): readonly Loss[] {
     const isRepeated = startedAt > trial.startedAt && at - startedAt < youthMs;
     const isReplacementOverdue = !isReplaced && now - at >= scaleToStage(replacementMs, trial);
     const isPermanent = isReplacementOverdue && !scaledIn.has(process);
-    // An unread change is no excuse by itself, because the first read can crash the process before it is reported.
+    // Another rollout's change explains the loss only if no holder in the app has read this one. Both conditions are
+    // needed, because the first read of this change can crash a process before the process reports that read.
     const isExcused = process.triesOtherChange && !app.isRead;
     const isCounted = (isRepeated || isSudden || isPermanent) && !isExcused;
 
@@ -74,6 +80,7 @@ export function findLosses(view: AppView): readonly Loss[] {
 
 /** A control that hangs stays connected, and so can still be made a holder. Its report was already overdue by then. */
 function wasLostAsControl({ report, roleSince }: ObservedProcess): boolean {
+  // A control that reported `dropped` did not hang. It was cut off from the nodes.
   if (report?.role !== 'control' || report.status === 'dropped') return false;
   return roleSince - report.at > overdueMs;
 }
@@ -85,7 +92,7 @@ function findLostProcesses({ processes, now }: AppView): readonly ObservedProces
   const byInstance = groupBy(processes, ({ instance }) => instance);
   const lost = missing
     .filter((process) => isSilent(process, now) || hasRestarted(process, byInstance.get(process.instance) ?? []))
-    // A control that reports `dropped` was only cut off from the nodes.
+    // A control that reported `dropped` was only cut off from the nodes. A holder counts as lost even then.
     .filter((process) => process.role === 'holder' || !hasDropped(process))
     .sort((a, b) => heardAtOf(a) - heardAtOf(b));
   return withoutConcurrentProcesses(lost);
@@ -96,12 +103,15 @@ function isMissing(process: ObservedProcess, now: number): boolean {
   const { role, pool, isConnected, hasLeft, lastSeenAt } = process;
   if (!reportsHealth(role) || hasLeft || isLive(process, now)) return false;
   const absentMs = now - lastSeenAt;
+  // A pool's worker that has just disconnected may have been replaced routinely, with its goodbye still on the way.
   const mayStillSayGoodbye = Boolean(pool) && !isConnected && absentMs < goodbyeGraceMs;
   return !mayStillSayGoodbye && absentMs < lossMemoryMs;
 }
 
+/** Returns whether another process of the same instance started after this one had disconnected. */
 function hasRestarted(process: ObservedProcess, processesOfInstance: readonly ObservedProcess[]): boolean {
   if (process.isConnected) return false;
+  // The end is never before the process's own start, so that the process does not count as its own successor.
   const endedAt = Math.max(process.startedAt, process.lastSeenAt - overlapMs);
   return processesOfInstance.some(({ startedAt }) => startedAt > endedAt);
 }
@@ -127,7 +137,8 @@ function findReplaced(lost: readonly ObservedProcess[], { trial, processes }: Ap
     .sort((a, b) => a - b);
   const replaced = new Set<ObservedProcess>();
   for (const process of lost) {
-    // A redeployment may start the new process before it stops the old one.
+    // A redeployment may start the new process up to `replacementMs` before it stops the old one. In any case, a
+    // successor is younger than the process that it replaces.
     const earliestStart = Math.max(process.startedAt, heardAtOf(process) - replacementMs);
     const position = unusedStarts.findIndex((start) => start > earliestStart);
     if (position === -1) continue;
@@ -137,10 +148,12 @@ function findReplaced(lost: readonly ObservedProcess[], { trial, processes }: Ap
   return replaced;
 }
 
-/** Returns the holders that seem to have been stopped in a scale-in. At least half of the app survives one. */
+/** Returns the holders that seem to have been stopped in a scale-in. */
 function findScaledIn(lost: readonly ObservedProcess[], { processes, now }: AppView): ReadonlySet<ObservedProcess> {
+  // A process that is still connected hangs, which a scale-in does not explain.
   const ended = lost.filter(({ isConnected }) => !isConnected);
   const survivors = processes.filter((process) => reportsHealth(process.role) && isLive(process, now));
+  // The losses count as a scale-in only if at least half of the app survives.
   if (survivors.length < ended.length) return new Set();
   const endedHolders = ended.filter(({ role }) => role === 'holder');
   return new Set(endedHolders.filter((holder) => ended.some((other) => haveOtherCause(holder, other))));

@@ -6,11 +6,11 @@
 //   1:00  B gets the change.
 //   4:00  A begins to fail (`suspect.since`). As the worst holder, it is the suspect, and B is its peer.
 //   4:20  A has lost enough work to count as failing (`failingSince`). But it worked at first, and B still does, so
-// this
-//         is an isolated failure: there is no verdict yet. If the change were the cause, B would follow at 5:20.
+//         this is an isolated failure: there is no verdict yet. If the change were the cause, B would follow at 5:20.
 //   8:20  B still works, `peerMarginMs` later. A becomes the app's outlier, and its work no longer counts.
 //
 // In stages of under ten minutes, `scaleToStage` shortens these periods.
+// An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
 import { suspiciousDebt } from './debt.rules';
 import { isInScope } from './groups.rules';
 import { isLive, isPending } from './process.rules';
@@ -21,7 +21,7 @@ import type { AppView } from './trial.rules';
 
 /** How long a holder must work with the change before a failure can be its own fault. */
 const goodStartMs = 180_000;
-/** How much longer than that holder another one must work, to rule out a delayed failure. */
+/** How long a peer must keep working after it was expected to fail too, to rule out a delayed failure. */
 const peerMarginMs = goodStartMs;
 /** The number of events, such as responses, that a suspect's peers (the other holders) need to count as healthy. */
 const minPeerCount = 30;
@@ -37,7 +37,8 @@ export function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecar
   const { suspect } = scorecard.episode;
   if (!suspect) return undefined;
   const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
-  // A debt is the recently lost work, in seconds. Below `suspiciousDebt`, it counts as noise.
+  // The peers need enough work to judge, and little debt (recently lost work, in seconds). A debt below
+  // `suspiciousDebt` counts as noise.
   const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
   if (hasOtherOutlier || !arePeersHealthy) return undefined;
   // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt
@@ -65,5 +66,6 @@ export function findOutlier(view: AppView, scorecards: readonly SuspiciousScorec
     // A pending peer still runs with the old value, so its good work proves nothing.
     if (peers.some((peer) => !isPending(peer) && hasOutlasted(peer))) return isolated.instance;
   }
+  // An outlier that was found earlier stays excused.
   return view.app.outlier;
 }

@@ -43,8 +43,10 @@ const inheritAge = <Worker extends Process>(successor: Worker, predecessor: Work
 /** Gives the successor the age of its predecessor and, if possible, its time with the change and its healthy time. */
 function inheritHistory<Worker extends ObservedProcess>(successor: Worker, predecessor: Worker): Worker {
   const aged = inheritAge(successor, predecessor);
+  // Time in a role carries over only to the same role, and only holders and controls have a healthy time.
   if (predecessor.role !== successor.role || !reportsHealth(predecessor.role)) return aged;
-  // A pending worker still ran with the old value. The first one that uses the change must prove its health itself.
+  // A pending worker still ran with the old value, so the first one that uses the change must prove its health itself.
+  // Only the successor's own report can show that it is no longer pending.
   const ownReport = reportOf(successor);
   const isFirstWithChange = isPending(predecessor) && ownReport !== undefined && !isPending(successor);
   if (isFirstWithChange) return aged;
@@ -57,7 +59,8 @@ function inheritHistory<Worker extends ObservedProcess>(successor: Worker, prede
 }
 
 /**
- * Stands in for a worker's first report, so that its silence counts from its own start and not from that of the series.
+ * Stands in for a worker's first report, so that the worker's silence is measured from when it got its own role, and
+ * not from the start of the series.
  */
 const assumedReportOf = ({ role, roleSince }: ObservedProcess): HealthReport => ({
   role,
@@ -68,7 +71,10 @@ const assumedReportOf = ({ role, roleSince }: ObservedProcess): HealthReport => 
   healthySince: roleSince,
 });
 
-/** Separates running processes from ended ones. A pool's clean exits count as one end, once it has no worker left. */
+/**
+ * Separates running processes from ended ones. The clean exits of a pool's workers are routine: they are ignored while
+ * the pool has a running worker, and count as a single end once it has none.
+ */
 export function splitByEnd(processes: readonly Process[]): Readonly<Record<'running' | 'ended', readonly Process[]>> {
   const joined = joinSeries(processes, inheritAge);
   const running = joined.filter(({ isConnected }) => isConnected);

@@ -2,7 +2,7 @@
 // Times are in milliseconds.
 //
 // An app is a service, such as `checkout`. It runs as instances, such as pods, and an instance has one or more
-// processes. A process says goodbye when it shuts down cleanly: it tells a node, and then `hasLeft`.
+// processes. A process says goodbye when it shuts down cleanly: it notifies a node, which sets `hasLeft`.
 import type { Measurements } from '../instances/counters.rules';
 
 export interface InstanceName {
@@ -42,8 +42,8 @@ export interface HealthReport extends Measurements {
   /** The configs that the process read only at startup, and that have changed since. */
   readonly unreadKeys?: readonly string[] | undefined;
   /**
-   * Set if `unreadKeys` has every config of the change. The process may still use a part of each, as a Spring
-   * application does.
+   * Set if `unreadKeys` has every config of the change. `isUsed` can still be true, because a process can use one part
+   * of a config immediately and another only after a restart, as a Spring application does.
    */
   readonly areAllUnread?: true;
   /** Why it rejected the change. */
@@ -76,7 +76,7 @@ export interface ObservedProcess extends Process {
   readonly role: Role;
   /** When it got this role. For a holder, that is when it received the change. */
   readonly roleSince: number;
-  /** Whether another unpublished change may explain its failure: one that it has read, or a newer one that it holds. */
+  /** Whether another rollout may explain its failure: it has read that rollout's change, or holds a newer rollout's. */
   readonly triesOtherChange: boolean;
   readonly report: HealthReport | null;
 }
@@ -114,6 +114,7 @@ export const isCurrentHolder = (process: ObservedProcess, now: number): boolean 
 export const isHealthy = (holder: ObservedProcess): boolean =>
   holder.isConnected && reportOf(holder)?.status === 'healthy';
 
+/** Only the time up to the last report counts. */
 export const wasHealthyFor = ({ report }: ObservedProcess, ms: number): boolean =>
   report !== null && report.at - report.healthySince >= ms;
 
@@ -128,6 +129,7 @@ export function mergeProcess<View extends Process>(a: View, b: View): View {
   const isFirstNewer = a.isConnected === b.isConnected ? a.lastSeenAt > b.lastSeenAt : a.isConnected;
   return {
     ...(isFirstNewer ? a : b),
+    // One of the nodes may not know these facts, so they are taken from either view.
     group: a.group || b.group,
     pool: a.pool ?? b.pool,
     takesTurns: a.takesTurns ?? b.takesTurns,
@@ -148,6 +150,7 @@ export function mergeObserved(a: ObservedProcess, b: ObservedProcess): ObservedP
   const merged = mergeProcess(a, b);
   return {
     ...merged,
+    // If the nodes agree on the role, it began when the first of them saw it. Otherwise, the newer view applies.
     roleSince: a.role === b.role ? Math.min(a.roleSince, b.roleSince) : merged.roleSince,
     triesOtherChange: a.triesOtherChange || b.triesOtherChange,
     report: priorityOf(a.report) > priorityOf(b.report) ? a.report : b.report,

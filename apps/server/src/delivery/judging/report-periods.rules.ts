@@ -7,11 +7,11 @@ type StageLength = Pick<Trial, 'stageMs'>;
 
 /** The work of a starting process is not counted for this long. `scaleToStage` shortens it in a short stage. */
 const maxWarmUpMs = 30_000;
-/** A client reports this much of its work before the change. That period does not depend on the stage's length. */
+/** A client also reports its work in this period before the change. It does not depend on the stage's length. */
 const baselineMs = 600_000;
 const maxLegacyWindowsMs = { recent: 60_000, total: 600_000 };
 
-/** A short stage would otherwise spend most of its time waiting for the next report. */
+/** Every 5 s, but at least twice in a stage, so that a short stage is not mostly spent waiting for a report. */
 export const reportIntervalOf = ({ stageMs }: StageLength): number => Math.min(5_000, stageMs / 2);
 
 export const counterPeriodsOf = (trial: StageLength): Readonly<Record<'warmUpMs' | 'beforeMs', number>> => ({

@@ -33,7 +33,7 @@ export interface Scorecard {
   readonly before: Count;
   /** How long the holders have worked without debt since the last stage that added holders. */
   readonly cleanSeconds: number;
-  /** The part of `cleanSeconds` in which a holder worked that is not pending, and so used the whole change. */
+  /** The part of `cleanSeconds` with work by a holder that is not pending, and so uses the whole change. */
   readonly wholeChangeSeconds: number;
   /** How long the holders have had no work. */
   readonly idleSeconds: number;
@@ -73,11 +73,11 @@ export interface Suspect {
 export interface ScorecardStep {
   readonly now: number;
   readonly seconds: number;
-  /** Whether more instances have just received the change, or the app has received a further one. */
+  /** Whether more instances have just received the change, or the app has received another change. */
   readonly isWidened: boolean;
   /** Whether an earlier leader watched the beginning of this stage. */
   readonly hasMissedStart: boolean;
-  /** False if no holder has read the change, and none is pending. */
+  /** False if the change cannot have had an effect: no holder has read it, and none is pending. */
   readonly mayUseChange: boolean;
   readonly baseline: AppBaseline;
   readonly holders: readonly Sample[];
@@ -128,8 +128,10 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   const controlRating = scoreSamples(signal, step.controls, step.baseline);
   const holders = stepBalance(scorecard.holders, holderRating, step.seconds);
   const controls = stepBalance(scorecard.controls, controlRating, step.seconds);
+  // Time is clean only if the holders had events, and the signal required something of them (`scale` is not zero).
   const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.scale > 0 && holderRating.work.all > 0;
   const newCleanSeconds = hasWorkedWithoutDebt ? step.seconds : 0;
+  // Clean time restarts after a widening, so that a failure of the new holders has an early onset.
   const earlier = step.isWidened ? { cleanSeconds: 0, wholeChangeSeconds: 0 } : scorecard;
   const next: Scorecard = {
     app,
@@ -137,6 +139,7 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
     signal,
     holders,
     controls,
+    // A step without reports from the holders has no earlier counts, so the known ones are kept.
     before: holderRating.before.all > 0 ? holderRating.before : scorecard.before,
     cleanSeconds: earlier.cleanSeconds + newCleanSeconds,
     wholeChangeSeconds: earlier.wholeChangeSeconds + (hasWorkWithWholeChange(signal, step) ? newCleanSeconds : 0),
@@ -162,6 +165,7 @@ function rateHolders(signal: string, { holders, baseline, mayUseChange }: Scorec
   // The good work of pending holders must not dilute the failures of one that has restarted.
   const restarted = holders.filter(({ isPending }) => !isPending);
   const restartedRating = scoreSamples(signal, restarted, baseline);
+  // The rating of the restarted holders applies only if it adds debt, and adds more than that of all holders.
   const isWorse = debtPerSecondOf(restartedRating) > Math.max(0, debtPerSecondOf(rating));
   return isWorse ? restartedRating : rating;
 }
@@ -193,6 +197,7 @@ function stepEpisode(
     peakDebt: Math.max(episode.peakDebt, holders.debt),
     isWorsening: holderRating.shortfall > 0 && holders.debt >= episode.peakDebt,
     failingSince: nextFailingSince(episode, holders.debt, holderRating, step.now),
+    // A smaller debt is noise, for which no holder is singled out.
     suspect: holders.debt >= suspiciousDebt ? followSuspect(episode.suspect, signal, step) : undefined,
   };
 }
@@ -210,6 +215,7 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
 function followSuspect(suspect: Suspect | undefined, signal: string, step: ScorecardStep): Suspect | undefined {
   const instance = suspect?.instance ?? findWorstHolder(signal, step);
   if (instance === undefined) return undefined;
+  // A pending holder still runs with the old value, so its good work cannot show that the suspect fails alone.
   const peers = step.holders.filter((holder) => holder.instance !== instance && !holder.isPending);
   return {
     instance,

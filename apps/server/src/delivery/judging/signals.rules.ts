@@ -97,9 +97,11 @@ function scoreLatency({ all, bad: totalMs }: Work, { badPerEvent: meanMs, goodRa
 }
 
 export const signalRules: Readonly<Record<SignalKind, SignalRule>> = {
+  // Healthy instances differ by a few percentage points, so no signal requires 100%.
   responses: { isNoisy: false, label: 'responses failed', score: requireShare(0.95) },
   stalls: { isNoisy: false, label: 'seconds were stalled', score: requireShare(0.95) },
   outcomes: { isNoisy: false, label: 'outcomes failed', score: requireShare(0.95) },
+  // These two require less, because retries hide many failed calls, and one failed probe marks ten seconds as bad.
   calls: { isNoisy: true, label: 'outgoing calls failed', score: requireShare(0.85) },
   probes: { isNoisy: true, label: 'seconds had failing health probes', score: requireShare(0.85) },
   refusals: { isNoisy: true, label: 'requests were refused or redirected', score: scoreRefusals },
@@ -120,6 +122,7 @@ export function describeCounts(
   const kind = kindOf(signal);
   const format = kind === 'latency' ? formatMeanTime : formatFailures;
   const name = signal.startsWith(outcomePrefix) ? `${JSON.stringify(signal.slice(outcomePrefix.length))} ` : '';
+  // The comparison is with the controls if they did any work, and otherwise with the time before the change.
   const other = counts.without.all > 0 ? 'without' : 'before';
   const comparison = counts[other].all > 0 ? `, ${format(counts[other])} ${other}` : '';
   return `${format(counts.with)} ${name}${signalRules[kind].label} ${circumstance}${comparison}`;

@@ -27,7 +27,7 @@ export interface SignalAtFailure {
   readonly signal: string;
   /** The counts of the processes that had the change. */
   readonly withChange: Count;
-  /** Whether these counts stood out as bad. */
+  /** Whether the change harmed this signal, which means that these counts stood out as bad. */
   readonly isHarmed: boolean;
   readonly baseline: SignalBaseline;
 }
@@ -40,7 +40,7 @@ interface StreakContext {
 }
 
 /** The events that a streak has in one signal, and the number that it needs. */
-interface SampleTarget {
+interface EventQuota {
   readonly count: number;
   readonly minCount: number;
 }
@@ -62,12 +62,12 @@ export function extendStreak(streak: Streak, total: Counters, context: StreakCon
   const isFailing = Object.keys(counters.counts).some((signal) => isSignalFailing(signal, counters, context));
   if (isFailing) return { start: total, failedReports: streak.failedReports + 1, isProven: false };
 
-  const targets = listSampleTargets(counters, context.signals);
-  const hasGoodWork = targets.every(({ count }) => count > 0);
+  const quotas = listEventQuotas(counters, context.signals);
+  const hasGoodWork = quotas.every(({ count }) => count > 0);
   return {
     ...streak,
     firstGoodAt: streak.firstGoodAt ?? (hasGoodWork ? context.now : undefined),
-    isProven: targets.every(({ count, minCount }) => count >= minCount),
+    isProven: quotas.every(({ count, minCount }) => count >= minCount),
   };
 }
 
@@ -80,14 +80,14 @@ function isSignalFailing(signal: string, counters: Counters, { app, signals }: S
 
   // For a signal that had no counts at the failure, only the app's stored baseline applies.
   const baseline = atFailure?.baseline ?? baselineOf(signal, noWork, app);
-  // Noisy signals are not capped, because their normal level can be high. For latency, it is even in milliseconds.
+  // Noisy signals are not capped, because their normal level can be high. For latency, it is not a share.
   const badPerEvent = isNoisy ? baseline.badPerEvent : Math.min(baseline.badPerEvent, maxBaselineShare);
   const { shortfall } = score(sumWork(signal, [counters]), { ...baseline, badPerEvent });
   return shortfall > 0;
 }
 
 /** Requires events in each harmed signal or, if none was, in the app's most important signal. */
-function listSampleTargets(counters: Counters, signals: readonly SignalAtFailure[]): readonly SampleTarget[] {
+function listEventQuotas(counters: Counters, signals: readonly SignalAtFailure[]): readonly EventQuota[] {
   const countOf = (signal: string): number => counters.counts[signal]?.all ?? 0;
   const harmed = signals.filter(({ isHarmed }) => isHarmed);
   if (harmed.length > 0)
@@ -99,6 +99,7 @@ function listSampleTargets(counters: Counters, signals: readonly SignalAtFailure
   return [{ count: largestCount, minCount: minCountWithoutHarm }];
 }
 
+/** Returns the number of events of which `minAvoidedFailures` would have failed with the change. */
 function minCountAfterHarm({ signal, withChange }: SignalAtFailure): number {
   // Latency has a mean time instead of a share, so every response counts as affected. Other shares exceed 1 only if a
   // client miscounts.

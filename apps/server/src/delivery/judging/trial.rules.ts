@@ -11,7 +11,7 @@ export interface Trial {
   readonly stageMs: number;
   /** The kinds of signals whose failures do not count. */
   readonly ignore: readonly string[];
-  /** Set if the change is already published. A verdict then undoes nothing, so it needs no controls to confirm it. */
+  /** Set if the change is already published, and so has no controls. failures.rules.ts then uses shorter waits. */
   readonly isPublished?: true;
 }
 
@@ -59,6 +59,7 @@ export interface Finding {
 
 /** The periods in these rules are chosen for a stage of this length. */
 const fullStageMs = 600_000;
+/** At this scale, a period of a minute still covers one report interval of 5 s. */
 const minScale = 1 / 12;
 
 /**

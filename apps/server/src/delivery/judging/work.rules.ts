@@ -26,6 +26,7 @@ export function countSuccesses(counterSets: readonly Counters[]): number {
     .filter(isResponsesOrOutcomes)
     .map((signal) => sumWork(signal, counterSets));
   const unfailedCount = totals.reduce((sum, { all, bad }) => sum + all - bad, 0);
+  // A refusal (3xx or 4xx) is not a failed response, so `unfailedCount` still includes it.
   return Math.max(0, unfailedCount - sumWork('refusals', counterSets).bad);
 }
 

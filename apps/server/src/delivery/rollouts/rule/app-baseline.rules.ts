@@ -18,7 +18,7 @@ const startGraceMs = silentAfterMs;
 export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<Progress, 'startedAt'>): boolean =>
   roleSince - rollout.startedAt < startGraceMs;
 
-/** Computes the app's baseline from the first reports. Returns undefined if it is already stored, or cannot be yet. */
+/** Computes the baseline from the first reports. Returns undefined if it is already stored, or not known yet. */
 export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutAppView): AppBaseline | undefined {
   const isStored = app.earlierRates !== undefined;
   // Processes report as soon as they join, so half an interval is enough to hear from all of them.

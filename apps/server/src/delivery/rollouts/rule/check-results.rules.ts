@@ -15,7 +15,7 @@ export interface CheckResult {
 
 export type Evaluation = Omit<CheckResult, 'at'>;
 
-/** A stage needs this many good results in a row, and as many bad ones halt the rollout. */
+/** A stage needs this many good results in a row. As many bad ones in a stage, in a row or not, halt the rollout. */
 export const requiredResults = 3;
 
 /** Escapes a name for a regular expression. The result contains no quotes, so it cannot end a PromQL string. */
@@ -27,7 +27,7 @@ function escapeCharacter(character: string): string {
   return isSafeInBrackets ? `[${character}]` : `\\x{${character.codePointAt(0)?.toString(16)}}`;
 }
 
-/** An empty expression would match every series that lacks the label. */
+/** No string has a character before its start. An empty expression would match every series that lacks the label. */
 const matchesNothing = 'a^';
 
 /** Comments are matched too, because a quote in a comment does not start a string. */
@@ -82,6 +82,7 @@ export function evaluate(check: Check, body: unknown): Evaluation {
 
   const value = Number.isFinite(worst) ? worst : null;
   if (distanceBeyondBounds(worst, check) > 0) return { outcome: 'bad', value, detail: describeViolation(worst, check) };
+  // A bad value counts even in an incomplete response. A good result needs every series: a missing one may be bad.
   const incompleteness = describeIncompleteness(response);
   if (incompleteness !== undefined) return unknownResult(incompleteness);
   if (value === null) return unknownResult('The query returned no finite value.');

@@ -3,6 +3,7 @@
 // Holders are the processes that have the change. A signal is one measure of their work, such as responses, or stalls
 // (the seconds in which a process was blocked). A scorecard has the running statistics of one signal, and the baseline
 // is that signal's level before the change.
+// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
@@ -43,6 +44,7 @@ export function findMeasured({
   const isReporting = holders.length > 0;
   // An agent without --metrics reports without counters.
   const sendsCounts = holders.some((holder) => countersOf(reportOf(holder)) !== undefined);
+  // The flags of an app are stored as JSON, so a false one is omitted.
   const hasUnusableMetrics = holders.some((holder) => holder.hasUnusableMetrics) || undefined;
   return {
     measured: expectedSignals.filter(isMeasured),
@@ -76,14 +78,15 @@ function hasLostTraffic({ signal, idleSeconds }: Scorecard, app: AppProgress, { 
   const eventsPerInstanceSecond = app.earlierRates?.[signal] ?? 0;
   // A caveat describes the last stage. By then every instance is a holder, so `app.size` is the number of holders.
   const expectedCount = idleSeconds * eventsPerInstanceSecond * (app.size ?? 1);
+  // A pause is normal in a quiet app, so it must be long, and the baseline must predict enough events for it.
   const isIdleForLong = idleSeconds * 1_000 >= stageMs / 2;
   return isResponsesOrOutcomes(signal) && isIdleForLong && expectedCount >= minSampleSize;
 }
 
 /**
- * A baseline comes from the holders' own earlier counts (`before`), or from the whole app's at the start of the
- * rollout. Only refusals (3xx and 4xx) and latency need one. They count the same responses, so checking refusals covers
- * both.
+ * Returns whether the holders had requests, but too few earlier ones to compare with. Only refusals (3xx and 4xx) and
+ * latency need a baseline. Both are measured on responses, so checking refusals covers both. The baseline comes from
+ * the holders' own earlier counts (`before`), or from the whole app's at the start of the rollout.
  */
 function lacksBaseline({ signal, before, holders }: Scorecard, appBaseline: AppBaseline): boolean {
   const hasTraffic = holders.total.all >= minSampleSize;

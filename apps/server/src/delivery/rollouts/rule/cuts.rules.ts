@@ -16,17 +16,17 @@ export const minRank = 0;
 export const maxRank = 2 ** 48 - 1;
 /** With this cut, only the picked instances are holders. */
 export const belowAllRanks = -1;
-/** Further apps get the change in the last stage, and only their rejections count. */
+/** Apps beyond this number get the change in the last stage, and only their rejections count. */
 export const maxApps = 200;
 const maxReportersPerApp = 200;
 /** Bounds the names in the log if there are many apps. */
 export const maxReporters = 2_000;
 
-/** Returns how many holders of each app report. Half as many controls do. */
+/** Returns how many holders of each app report their health. The limit for controls is half of that. */
 export const reporterLimitOf = (apps: readonly AppProgress[]): number =>
   Math.min(maxReportersPerApp, Math.floor(maxReporters / apps.length));
 
-/** Returns the first 48 bits of a hash. Clients compute the same number, so this never changes. */
+/** Returns the first 48 bits (12 hex digits) of a hash. Clients compute the same number, so this must never change. */
 export const rankOf = (rolloutId: string, { app, instance }: InstanceName): number =>
   Number.parseInt(hash('sha256', JSON.stringify([rolloutId, app, instance]), 'hex').slice(0, 12), 16);
 
@@ -62,6 +62,7 @@ export function rolesOf({ rolloutId, percent, apps }: Pick<Progress, 'rolloutId'
     if (isPicked) return 'holder';
     const app = byApp.get(name.app);
     const cut = Math.min(app?.cut ?? belowAllRanks, maxCut);
+    // The last stage reaches every instance, even in an app that has no cut.
     const hasChange = percent === 100 || rank <= cut;
     const reportCut = app?.reportCut ?? maxRank;
     if (hasChange) return rank <= reportCut ? 'holder' : 'unjudged-holder';
@@ -71,13 +72,18 @@ export function rolesOf({ rolloutId, percent, apps }: Pick<Progress, 'rolloutId'
 
 function isControl(rank: number, { controlCut, reportCut, picked }: AppProgress, percent: number): boolean {
   if (controlCut !== undefined) return rank >= controlCut;
-  // Release 0.4.0 stored no `controlCut`, so all other instances are controls, unless there are too many. Without their
-  // reports, the instances that reconnect during the upgrade would look like replacements for lost holders.
+  // Release 0.4.0 stored no `controlCut`, so all other instances are controls. Without their reports, the instances
+  // that reconnect during the upgrade would look like replacements for lost holders.
+  // The exception is an app with over `maxReportersPerApp` instances. That release stored no size either, but such an
+  // app has a `reportCut`, or more picks than this stage would make in an app of that size.
   const canAllReport = reportCut === null && picked.length <= holderCountAt(maxReportersPerApp, percent);
   return canAllReport;
 }
 
-/** Returns a string that changes whenever the role of an instance may have changed. */
+/**
+ * Returns a string that changes whenever the role of an instance may have changed. `cut` and `reportCut` select other
+ * instances only when a stage starts, so the stage's number stands for them.
+ */
 export function selectionOf({ stage, apps }: Progress): string {
   const selections = apps.map(({ controlCut, picked }) => [controlCut, picked.map(({ instance }) => instance)]);
   return JSON.stringify([stage, selections]);

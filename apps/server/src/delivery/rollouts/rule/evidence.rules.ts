@@ -1,4 +1,4 @@
-// What the leader has observed when it judges a rollout. Times are in milliseconds.
+// Describes the observations on which the leader judges a rollout. Times are in milliseconds.
 // Holders are the processes that have the change, and controls are those that are compared with them.
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView } from '../../judging/trial.rules';

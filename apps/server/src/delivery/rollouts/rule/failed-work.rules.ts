@@ -20,6 +20,7 @@ export const judgeFailedWork = (view: RolloutAppView, scorecards: readonly Suspi
     const { app, group, signal, before, episode } = scorecard;
     const counts = describeCounts(showSignal(signal, view.app), { ...episode, before });
     const kind = kindOf(signal);
+    // `--ignore` accepts every kind of signal except failed responses.
     const canBeIgnored = kind !== 'responses';
     return {
       ...judgeFailure(view, scorecard),
@@ -28,7 +29,7 @@ export const judgeFailedWork = (view: RolloutAppView, scorecards: readonly Suspi
     };
   });
 
-/** If only one group is affected, it tells the reader more than its app does. */
+/** If only one group is affected, it comes first, because it locates the problem more precisely than the app does. */
 function withNarrowestScopeFirst(scorecards: readonly SuspiciousScorecard[]): readonly SuspiciousScorecard[] {
   const ofApp = scorecards.filter(({ group }) => group === wholeApp);
   const ofGroups = scorecards.filter(({ group }) => group !== wholeApp);
@@ -36,7 +37,7 @@ function withNarrowestScopeFirst(scorecards: readonly SuspiciousScorecard[]): re
   return isOneGroup ? [...ofGroups, ...ofApp] : [...ofApp, ...ofGroups];
 }
 
-/** Returns the longest failure of each signal, which the log keeps for the next leader. */
+/** Returns the start and the group of the oldest failure in each signal. The log keeps them for the next leader. */
 export function summarizeFailures(
   scorecards: readonly SuspiciousScorecard[],
 ): Pick<AppProgress, 'failingSince' | 'failingGroups'> {

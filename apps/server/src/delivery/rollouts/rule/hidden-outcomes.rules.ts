@@ -1,7 +1,7 @@
 // An outcome is a kind of job whose results a program counts under a name of its choice, such as `send-mail`.
 // A rollout of a shared config also runs in other projects (consumers), and its owner must not see their outcomes'
-// names. So the rules know such an outcome by a hash of its name. A hash could be guessed, so users see only a number:
-// "job 2".
+// names. So the rules know such an outcome by a hash of its name. The owner could test guesses of the name against that
+// hash, so users see only a number: "job 2".
 import { hash } from 'node:crypto';
 import { outcomePrefix } from '../../instances/counters.rules';
 import type { ObservedProcess } from '../../judging/process.rules';

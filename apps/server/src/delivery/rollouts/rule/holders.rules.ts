@@ -1,6 +1,7 @@
 // Keeps the log's record of an app's holders (the instances that have the change) up to date during a stage. The record
 // is `AppProgress.picked`. It lets a new leader, or a node that has restarted, know which holders have crashed or
 // exited.
+// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
 import { groupBy } from '../../../common/group-by';
 import { noGroup } from '../../judging/groups.rules';
 import { replacementMs } from '../../judging/losses.rules';
@@ -20,13 +21,15 @@ export function withMissingHolders(
   now: number,
 ): readonly ObservedProcess[] {
   const known = new Set(processes.map(({ instance }) => instance));
+  // An instance that shut down cleanly, or has been replaced, is not expected to report.
   const expected = picked.filter(({ leftAt, isReplaced }) => leftAt === undefined && !isReplaced);
   const missing = expected.filter(({ instance }) => !known.has(instance));
   return [...processes, ...missing.map((entry) => toMissingProcess(app, entry, now))];
 }
 
 function toMissingProcess(app: string, { instance, pickedAt, lostAt }: PickedInstance, now: number): ObservedProcess {
-  // It counts as silent immediately, unless it was picked only just now.
+  // A recorded loss keeps its time. Otherwise, the last contact is backdated so that the process counts as silent
+  // immediately, but not to before its pick: a new holder gets the usual time for its first report.
   const lastSeenAt = lostAt ?? Math.max(pickedAt, now - silentAfterMs);
   return {
     app,
@@ -77,21 +80,24 @@ export function updatePicked(
   const lossesByInstance = groupBy(losses, ({ instance }) => instance);
   const entries: Record<Presence, PickedInstance[]> = { present: [], lost: [], left: [], gone: [] };
   const record = (entry: PickedInstance): void => {
-    const own = holdersByInstance.get(entry.instance) ?? [];
+    const ofInstance = holdersByInstance.get(entry.instance) ?? [];
     const firstLoss = lossesByInstance.get(entry.instance)?.find(({ isHolder }) => isHolder);
-    const updated = updateEntry(entry, own, firstLoss, now);
-    entries[presenceOf(updated, own, now)].push(updated);
+    const updated = updateEntry(entry, ofInstance, firstLoss, now);
+    entries[presenceOf(updated, ofInstance, now)].push(updated);
   };
   for (const entry of app.picked) record(entry);
 
-  // The limits bound the size of the log entry.
+  // The limits bound the size of the log entry. A stage picks about `reporterLimitOf` instances by name, and
+  // `maxPresent` leaves room for as many holders by rank.
   const maxAbsent = reporterLimitOf(rollout.apps);
   const maxPresent = 2 * maxAbsent;
   const recorded = new Set(instancesOf(app.picked));
-  for (const [instance, own] of holdersByInstance) {
-    if (recorded.has(instance) || own.every(({ hasLeft }) => hasLeft)) continue;
-    if (entries.present.length < maxPresent) record({ instance, pickedAt: own[0].roleSince });
+  for (const [instance, ofInstance] of holdersByInstance) {
+    // An instance that shut down cleanly before it was recorded has no crash to remember.
+    if (recorded.has(instance) || ofInstance.every(({ hasLeft }) => hasLeft)) continue;
+    if (entries.present.length < maxPresent) record({ instance, pickedAt: ofInstance[0].roleSince });
   }
+  // Lost instances come first, so that the limit drops clean exits before crashes.
   const absent = [...entries.lost, ...entries.left];
   return [...entries.present, ...absent.slice(0, maxAbsent)];
 }
@@ -111,6 +117,7 @@ function updateEntry(
   const hasLeft = processes.every((process) => process.hasLeft);
   const leftAt = hasLeft ? (entry.leftAt ?? now) : undefined;
   const hasRejected = processes.some((process) => reportOf(process)?.status === 'rejected') || undefined;
+  // This clears the recorded loss, by omitting its fields.
   if (!loss && wasOnlyCutOff(entry, processes, now)) return { instance, pickedAt, leftAt, hasRejected };
   return {
     instance,
@@ -128,8 +135,9 @@ const wasOnlyCutOff = ({ lostAt }: PickedInstance, processes: readonly ObservedP
   lostAt !== undefined && processes.some((process) => process.startedAt < lostAt && isLive(process, now));
 
 /**
- * Controls are the instances that report for comparison: those whose rank (a hash of their name) is at least
- * `controlCut`. If the app has grown beyond the limit of reporters, this raises the cut so that half the limit remains.
+ * Returns the app's `controlCut`. Controls are the instances whose rank (a hash of their name) is at least that cut. A
+ * stage starts with at most half as many controls as `reporterLimitOf`. If the app has grown until they exceed the
+ * whole limit, this raises the cut so that about half of the limit remains.
  */
 export function limitControls({ rollout, app, processes }: RolloutAppView): AppProgress['controlCut'] {
   const controls = processes.filter(({ role, isConnected }) => role === 'control' && isConnected);

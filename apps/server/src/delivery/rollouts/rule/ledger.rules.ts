@@ -83,14 +83,16 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   }));
   const scorecards = appReports.flatMap(({ app, pairs }) => {
     const samples = pairs.flatMap((pair) => toSample(pair, seconds, evidence) ?? []);
-    // A new stage widens the rollout to more holders, except in an app with one instance.
+    // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
+    // app with one instance gains no further holder, so its period runs from the pick.
     const isWidened = isNewStage && app.size !== 1;
     const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
     // A pending holder may use a part of the change without reporting a read, as the Spring starter of 0.8.0 does.
     const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
     const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
     const previous = scorecardsByApp.get(app.app) ?? [];
-    // The first step after the start of a stage still has work from the stage before.
+    // `requireWork` needs work with the change in this stage. The first step of a stage still has work from the stage
+    // before, and an app that has not read the change works without it, so neither counts.
     const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
     return stepAppScorecards(app, previous, samples, step).map((scorecard) => ({ ...scorecard, stageWorkCount }));
   });
@@ -128,7 +130,8 @@ function chooseReport(process: ObservedProcess, previous: HealthReport | undefin
 function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports'] {
   const lastReports = new Map<string, HealthReport>();
   for (const { key, previous, current } of pairs) {
-    // An agent sends no counters while it cannot read the metrics, and then continues from the previous totals.
+    // An agent sends no counters while it cannot read the metrics, and then continues from its previous totals. So the
+    // previous report is kept, or that work would be counted twice.
     const report = current ?? previous;
     if (report) lastReports.set(key, report);
   }
@@ -158,6 +161,6 @@ function findNewWork(
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
   const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totals : noCounters;
   const work = subtract(totals, previous?.counters?.since ?? initialTotals);
-  // The last report of a process that has gone still counts, once.
+  // A process that is no longer live takes part only if its last report has work that was not counted yet.
   return isProcessLive || work.seconds > 0 ? work : undefined;
 }

@@ -7,6 +7,7 @@
 // - healthy: connected, and its last report has that status.
 // - pending: a holder that read a changed config only at startup, and so needs a restart to use it.
 // - a reader: a healthy holder that has read the change. `canVouch` decides whether that is enough for its app.
+// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
@@ -76,14 +77,19 @@ export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evid
   if (possibleHarm) return possibleHarm;
   if (now >= rollout.stageEndsAt) return findMissingEvidence(rollout, apps, evidence);
   const timeObstacle = { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' } as const;
-  // A restarted holder needs a whole stage of its own, so the request for a restart does not wait for the stage's end.
+  // A restarted holder needs a whole stage of its own, so the user is asked for the restart before the stage's end, as
+  // soon as the holders have had `firstReadMs` to read the change.
   const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
   const hasHadTimeToRead = now - stageStartedAt >= scaleToStage(firstReadMs, rollout);
   const restart = hasHadTimeToRead ? findMissingRestart(rollout, apps) : undefined;
+  // The other results of `findMissingRestart` ask for no restart, so they are reported only after the stage's end.
   return restart?.cause === 'restart' ? restart : timeObstacle;
 }
 
-/** Returns the finding that will halt the rollout first, or an app whose holders are restarting or all gone. */
+/**
+ * Returns the finding that will halt the rollout first. Otherwise, returns an obstacle for an app whose holders are
+ * restarting in turns (see turns.rules.ts), or are all gone.
+ */
 function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
   const haltTimeOf = ({ conclusiveAt }: Finding): number => conclusiveAt ?? Number.MAX_SAFE_INTEGER;
   const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
@@ -138,6 +144,7 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
 }
 
+/** Returns whether the stage still needs proof that any app uses the change. `--ignore reads` waives that proof. */
 export const lacksReader = ({ ignore }: Progress, apps: readonly RolloutAppView[]): boolean =>
   !ignore.includes('reads') && !apps.some((view) => findReaders(view).some((reader) => canVouch(reader, view)));
 
@@ -149,6 +156,7 @@ function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]):
   if (!rollout.requireWork && !lacksReader(rollout, apps)) return undefined;
   const restartedHoldersOf = (view: RolloutAppView): readonly ObservedProcess[] =>
     findReaders(view).filter((reader) => !isPending(reader));
+  // An app waits if it has pending holders, and no holder that uses the whole change can vouch for it yet.
   const waitingApps = apps
     .filter(({ app }) => app.pendingHolders !== undefined)
     .filter((view) => !restartedHoldersOf(view).some((holder) => canVouch(holder, view)));
@@ -156,10 +164,11 @@ function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]):
   if (!first) return undefined;
 
   const unrestartedApps = waitingApps.filter((view) => restartedHoldersOf(view).length === 0);
-  // A further restart could take down the last instance that works.
+  // While a restart is unfinished, asking for another could take down the last working instance.
   const restarting = unrestartedApps.flatMap(({ app }) => fullNamesOf(app, app.restartingHolders));
   if (restarting.length > 0) return { cause: 'health', waitingFor: describeRestartingHolders(restarting) };
   const names = unrestartedApps.flatMap(({ app }) => fullNamesOf(app, app.pendingHolders));
+  // Each waiting app has a restarted holder, which only needs more time.
   if (names.length === 0) {
     const waitingFor = `No instance of ${first.app.app} has been healthy for a whole stage since it read the change.`;
     return { cause: 'health', waitingFor };
@@ -177,6 +186,7 @@ const fullNamesOf = ({ app }: AppProgress, instances: readonly string[] = []): r
 function findMissingWork({ requireWork }: Progress, apps: readonly JudgedApp[]): string | undefined {
   if (!requireWork) return undefined;
   const counts = apps.flatMap(({ scorecards }) => scorecards.map(({ stageWorkCount = 0 }) => stageWorkCount));
+  // The counts of a 0.5.0 client are estimates, and can be fractions.
   const count = Math.floor(Math.max(0, ...counts));
   if (count >= minWorkCount) return undefined;
   return (
@@ -190,8 +200,9 @@ function findMissingWork({ requireWork }: Progress, apps: readonly JudgedApp[]):
  * re-detect the milder ones that delay the stage.
  */
 function needsMoreReports({ rollout, processes, scorecards, now }: JudgedApp): boolean {
+  // If no live process reports counts, watching for longer would find nothing.
   const isCounting = processes.some((process) => isLive(process, now) && hasCounts(process));
-  // A new leader needs up to two report intervals to record the counters' starting values.
+  // A new leader first needs up to two report intervals to record the starting values of the counters.
   const watchMs = scaleToStage(newLeaderWatchMs, rollout) + 2 * reportIntervalOf(rollout);
   const hasWatchedLongEnough = scorecards.some(({ watchedSeconds }) => watchedSeconds * 1_000 >= watchMs);
   return isCounting && !hasWatchedLongEnough;
@@ -219,6 +230,7 @@ function findPendingCheck({ checks }: Progress, { checkResults }: Evidence): str
  */
 function findMissingHealth({ rollout, app, processes, now }: RolloutAppView): string | undefined {
   const holders = processes.filter((process) => isCurrentHolder(process, now));
+  // `mustWaitForHolder` handles an app without holders. Short-lived processes do not last long enough for this proof.
   if (holders.length === 0 || app.isShortLived) return undefined;
   const isOverdue = (holder: ObservedProcess): boolean => heardAtOf(holder) < rollout.stageEndsAt;
   const unproven = instancesOf(holders.filter((holder) => isOverdue(holder) || !isHealthy(holder)));

@@ -18,7 +18,7 @@ export interface PickedInstance {
   readonly pickedAt: number;
   /** When it first crashed or went silent. */
   readonly lostAt?: number | undefined;
-  /** Set if a new process has started in place of the lost one. */
+  /** Set if a new process has replaced the lost one. */
   readonly isReplaced?: true | undefined;
   /** Set if the loss may have been an ordinary stop by SIGTERM. */
   readonly mayBeSigterm?: true | undefined;
@@ -40,13 +40,13 @@ export interface AppProgress extends AppFacts {
   /** Instances from this rank up are controls, unless they are holders. */
   readonly controlCut?: number;
   readonly picked: readonly PickedInstance[];
-  /** The number of instances that could not take part at the start of the stage. */
+  /** The number of instances that could not take part at the start of the stage, such as those with an old SDK. */
   readonly bystanders?: number;
-  /** The last stage in which an older instance was picked because no holder was left. */
+  /** The last stage in which a long-running instance was picked because no holder was left. See successors.rules.ts. */
   readonly raisedInStage?: number | undefined;
   /** The holders that need a restart to use the change. Undefined if there are none. */
   readonly pendingHolders?: readonly string[] | undefined;
-  /** The holders that were pending, and have not come back from their restart. Undefined if there are none. */
+  /** The holders that stopped while they were pending, and are not healthy again. Undefined if there are none. */
   readonly restartingHolders?: readonly string[] | undefined;
   /** Whether holders that use the change have done enough successful work. Releases before 0.8.0 did not record it. */
   readonly hasWorked?: boolean;

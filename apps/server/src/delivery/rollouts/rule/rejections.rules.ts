@@ -16,7 +16,7 @@ const kinds: readonly (readonly [pattern: RegExp, summary: string])[] = [
 ];
 
 export function summarizeRejection(reason: string, keys: readonly string[]): string {
-  const key = keys.find((candidate) => reason.startsWith(`${candidate}: `));
+  const key = keys.find((changedKey) => reason.startsWith(`${changedKey}: `));
   const sentence = key === undefined ? reason : reason.slice(`${key}: `.length);
   return `${key ?? listNames(keys)}: ${summarizeSentence(sentence)}`;
 }

@@ -2,8 +2,11 @@
 // can show that it works.
 //
 // A process that reads a config only at startup keeps its old value when it becomes a holder. It is pending until it
-// restarts, and proves nothing about the change. A cron job beside it does read the change, but runs other code, so it
-// proves nothing about the service either. judging/process.rules.ts defines the other states, such as live and healthy.
+// restarts, and proves nothing about the change. A cron job on the same instance does read the change, but runs other
+// code, so it proves nothing about the service either.
+//
+// judging/process.rules.ts defines the other states, such as live and healthy.
+// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
@@ -28,18 +31,20 @@ const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.value
 /** Takes the processes of one instance, and returns whether the instance as a whole needs a restart. */
 function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: RolloutAppView): boolean {
   const lastPendingStartAt = Math.max(...processes.filter(isPending).map(({ startedAt }) => startedAt));
-  // This is stricter than `isLongRunning`, because a slow cron job beside a pending service must not pass a stage.
+  // A process that started after the pending ones may be a slow cron job, which must not pass a stage. So this is
+  // stricter than `isLongRunning`: such a process counts as a service only once it has outlasted a stage and its
+  // startup.
   const isProvenService = ({ startedAt }: ObservedProcess): boolean => {
-    const hasStartedBesidePending = startedAt > lastPendingStartAt;
+    const hasStartedAfterPending = startedAt > lastPendingStartAt;
     const hasLastedWholeStage = now - startedAt >= Math.max(startupMs, rollout.stageMs);
-    return !hasStartedBesidePending || hasLastedWholeStage;
+    return !hasStartedAfterPending || hasLastedWholeStage;
   };
   const reporting = processes.map((process) => ({
     unreadKeys: reportOf(process)?.unreadKeys,
     doesWork: reportsWork(process),
     isLongRunning: isProvenService(process),
   }));
-  // An instance is pending if a process that does its work is, or if all its long-running ones are.
+  // An instance is pending if one of its working processes is pending, or if all its long-running ones are.
   return pendingKeysOf(reporting).length > 0;
 }
 
@@ -48,7 +53,7 @@ export function findPendingHolders(view: RolloutAppView): readonly string[] {
   const holders = view.processes.filter((process) => isCurrentHolder(process, view.now));
   if (!holders.some(isPending)) return [];
   return [...groupBy(holders, ({ instance }) => instance)]
-    .filter(([, own]) => isInstancePending(own, view))
+    .filter(([, ofInstance]) => isInstancePending(ofInstance, view))
     .map(([instance]) => instance)
     .sort();
 }
@@ -59,7 +64,7 @@ export function findPendingHolders(view: RolloutAppView): readonly string[] {
  */
 export function findRestartingHolders({ processes, now }: RolloutAppView): readonly string[] {
   const holders = processes.filter(({ role }) => role === 'holder');
-  // A cron job ends by itself.
+  // A cron job ends by itself, so only the stop of a service counts as a restart.
   const isService = (process: ObservedProcess): boolean => reportsWork(process) || isLongRunning(process);
   const stopped = holders.filter((holder) => isPending(holder) && !isLive(holder, now) && isService(holder));
   const running = new Set(instancesOf(holders.filter((holder) => isLive(holder, now) && isHealthy(holder))));
@@ -72,13 +77,17 @@ export const describeRestartingHolders = (names: readonly string[]): string =>
   `Not back from a restart with the change: ${listNames(names)}. ` +
   'Restart no other instance, unless these were removed on purpose. If they cannot start, halt the rollout.';
 
-/** A reader is a healthy holder that has read the change. An idle process beside a pending service does not count. */
+/**
+ * A reader is a healthy holder that has read the change. On a pending instance, a process that is not pending and
+ * reports no work does not count, because it is probably a cron job and not the service.
+ */
 export function findReaders({ app, processes, now }: RolloutAppView): readonly ObservedProcess[] {
   const pendingInstances = new Set(app.pendingHolders);
-  const isBesideService = (process: ObservedProcess): boolean =>
+  const isIdleOnPendingInstance = (process: ObservedProcess): boolean =>
     pendingInstances.has(process.instance) && !isPending(process) && !reportsWork(process);
   return processes.filter(
-    (process) => isLive(process, now) && isHealthy(process) && hasReadChange(process) && !isBesideService(process),
+    (process) =>
+      isLive(process, now) && isHealthy(process) && hasReadChange(process) && !isIdleOnPendingInstance(process),
   );
 }
 
@@ -86,7 +95,8 @@ export function findReaders({ app, processes, now }: RolloutAppView): readonly O
 export function canVouch(reader: ObservedProcess, { rollout, app }: RolloutAppView): boolean {
   const needsRestartForEveryConfig = reportOf(reader)?.areAllUnread;
   if (needsRestartForEveryConfig) return false;
-  // Beside pending holders, the reader may be a cron job. A service shows itself by lasting a whole stage.
+  // In an app with pending holders, the reader may be a cron job. It counts as a service once it has been healthy for a
+  // whole stage.
   const hasPendingHolders = app.pendingHolders !== undefined;
   return !hasPendingHolders || wasHealthyFor(reader, rollout.stageMs);
 }

@@ -21,13 +21,13 @@ import {
 } from './cuts.rules';
 import type { AppProgress } from './progress.rules';
 
-/** The instances that follow a rollout's configs. */
+/** The instances that watch a rollout's configs. */
 export interface Audience {
   /** One process of each connected instance that can take part. */
   readonly participants: readonly Process[];
   /** The connected instances that cannot try an unpublished change, such as those with an old SDK. */
   readonly bystanders: readonly InstanceName[];
-  /** The processes that ended young in the last ten minutes. */
+  /** The processes that ended in the last ten minutes, and were less than ten minutes old. */
   readonly ended: readonly Process[];
 }
 
@@ -65,7 +65,7 @@ function listApps(
 ): readonly AppProgress[] {
   const known = new Map(previous.map((app) => [app.app, app]));
   const bystanders = groupBy(input.bystanders, ({ app }) => app);
-  // Once the rollout runs, the change may be why a process has ended.
+  // Ended processes show what is normal for an app only before the rollout. Later, the change may have ended them.
   const isFirstStage = previous.length === 0;
   const ended = groupBy(isFirstStage ? input.ended : [], ({ app }) => app);
   // The projects alternate, so that one with many apps leaves room for the others below `maxApps`.
@@ -88,8 +88,9 @@ function chooseApps(
   rankedOf: (app: AppProgress) => readonly RankedInstance[],
   percent: number,
 ): readonly AppProgress[] {
+  // Every app takes part in the last stage. Before that, an app must have joined already, or have several instances.
   const chosen = apps.filter((app) => percent === 100 || !waitsForLastStage(app) || (app.size ?? 0) > 1);
-  // Short-lived apps, such as cron jobs, cannot prove a change healthy.
+  // Short-lived apps, such as cron jobs, cannot prove a change healthy, so the stage needs at least one other app.
   if (chosen.some(({ isShortLived }) => !isShortLived)) return chosen;
   // Nothing else can try the change, so one app with a single instance joins now.
   const singleInstances = apps
@@ -130,11 +131,13 @@ function cutApp(
   const added = [...picked].filter(({ instance }) => !earlierNames.has(instance));
 
   const unpicked = ranked.filter((instance) => !picked.has(instance));
-  // This is the highest cut that includes only picked instances.
+  // Picks need not follow the ranks. `pickedCut` is the highest rank up to which every instance is picked.
   const lowestUnpickedRank = unpicked[0]?.rank ?? Infinity;
   const pickedCut = ranked.findLast(({ rank }) => rank < lowestUnpickedRank)?.rank ?? belowAllRanks;
+  // In a sampled app, the cut includes the stage's whole share, and the holders above `pickedCut` do not report.
   const stageCut = isSampled ? (ranked[holderCount - 1]?.rank ?? belowAllRanks) : pickedCut;
-  // The controls are the unpicked instances with the highest ranks, which are the last to become holders.
+  // The controls are the unpicked instances with the highest ranks, which are the last to become holders. If fewer than
+  // `maxControls` are unpicked, there is no `lowestControl`, and all of them are controls.
   const maxControls = Math.ceil(reporterLimit / 2);
   const lowestControl = unpicked.at(-maxControls);
   return {

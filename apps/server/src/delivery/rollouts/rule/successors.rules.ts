@@ -1,8 +1,9 @@
 // Picks new holders (the instances that get the change) in the middle of a stage, when earlier ones are gone.
 //
-// A newcomer, which is an instance that has just started, takes the place of a holder that is gone. That shows whether
-// a crash repeats. An app or a group (such as a zone) with neither a holder nor a newcomer gets an older instance, but
-// only once in a stage: a bad change must not take the working instances down one by one.
+// A newcomer, which is an instance that has just started, replaces a holder that is gone. That shows whether a crash
+// repeats. An app or a group (such as a zone) with neither a holder nor a newcomer gets an instance that has run for
+// longer, but only once in a stage: a bad change must not take the working instances down one by one.
+// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
 import { groupsOf, isInScope, wholeApp } from '../../judging/groups.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { heardAtOf, holdsChange, instancesOf, isLive, isPending, silentAfterMs } from '../../judging/process.rules';
@@ -12,12 +13,12 @@ import { holderCountAt, reporterLimitOf, waitsForLastStage } from './cuts.rules'
 import type { RolloutAppView } from './evidence.rules';
 import type { AppProgress } from './progress.rules';
 
-/** An instance that shuts down often returns under the same name, so no older one takes its place while it restarts. */
+/** An instance that shuts down often returns under the same name, so no older instance is picked for this long. */
 const leaveGraceMs = 120_000;
 /** A new holder gets this long to read the change. */
 export const firstReadMs = 60_000;
 
-interface Candidates {
+interface Choices {
   /** The processes that are connected and reporting. */
   readonly live: readonly ObservedProcess[];
   /** The live processes of instances that have just started, the newest first. */
@@ -29,6 +30,7 @@ interface Candidates {
 /** Returns the app with the successors added to its picked instances, or the same app if it needs none. */
 export function pickSuccessors(view: RolloutAppView): AppProgress {
   const { rollout, app, processes, now } = view;
+  // An app that has not joined needs no holders, and in the last stage every instance is one.
   if (waitsForLastStage(app) || rollout.percent === 100) return app;
   const live = processes.filter((process) => isLive(process, now));
   const newcomers = findNewcomers(live, view);
@@ -36,17 +38,18 @@ export function pickSuccessors(view: RolloutAppView): AppProgress {
   const newPicks = new Set<string>();
   const isHolder = ({ role, instance }: ObservedProcess): boolean =>
     holdsChange(role) || earlierPicks.has(instance) || newPicks.has(instance);
-  const candidates = { live, newcomers, isHolder };
+  const choices = { live, newcomers, isHolder };
 
   let hasPickedOlder = false;
   const groups = groupsOf(live).map(([group]) => group);
+  // Groups come first, because a pick for a group also gives the whole app a holder.
   for (const scope of [...groups, wholeApp]) {
-    const successor = findHolderFor(scope, candidates, view);
+    const successor = findHolderFor(scope, choices, view);
     if (!successor) continue;
     newPicks.add(successor.instance);
     if (!newcomers.includes(successor)) hasPickedOlder = true;
   }
-  for (const instance of fillVacancies(candidates, view)) newPicks.add(instance);
+  for (const instance of fillVacancies(choices, view)) newPicks.add(instance);
   if (newPicks.size === 0) return app;
 
   const added = [...newPicks].map((instance) => ({ instance, pickedAt: now }));
@@ -55,8 +58,9 @@ export function pickSuccessors(view: RolloutAppView): AppProgress {
 }
 
 function findNewcomers(live: readonly ObservedProcess[], { rollout, now }: RolloutAppView): readonly ObservedProcess[] {
+  // A newcomer started during the rollout, and recently enough to be the replacement of a lost process.
   const newSince = Math.max(rollout.startedAt, now - replacementMs);
-  // A cron job that starts beside a running service does not make their instance new.
+  // All live processes of the instance must be new, so that a cron job does not make a running service a newcomer.
   const olderInstances = new Set(instancesOf(live.filter(({ startedAt }) => startedAt <= newSince)));
   return live.filter(({ instance }) => !olderInstances.has(instance)).sort((a, b) => b.startedAt - a.startedAt);
 }
@@ -64,7 +68,7 @@ function findNewcomers(live: readonly ObservedProcess[], { rollout, now }: Rollo
 /** Returns the process to pick if a group, or the whole app, has no live holder. */
 function findHolderFor(
   scope: string,
-  { live, newcomers, isHolder }: Candidates,
+  { live, newcomers, isHolder }: Choices,
   view: RolloutAppView,
 ): ObservedProcess | undefined {
   const members = live.filter((process) => isInScope(process, scope));
@@ -83,6 +87,7 @@ function findHolderFor(
 function mayReturn(holder: ObservedProcess, { rollout, turns, now }: RolloutAppView): boolean {
   if (turns?.restarting.includes(holder.instance)) return true;
   const hasCrashed = !holder.hasLeft;
+  // The wait is the time until a process counts as lost, plus the time that an orchestrator needs to replace it.
   if (hasCrashed) return now - heardAtOf(holder) < silentAfterMs + scaleToStage(replacementMs, rollout);
   // A pending holder was asked to restart to use the change, and that takes no less time in a short stage.
   const graceMs = isPending(holder) ? leaveGraceMs : scaleToStage(leaveGraceMs, rollout);
@@ -90,8 +95,9 @@ function mayReturn(holder: ObservedProcess, { rollout, turns, now }: RolloutAppV
 }
 
 /** Returns the names of the newcomers that bring the holders back to the stage's share of the app. */
-function fillVacancies({ live, newcomers, isHolder }: Candidates, { rollout, app }: RolloutAppView): readonly string[] {
+function fillVacancies({ live, newcomers, isHolder }: Choices, { rollout, app }: RolloutAppView): readonly string[] {
   if (newcomers.length === 0) return [];
+  // The target shrinks with the app, but does not grow beyond the share of its size at the start of the stage.
   const size = Math.min(app.size ?? 0, instancesOf(live).length);
   const targetCount = Math.min(holderCountAt(size, rollout.percent), reporterLimitOf(rollout.apps));
   const holderCount = instancesOf(live.filter(isHolder)).length;
@@ -110,8 +116,10 @@ export function nextWaitingApp(views: readonly RolloutAppView[]): RolloutAppView
   return views.find((view) => waitsForLastStage(view.app) && hasLiveProcess(view));
 }
 
+/** Returns whether an app has joined early, and its instance was picked less than `firstReadMs` ago. */
 function isAwaitingFirstRead({ rollout, app, now }: RolloutAppView): boolean {
   const hasSeveralInstances = (app.size ?? 0) > 1;
+  // A larger app joined when the stage began, and a short-lived one cannot prove the change healthy.
   if (hasSeveralInstances || app.isShortLived) return false;
   return app.picked.some(({ pickedAt }) => now - pickedAt < scaleToStage(firstReadMs, rollout));
 }

@@ -4,6 +4,7 @@
 // that the instances do not all restart together (see ../../turns). Until then it is a pending holder: it has received
 // the change, but its service still runs with the old values, and the stage waits for it. If a restart fails or hangs,
 // its turn gets a `stop`, and no further instance restarts.
+// In this file, a holder is a process that has the change, and not, as in ../../turns, the instance that has a turn.
 import { listNames } from '../../../common/problems/list-names';
 import { instanceKeyOf, instancesOf, isCurrentHolder, isPending, nameOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
@@ -16,6 +17,8 @@ import type { RolloutAppView, StageTurns } from './evidence.rules';
 export function toStageTurns({ turns, round }: AppTurns, attempt: number): StageTurns {
   const isRolloutChange = ({ index, rollout }: Change): boolean => rollout !== undefined && index === attempt;
   const rolloutTurns = turns.filter(({ changes }) => changes.some(isRolloutChange));
+  // `round.proven` has the values with which a turn has ended healthy. Turns for other changes must not extend the
+  // rollout's timeout, which runs from `lastFinishedAt`.
   const hasFinishedTurn = round.proven.some(isRolloutChange);
   return {
     restarting: instancesOf(rolloutTurns.filter((turn) => !isStopped(turn))),
@@ -28,7 +31,8 @@ const isStopped = ({ stop }: Turn): boolean => stop !== undefined;
 
 function findStop(rolloutTurns: readonly Turn[], allTurns: readonly Turn[]): StageTurns['stop'] {
   const failed = rolloutTurns.find(hasReportedFailure);
-  // The stop of another change holds up the rollout too, unless the rollout got a turn anyway, as a possible fix.
+  // A stopped turn of another change blocks the rollout's restarts too, so it is reported. But once the rollout has a
+  // turn, which it can get as a possible fix for that failure, only its own turns matter.
   const relevantTurns = rolloutTurns.length > 0 ? rolloutTurns : allTurns;
   const stopped = failed ?? relevantTurns.find(isStopped);
   if (!stopped?.stop) return undefined;
@@ -36,8 +40,9 @@ function findStop(rolloutTurns: readonly Turn[], allTurns: readonly Turn[]): Sta
 }
 
 /**
- * An agent's service may report its work with an SDK, which does not know the values that the agent has passed to it.
- * This marks such a service as pending, by setting its `unreadKeys`. `keys` are the configs that the rollout changes.
+ * Marks the service of a pending agent as pending too, by setting its `unreadKeys`. The service may report its work
+ * with an SDK, but that SDK does not know which values the agent started the service with. `keys` are the configs that
+ * the rollout changes.
  */
 export function withPendingServices(
   processes: readonly ObservedProcess[],
@@ -48,9 +53,11 @@ export function withPendingServices(
   const agentsByInstance = new Map(agents.map((agent) => [instanceKeyOf(agent), agent]));
   return processes.map((process) => {
     const agent = agentsByInstance.get(instanceKeyOf(process));
+    // The service is any other process of the agent's instance. The agent's report applies to it only in the same role.
     const isServiceOfAgent = agent !== undefined && !process.takesTurns && process.role === agent.role;
     if (!isServiceOfAgent || !process.report) return process;
-    // A service is pending while its agent is. It stays so if it has ended without ever running with the change.
+    // A service that started before its agent received the change, and has exited, never used the change. It stays
+    // pending even when its agent no longer is.
     const hasEndedWithOldValues = process.role === 'holder' && process.hasLeft && process.startedAt < agent.roleSince;
     const unreadKeys = hasEndedWithOldValues ? keys : (reportOf(agent)?.unreadKeys ?? []);
     if (unreadKeys.length === 0) return process;

@@ -27,6 +27,7 @@ const appCodes = [
 
 export const untriedCodes = [...appCodes, 'idle-consumers', 'absent-consumers'] as const;
 
+/** One caveat. The API lists them in the field `untried`. */
 export interface Untried {
   readonly code: (typeof untriedCodes)[number];
   readonly apps: readonly string[];
@@ -36,7 +37,7 @@ export interface Untried {
 /** The app read the change, but reports no counts, like an agent without `--metrics`. */
 const isUnmeasured = ({ isRead, sendsCounts }: AppProgress): boolean => isRead === true && sendsCounts === false;
 
-/** An app that is unread or unmeasured has a caveat for that instead. */
+/** An app that never read the change, or reports no counts, gets the caveat `unread` or `not-measured` instead. */
 const hasTooLittleData = (app: AppProgress, signal: ExpectedSignal): boolean =>
   app.isRead === true && !isUnmeasured(app) && !app.measured?.includes(signal);
 
@@ -58,7 +59,8 @@ function listUnhealthy(app: AppProgress): readonly string[] {
 /** Lists the app if it never read the change, and otherwise the instances that need a restart to read it. */
 function listUnread(app: AppProgress): readonly string[] {
   if (app.isRead) return instanceNamesIn(app, app.pendingHolders ?? []);
-  // Release 0.4.0 recorded neither reads nor sizes, so its apps get no caveat.
+  // An app that could not try the change, because it had neither instances nor holders, gets no caveat here. Nor does
+  // an app of release 0.4.0, which recorded neither `size` nor `isRead`.
   const hadInstances = (app.size ?? 0) > 0;
   const hadUnreadHolders = app.isRead === false && app.picked.length > 0;
   return hadInstances || hadUnreadHolders ? [app.app] : [];
@@ -80,6 +82,7 @@ const caveatRules: Record<(typeof appCodes)[number], CaveatRule> = {
   lost: { label: 'Crashed or went silent with the change', namesIn: listLost },
   unhealthy: { label: 'Did not prove healthy', namesIn: listUnhealthy },
   unread: { label: 'Never read the change', namesIn: listUnread },
+  // An app that never read the change gets `unread` instead.
   'short-lived': forApps('Restarted too often to compare', (app) => app.isRead && app.isShortLived),
   bystanders: {
     label: 'Could not take part',
@@ -89,6 +92,7 @@ const caveatRules: Record<(typeof appCodes)[number], CaveatRule> = {
   'no-stall-data': forApps('Stalls not measured', (app) => hasTooLittleData(app, 'stalls')),
   'not-measured': forApps(
     'Not measured (needs `cg agent --metrics`, or a current SDK with signals on)',
+    // `describeAgentsWithoutMetrics` has more specific advice for an unusable metrics page.
     (app) => isUnmeasured(app) && !app.hasUnusableMetrics,
   ),
   'stopped-working': forApps('Stopped handling requests or jobs during the rollout', (app) => app.hasStoppedWorking),
@@ -111,7 +115,10 @@ function describeAgentsWithoutMetrics(apps: readonly AppProgress[]): readonly Un
   return names.length > 0 ? [{ code: 'not-measured', apps: names, message: describeUnusableMetrics(names) }] : [];
 }
 
-/** The work of one app passes a stage, even with `requireWork`, and says nothing about the other consumers. */
+/**
+ * Names the consumers that did too little work with the change. A stage can pass on the work of a single app, even with
+ * `requireWork`, so passing does not show that every consumer has tried the change.
+ */
 function describeIdleConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
   const appsByConsumer = groupBy(apps, ({ app }) => findConsumerOf(consumers, app));
   const idleNames: string[] = [];
@@ -151,7 +158,8 @@ export function describeUntested(
   apps: readonly AppProgress[],
   { requireWork, reason }: Pick<Rollout, 'requireWork' | 'reason'>,
 ): string | null {
-  // With `requireWork`, every stage that passed has tried the change. Only an early finish has a reason.
+  // With `requireWork`, a stage passes only after work with the change. That proves nothing if the rollout was finished
+  // early, which is the only case with a `reason`, or if no app took part.
   const hasPassedAllStages = reason === null;
   if (requireWork && hasPassedAllStages && apps.length > 0) return null;
   const pendingApps = apps.filter(({ pendingHolders }) => pendingHolders !== undefined).map(({ app }) => app);

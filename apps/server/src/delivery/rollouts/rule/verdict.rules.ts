@@ -96,6 +96,7 @@ function judgeWithMissingReports(rollout: Progress, views: readonly RolloutAppVi
 /** Returns whether the stage is overdue because no holder reads the change, or none does the required work. */
 function needsAnotherApp(rollout: Progress, judged: readonly RolloutAppView[], outcome: Outcome, now: number): boolean {
   if (outcome.kind !== 'wait' || now < rollout.stageEndsAt) return false;
+  // Another app helps only if no app has a reader. With `requireWork`, a stage waits for the restart even if one has.
   if (outcome.cause === 'restart') return lacksReader(rollout, judged);
   return outcome.cause === 'no-reader' || outcome.cause === 'no-work';
 }
@@ -117,7 +118,8 @@ function pickHolders(judged: readonly RolloutAppView[], isAppNeeded: boolean): r
 function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readonly RolloutAppView[] {
   const processesByApp = groupBy(processes, ({ app: appName }) => appName);
   const knownNames = new Set(rollout.apps.map(({ app: appName }) => appName));
-  // Apps that are known only from shutdown reports are skipped, because those do not say which configs they used.
+  // A new app is skipped if all its processes have said goodbye, because a goodbye does not list the configs that the
+  // process used.
   const lateApps = [...processesByApp]
     .filter(([name, appProcesses]) => !knownNames.has(name) && appProcesses.some(({ hasLeft }) => !hasLeft))
     .map(([name]) => newApp(name));
@@ -136,7 +138,7 @@ function judgeApp(observed: RolloutAppView, scorecards: readonly StageScorecard[
   const view = { ...observed, processes: joinWorkers(observed.processes) };
   const losses = findLosses(view);
   const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, view));
-  // A holder that exits in its restart turn has been asked to.
+  // A holder that exits in its restart turn was asked to do so. Exits are therefore not judged during a turn.
   const exitFindings = view.turns?.restarting.length ? [] : judgeExits(view);
   const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...exitFindings];
   const app = { ...updateProgress(view, losses, suspicious), ...summarizeCounts(observed) };
@@ -148,7 +150,7 @@ function summarizeCounts(view: RolloutAppView): Partial<AppProgress> {
   // The failure shares and the throughput from before the change are measured once, and then kept.
   const storedBaseline: AppBaseline = view.app;
   const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
-  // These let a finished rollout name the signals that had too little data.
+  // A finished rollout uses this to name the signals that had too little data.
   const measured = findMeasured(view);
   return { earlierShares, earlierRates, ...measured, hiddenOutcomes: listHiddenOutcomes(view.app, view.processes) };
 }
@@ -159,7 +161,7 @@ function updateProgress(
   losses: readonly Loss[],
   suspicious: readonly SuspiciousScorecard[],
 ): AppProgress {
-  // These let a new leader continue with the failures that have already begun.
+  // A new leader reads these from the log, and continues with the failures that have already begun.
   const { failingSince, failingGroups } = summarizeFailures(suspicious);
   const pendingHolders = findPendingHolders(view);
   const restartingHolders = findRestartingHolders(view);
@@ -219,7 +221,7 @@ function decideStageOutcome(rollout: Progress, judged: readonly JudgedApp[], evi
   const obstacle = findObstacle(rollout, judged, evidence);
   if (!obstacle) return { kind: 'pass' };
   if (now < rollout.stageEndsAt) return { kind: 'wait', ...obstacle };
-  // Resuming a paused rollout changes its state, and so restarts the timeout. So does each finished turn.
+  // The timeout restarts when a paused rollout is resumed (`stateChangedAt`), and whenever a restart turn finishes.
   const turnTimes = judged.flatMap(({ turns }) => turns?.lastFinishedAt ?? []);
   const timeoutAt = Math.max(rollout.stageEndsAt, rollout.stateChangedAt, ...turnTimes) + maxWaitMs;
   if (now >= timeoutAt) return { kind: 'halt', reason: `Waited for an hour. ${obstacle.waitingFor}`, isTimeout: true };
