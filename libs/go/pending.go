@@ -30,7 +30,8 @@ const (
 func (c *Client) watchPendingRestarts(ctx context.Context) {
 	// The startup is counted from now, because the service cannot read anything while Connect waits for a node.
 	c.startupEndsAt = c.clock.Now() + startupTime
-	// Only the first read from each state is recorded. An empty update makes a new state, so the next reads count.
+	// A config's read is recorded only once for each state (see state.go). An empty update at the end of the startup
+	// makes a new state, so that the next read is recorded as one after the startup.
 	stop := c.clock.AfterFunc(startupTime, func() { c.update(func(*state) {}) })
 	context.AfterFunc(ctx, stop)
 
@@ -94,7 +95,7 @@ func limitKeys(keys []string) []string {
 	return keys
 }
 
-// baseline is the work with the old values, with which the nodes compare the work after a restart.
+// baseline counts this process's recent work. After a restart, the nodes compare the new process's work with it.
 func (c *Client) baseline() *signals.Counters {
 	now := c.meter.Now()
 	counters := c.meter.Count(max(c.startedAt+baselineWarmUp, now.At-baselineLength), now)

@@ -2,8 +2,8 @@ package guardian
 
 // This file decides whether a rollout has picked this instance.
 //
-// Each instance has a rank in a rollout, which is a hash of their names. The nodes announce a cut for each app: the
-// highest rank that takes part. The client compares the two itself.
+// Each instance has a rank in a rollout: a hash of the rollout's ID and the instance's name. The nodes announce a cut
+// for each app, which is the highest rank that takes part. The client compares its rank with the cut.
 
 import (
 	"encoding/json"
@@ -41,6 +41,7 @@ func (r rollout) wantsRegularReports(id identity) bool {
 // rankOf must equal the server's function, because the server derives the cuts from the same ranks.
 func rankOf(rolloutID string, id identity) int64 {
 	digest := hashOf("[" + quote(rolloutID) + "," + quote(id.App) + "," + quote(id.Instance) + "]")
+	// The rank is the first 12 hex digits, which always parse as an int64.
 	rank, _ := strconv.ParseInt(digest[:12], 16, 64)
 	return rank
 }

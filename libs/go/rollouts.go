@@ -88,6 +88,7 @@ func (r *rollouts) handleEvent(data string) error {
 	return nil
 }
 
+// withdrawOffers passes index 0, which leaves the state's log index unchanged.
 func (r *rollouts) withdrawOffers() { r.replaceOffers(0, nil) }
 
 // replaceOffers also advances the state's log index, unless that is already higher.
@@ -118,6 +119,7 @@ func (r *rollouts) replaceOffers(index int64, entries []rollout) {
 	}
 }
 
+// rememberLastCandidate keeps the counts from before the current candidate, for startCounting to reuse.
 func (r *rollouts) rememberLastCandidate(s *state) {
 	for _, o := range s.offers {
 		if o.hasUnpublishedCandidate(s) {
@@ -153,19 +155,21 @@ func (r *rollouts) toOffer(entry rollout, t *trial) offer {
 	t.isHalted = entry.Halted
 	t.isReporter = entry.wantsRegularReports(r.identity)
 	t.reportInterval = entry.ReportMs.duration()
+	// Counting starts once for each trial, with the first entry that asks for counts.
 	if entry.Counters != nil && t.workBefore == nil {
 		r.startCounting(t, *entry.Counters)
 	}
 	return offer{trial: t, candidates: candidates}
 }
 
-// startCounting must be called with t.mu locked.
+// startCounting counts the work before the trial, and starts counting the work since. Call it with t.mu locked.
 func (r *rollouts) startCounting(t *trial, p periods) {
 	sampleNow := r.meter.Now()
 	warmUpEndsAt := r.startedAt + p.WarmUpMs.duration()
 	beforeStartsAt := max(warmUpEndsAt, sampleNow.At-p.BeforeMs.duration())
 	workBefore := r.meter.Count(beforeStartsAt, sampleNow)
-	// Failures under an earlier candidate must not look normal, so the counts from before it are reused.
+	// If that period overlaps an earlier candidate, its failures would look normal. The counts from before that
+	// candidate are used instead.
 	if r.workBeforeLastCandidate != nil && r.lastCandidateAt > beforeStartsAt {
 		workBefore = *r.workBeforeLastCandidate
 	}

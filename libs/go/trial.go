@@ -16,6 +16,7 @@ import (
 	"config-guardian.invalid/guardian/internal/signals"
 )
 
+// maxReasonBytes keeps a reason within the 2,000 characters that the nodes accept.
 const maxReasonBytes = 2000
 
 // trialStatus goes from starting to healthy. From either, it can become rejected or dropped, which are final.
@@ -35,7 +36,7 @@ const (
 func (s trialStatus) isFinal() bool { return s == statusRejected || s == statusDropped }
 
 // trial is shared between goroutines. The watcher, which follows a node's event stream, creates it. The service's reads
-// and listeners change its status, and a reporter goroutine sends that. Client.updateMu is always locked before mu.
+// and listeners change its status, and a reporter goroutine reports it. Client.updateMu is always locked before mu.
 type trial struct {
 	// These fields never change.
 	rollout      string

@@ -85,6 +85,7 @@ func (t *trial) claimReport() bool {
 	wasDue := t.isReportDue
 	t.isReportDue = false
 
+	// An instance that does not report regularly still reports a rejection, because that halts the rollout.
 	if !t.isReporter && t.status != statusRejected {
 		return false
 	}

@@ -163,6 +163,7 @@ func (c *Client) reportWindow(ctx context.Context, w *window) {
 	hasLeft := w.stopReporter == nil
 	mayHaveClosed := c.clock.Now()-w.confirmedAt >= maxUnconfirmed
 	w.mu.Unlock()
+	// Without a heartbeat for maxUnconfirmed, the instance could have missed the end of the window.
 	if hasLeft || mayHaveClosed {
 		return
 	}

@@ -41,7 +41,7 @@ class ChangeHealth:
         self._restarts = restarts
         self._reporter = reporter
         self._clock = clock
-        # A withdrawn window is kept, because its counts must continue if another node offers it again.
+        # The window is kept after its offer is withdrawn, so that its counts continue if a node offers it again.
         self._window: Window | None = None
         self._is_offered = False
         self._confirmed_at = -math.inf
@@ -76,6 +76,7 @@ class ChangeHealth:
 
     def send(self, deadline: float | None = None) -> None:
         window = self._window
+        # Without a heartbeat for this long, the process could have missed the end of the window.
         may_have_closed = self._clock.now() - self._confirmed_at >= MAX_UNCONFIRMED_TIME
         if not window or not self._is_offered or may_have_closed:
             return

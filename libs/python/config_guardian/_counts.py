@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from ._errors import log
 
+# A longer response counts as this long, so that a few downloads do not dominate the mean latency.
 MAX_LATENCY = 10
 MAX_OUTCOMES = 10
 MAX_OUTCOME_NAME_LENGTH = 64
@@ -32,7 +33,7 @@ class Sample(NamedTuple):
 
 
 class Counts:
-    """Any thread may write, with `lock`. `sample` only copies, so that it cannot deadlock in a SIGTERM handler."""
+    """Any thread may write while it holds `lock`. `sample` takes no lock, so a SIGTERM handler cannot deadlock."""
 
     def __init__(self) -> None:
         self.lock = threading.RLock()
@@ -51,6 +52,7 @@ class Counts:
     def add_response(self, status: int, duration: float | None) -> None:
         """A response that is still open has no duration. The caller holds the lock."""
         _add(self._signals, "responses", status >= 500)
+        # `refusals` covers only the responses that did not fail. 304 Not Modified is a success, not a redirect.
         if status >= 500:
             return
         is_refused = status >= 300 and status != 304
@@ -89,7 +91,7 @@ def count_between(first: Sample, last: Sample) -> Counters:
 
 
 def _utf16_length(text: str) -> int:
-    """Nodes count an emoji as two characters."""
+    """Nodes measure a name in UTF-16 code units, which have two bytes each. An emoji needs two units."""
     return len(text.encode("utf-16-le")) // 2
 
 

@@ -11,7 +11,7 @@ from collections import deque
 from ._clock import Clock
 from ._counts import Counters, Counts, Sample, count_between
 
-# Ten minutes, and a minute for the time that a window takes to arrive.
+# Eleven minutes, with a sample at both ends: ten before a change, and one in case a node announces the change late.
 MAX_SAMPLES = 661
 
 
@@ -41,7 +41,7 @@ class History:
         return next((sample for sample in reversed(samples) if sample.at <= at), samples[0])
 
     def count_until(self, start: float, last: Sample) -> Counters:
-        """Counts the work from `start` up to a sample. The period is empty if `start` is later."""
+        """Counts the work from `start` up to the sample `last`. The period is empty if `start` is after `last`."""
         first = self.first_sample_from(start)
         if first is None or first.at > last.at:
             first = last
@@ -64,7 +64,7 @@ class Comparison:
         self.before = history.count_until(self.starts_at, split)
         self._history = history
         self._warm_up_ends_at = warm_up_ends_at
-        # The second period begins with this sample, which does not exist until the warm-up is over.
+        # The first sample of the period `since`. It is None until the warm-up is over.
         self._first_since = split if split.at >= warm_up_ends_at else None
 
     def describe(self, **other_periods: Counters) -> dict[str, object]:

@@ -1,7 +1,7 @@
 """Parses the `candidates` event, and decides which of its rollouts have picked this instance.
 
-A candidate is a new value that a rollout tries. Each instance has a rank in a rollout, which is a hash of their names.
-The event has a cut for each app: the highest rank that is picked.
+A candidate is a new value that a rollout tries. Each instance has a rank in a rollout: a hash of the rollout's ID and
+the instance's name. The event has a cut for each app: the highest rank that is picked.
 """
 
 import json
@@ -46,7 +46,7 @@ def parse_offers(data: str, settings: Settings) -> list[Offer]:
 def _parse_offer(text: str, settings: Settings) -> Offer | None:
     """Returns None unless the rollout has picked this instance."""
     fields = split_object(text)
-    # The candidates stay JSON text, which keeps every digit.
+    # The candidates stay JSON text, because parsing could round their numbers.
     candidate_items = map(split_object, split_array(fields.pop("candidates")))
     rollout = {name: json.loads(value) for name, value in fields.items()}
     rank = _compute_rank(rollout["id"], settings)

@@ -2,7 +2,7 @@
 
 - A startup config is one that the service has read only in its first minute, and has no listener for.
 - It is pending while its current text differs from the one that was read. Reports list these as `unreadKeys`.
-- It is overdue once it has been pending for `REPORT_DELAY`. The applied report lists only those.
+- It is overdue once it has been pending for `REPORT_DELAY`. The report of applied changes lists only overdue configs.
 
 The timer thread runs `_check` every second. The threads that send reports call the `describe` methods, which return
 fields for a report and omit empty lists. There is no lock, because `_check` replaces its collections as a whole.
@@ -17,6 +17,7 @@ STARTUP_TIME = 60
 CHECK_INTERVAL = 1
 # A service that reads on every request has usually read the new value by then.
 REPORT_DELAY = 3
+# Repeating the report keeps its baseline, the counts of this process's work, recent.
 REPEAT_INTERVAL = 300
 MAX_KEYS = 200
 MAX_KEY_BYTES = 8192
@@ -62,6 +63,7 @@ class PendingRestarts:
         return self._describe("unreadKeys", _limit(pending))
 
     def describe_startup(self, keys: Iterable[str]) -> dict[str, object]:
+        # A config is known to be read only at startup once the startup is over.
         if self._store.is_starting:
             return {}
         return self._describe("startupKeys", _limit(filter(self._store.is_startup_config, keys)))

@@ -56,7 +56,7 @@ class Rollouts:
     def inherit(self, parent: "Rollouts", keeps_candidates: bool) -> None:
         """Keeps the candidates of the parent process, so that a new worker's first requests use them too."""
         self._ended = parent._ended.copy()
-        # The worker needs time to open its own stream before the candidates would be dropped.
+        # Candidates are inherited only if half of their time remains, in which the worker can open its own stream.
         is_current = self._clock.now() - parent._confirmed_at < MAX_UNCONFIRMED_TIME / 2
         read_keys = self._store.candidates.keys() - self._store.unread_candidates
         self.offer([trial.offer for trial in parent._trials.values() if keeps_candidates and is_current])
@@ -68,6 +68,7 @@ class Rollouts:
         """Replaces all offers."""
         with self._store.updating():
             for trial in self._trials.values():
+                # A published candidate is skipped, because the work with it is the baseline of the next rollout.
                 if trial.comparison and not self._store.are_published(trial.offer.candidates):
                     self._last_candidate = LastCandidate(self._clock.now(), trial.comparison.before)
             self._trials = {offer.attempt: self._update_trial(offer) for offer in offers}
@@ -86,7 +87,7 @@ class Rollouts:
     def _update_trial(self, offer: Offer) -> Trial:
         """Returns the offer's trial, which is created if necessary. An invalid candidate rejects it."""
         trial = self._trials.get(offer.attempt)
-        # An instance that has only reported so far can get the candidates in a later stage.
+        # Candidates start as unread. They are new to a new trial, and to a control that a later stage makes a holder.
         if trial is None or trial.offer.role != "holder":
             self._store.expect_candidate_reads(offer.candidates)
         if trial is None:
@@ -103,7 +104,7 @@ class Rollouts:
     def _start_comparison(self, periods_ms: dict[str, int]) -> Comparison:
         warm_up_ends_at = self._warm_up_started_at + periods_ms["warmUpMs"] / 1000
         comparison = Comparison(self._history, self._history.sample(), warm_up_ends_at, periods_ms["beforeMs"] / 1000)
-        # The failures under an earlier candidate must not look normal, so the counts from before it are reused.
+        # If `before` overlaps an earlier candidate, its failures would look normal, so the older counts are reused.
         if self._last_candidate and self._last_candidate.offered_until > comparison.starts_at:
             comparison.before = self._last_candidate.counts_before
         return comparison
@@ -119,6 +120,7 @@ class Rollouts:
             self._store.candidates = candidates
             self._store.refresh()
         self._reports.trials = list(self._trials.values())
+        # A trial becomes healthy only after the listeners have run, because one of them may still reject it.
         if self._trials:
             self._store.after_listeners(partial(self._mark_healthy, held))
 
@@ -139,6 +141,7 @@ class Rollouts:
     def _drop_if_unconfirmed(self) -> None:
         with self._store.updating():
             remaining = self._confirmed_at + MAX_UNCONFIRMED_TIME - self._clock.now()
+            # A confirmation has arrived since this job was scheduled.
             if remaining > 0:
                 self._drop_job.schedule(remaining)
                 return

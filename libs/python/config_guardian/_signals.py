@@ -17,7 +17,9 @@ from ._history import History
 from ._stalls import STALL_TIME, LongPolls, LoopMonitor
 
 SAMPLE_INTERVAL = 1
+# A request that is still open after this time is counted then, so that a hung handler shows as a failure.
 MAX_OPEN_TIME = 30
+# How long the service counts as not ready after a failed probe.
 PROBE_FAILURE_TIME = 10
 # A request without a response counts like the error that a proxy would return for it.
 UNANSWERED = 504
@@ -52,6 +54,7 @@ class Signals:
         self._probe_failed_at: float | None = None
 
     def begin_request(self, path: str, is_probe: bool, blocks_thread: bool) -> Work:
+        # An async request blocks no thread while it waits. `LoopMonitor` detects the stalls of an async service.
         can_stall = blocks_thread and not self._long_polls.includes(path)
         work = Work("probe" if is_probe else "request", path, self.clock.now(), can_stall)
         self._open.add(work)
@@ -103,7 +106,7 @@ class Signals:
         # Seconds count only after the first work. Otherwise an idle process would look like evidence of health.
         has_had_work = bool(open_work) or self._last_finished_at is not None
         if has_had_work:
-            # This timer is late if code holds the interpreter's lock, or blocks gevent's loop.
+            # A whole tick is missed if code holds the interpreter's lock, or blocks gevent's loop.
             is_late = elapsed >= 2 * SAMPLE_INTERVAL
             is_stalled = self.loop_monitor.ping() or is_late or self._is_hung(open_work, now)
             self.counts.add_signal("stalls", is_stalled, elapsed)
@@ -113,7 +116,7 @@ class Signals:
         self.history.save_sample()
 
     def _is_hung(self, open_work: set[Work], now: float) -> bool:
-        """Returns whether some work has waited for `STALL_TIME`, and none has finished in that time."""
+        """Returns whether some work has had no response for `STALL_TIME`, and no work has finished in that time."""
         since = now - STALL_TIME
         if self._last_finished_at is not None and self._last_finished_at > since:
             return False

@@ -38,6 +38,7 @@ class LoopMonitor:
     def ping(self) -> bool:
         """Returns whether the loop has been blocked since the previous ping."""
         loop = self.loop
+        # A loop that is not running cannot answer, so its last ping must not count as a stall.
         if loop is None or not loop.is_running():
             self._answer()
             return False

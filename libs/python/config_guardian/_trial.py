@@ -1,7 +1,7 @@
 """A trial is this process's part in one attempt of a rollout, which tries new values: the candidates.
 
 A trial is `Starting` until the listeners have run with the candidates, and is then `Healthy`. From either state it can
-become `Ended`, which is final: it has rejected the candidates, or has dropped them after losing the cluster.
+become `Ended`, which is final: it has rejected the candidates, or has dropped them after losing contact with the nodes.
 
 `Rollouts` changes a trial with the store's lock held. Only `TrialReports` writes `next_report_at` and `delivered`.
 """
@@ -56,4 +56,5 @@ class Trial:
         # A final status is reported only once.
         if isinstance(self.state, Ended) and self.delivered and self.delivered.status == self.state.status:
             return False
+        # A process that does not report regularly still reports a rejection, because that halts the rollout.
         return self.offer.is_reporter or self.state.status == "rejected"

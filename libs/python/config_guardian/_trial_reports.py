@@ -12,6 +12,7 @@ from ._store import Store
 from ._trial import Ended, Healthy, Summary, Trial
 
 RETRY_DELAY = 1
+# Nodes accept at most 2,000 characters.
 MAX_REASON_BYTES = 2000
 
 

@@ -1,4 +1,7 @@
-/** The period after published changes in which the cluster asks for this instance's counts. Ages are as of sending. */
+/**
+ * The period after published changes in which the cluster asks for this instance's counts. Ages are measured when the
+ * node sends the event.
+ */
 export interface HealthWindow {
   readonly id: number;
   /** The time since the window opened. */
@@ -9,7 +12,7 @@ export interface HealthWindow {
   readonly keys: readonly string[];
   /** The interval between reports. */
   readonly reportMs: number;
-  /** How much to count before the window and before its change, and how much to omit after the client's start. */
+  /** The lengths of the warm-up and of the periods `before` and `recent`, which `WindowCounters` describes. */
   readonly counters: { readonly warmUpMs: number; readonly beforeMs: number; readonly recentMs: number };
 }
 

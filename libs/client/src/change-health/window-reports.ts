@@ -60,6 +60,7 @@ export class WindowReports {
     } else {
       const counters = this.#history && new WindowCounters(this.#history, this.#startedAt, offered);
       this.#state = { offered, counters, isSending: false };
+      // Without a timer, `confirm` reports on the new window immediately.
       this.#stopTimer();
     }
     // A new offer is current, so it counts as a confirmation of age 0.

@@ -5,8 +5,12 @@ import type { TurnRoutes } from '../restarts/turn-routes';
 import type { WindowReports } from '../change-health/window-reports';
 
 /**
- * Passes the `health` events of the watch stream on to the reports. An event names the window, if any, in which the
- * cluster watches a published change. It also shows which newer report fields and requests the node accepts.
+ * Handles the `health` events of the watch stream. An event has two purposes:
+ *
+ * - It offers a window, if one is open: the time after a published change in which this instance reports its work.
+ * - It shows what the node accepts. Older nodes reject a report that has an unknown field, so the client sends
+ *   `failures` (configs that it could not apply) only after an event, and `unreadKeys` (configs that wait for a
+ *   restart) only if the event allows them.
  */
 export class HealthFeed {
   #hasStreamSentHealth = false;
@@ -26,6 +30,7 @@ export class HealthFeed {
 
   onStreamOpened(): void {
     this.#hasStreamSentHealth = false;
+    // The new stream may be on an older node, so reports omit `failures` until its first `health` event.
     this.applied.disableFailures();
   }
 
@@ -36,14 +41,15 @@ export class HealthFeed {
     this.windows.offer(event.window ?? undefined);
     if (this.#hasStreamSentHealth) return;
     this.#hasStreamSentHealth = true;
-    // The node of a new stream has not had the earlier reports.
+    // This is the stream's first event. Its node may have missed the earlier reports, so both lists are sent again.
     this.applied.enableFailures();
     if (this.restarts.hasUnreadKeys) this.applied.scheduleReport();
   }
 
+  /** A heartbeat shows that the stream, and so the last offer of a window, was current `ageMs` ago. */
   onHeartbeat(ageMs: number): void {
     if (this.#hasStreamSentHealth) return this.windows.confirm(ageMs);
-    // The event precedes the first heartbeat, so this node is too old to send it.
+    // A node sends `health` before its first heartbeat. This one has not, so it is too old for all of these features.
     this.restarts.isAccepted = false;
     if (this.turns) this.turns.isAccepted = false;
     this.windows.offer(undefined);

@@ -7,7 +7,7 @@ import type { Trials } from './trials';
 const maxUnconfirmedMs = 60_000;
 
 /**
- * Passes each `candidates` event of the watch stream on to `Trials`. The event lists the new values that rollouts are
+ * Forwards each `candidates` event of the watch stream to `Trials`. The event lists the new values that rollouts are
  * trying. Each event and heartbeat confirms that list. Without a confirmation for a minute, the candidates are dropped.
  */
 export class CandidateFeed {
@@ -34,7 +34,7 @@ export class CandidateFeed {
   }
 
   onHeartbeat(ageMs: number): void {
-    // A node that supports rollouts sends that event before its first heartbeat.
+    // A node sends `candidates` before its first heartbeat. If it has not, it is too old to confirm the earlier offers.
     if (!this.#hasStreamSentCandidates) this.trials.withdrawAll();
     this.#confirm(ageMs);
   }

@@ -13,7 +13,7 @@ export class HealthReports {
   readonly #abort = new AbortController();
   readonly #deps: TrialReporterDependencies;
   #history: SignalHistory | undefined;
-  /** A new trial must not take the failures under an earlier candidate for normal, so it gets the counts before it. */
+  /** A new trial reuses the counts from before this candidate, whose failures would otherwise look normal. */
   #lastCandidate: LastCandidate | undefined;
   #isClosing = false;
 
@@ -44,9 +44,9 @@ export class HealthReports {
     }
   }
 
-  /** If so, the client must not report an orderly shutdown. It then looks lost, which halts the rollout too. */
+  /** While this is true, the client must not send a goodbye. It then counts as lost, which also halts the rollout. */
   get hasUndeliveredRejection(): boolean {
-    // A new trial has no reporter while its listeners run, and a closed client has only the reporters.
+    // Both lists are needed: a new trial has no reporter while its listeners run, and closing empties `trials.all`.
     const trials = [...this.trials.all, ...this.#reporters.keys()];
     return trials.some((trial) => isRejected(trial) && !this.#reporters.get(trial)?.hasDeliveredRejection);
   }
@@ -64,6 +64,7 @@ export class HealthReports {
   }
 
   #addReporter(trial: Trial): TrialReporter {
+    // The candidate of a trial that is still running is more recent than that of a withdrawn one.
     const currentCandidates = [...this.#reporters.keys()].flatMap((other) => this.#describeCandidate(other) ?? []);
     const lastCandidate = currentCandidates.at(-1) ?? this.#lastCandidate;
     const history = this.#history;

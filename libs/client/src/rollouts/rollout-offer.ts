@@ -1,19 +1,20 @@
 // Parses the `candidates` event, and decides which of its rollouts have picked this instance.
 //
 // A candidate is a new value that a rollout tries, and a holder is an instance that gets it. Each instance has a rank
-// in a rollout, which is a hash of their names. The event has a cut for each app: the highest rank that is picked.
+// in a rollout: a hash of the rollout's ID and the instance's name. An app's cut is the highest rank that is picked.
 import { createHash } from 'node:crypto';
 import { jsonFields, jsonItems } from '../common/json-text';
 import type { Settings } from '../options/options';
 import { copyString } from '../values/received-config';
 
-interface CounterWindows {
+/** The lengths of the periods in a report. `TrialCounters` describes them, and their legacy form below. */
+interface CounterPeriods {
   /** Counted from the start of the client. */
   readonly warmUpMs: number;
   readonly beforeMs: number;
 }
 
-interface SignalWindows {
+interface LegacyPeriods {
   readonly warmUpMs: number;
   readonly recentMs: number;
   readonly totalMs: number;
@@ -29,9 +30,9 @@ export interface RolloutOffer {
   /** The interval between health reports, or null if this instance only reports a rejection. */
   readonly reportMs: number | null;
   /** The periods to count, from cluster version 6. */
-  readonly counters: CounterWindows | undefined;
+  readonly counters: CounterPeriods | undefined;
   /** The periods to count in cluster version 5. */
-  readonly signals: SignalWindows | undefined;
+  readonly signals: LegacyPeriods | undefined;
   /** The JSON text of each candidate, by key. */
   readonly texts: ReadonlyMap<string, string>;
 }
@@ -51,8 +52,8 @@ interface CandidatesEvent {
     readonly halted?: boolean;
     readonly cuts: readonly { readonly app: string; readonly cut: number; readonly reportCut: number | null }[];
     readonly reportMs: number;
-    readonly counters?: CounterWindows;
-    readonly signals?: SignalWindows;
+    readonly counters?: CounterPeriods;
+    readonly signals?: LegacyPeriods;
   }[];
 }
 
@@ -63,6 +64,7 @@ export function rankOf(rolloutId: string, { app, instance }: InstanceName): numb
   const digest = createHash('sha256')
     .update(JSON.stringify([rolloutId, app, instance]))
     .digest('hex');
+  // Twelve hex digits are 48 bits, which a number holds exactly.
   return Number.parseInt(digest.slice(0, 12), 16);
 }
 

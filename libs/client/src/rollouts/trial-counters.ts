@@ -31,6 +31,7 @@ export class TrialCounters {
   ) {
     this.#sampleAtOffer = history.sampleNow();
     this.#since = new OpenPeriod(history, this.#sampleAtOffer);
+    // If the cluster asks for no periods, `before` covers the whole history, in case an upgrade asks for it later.
     const warmUpMs = (periods ?? legacyPeriods)?.warmUpMs ?? 0;
     const beforeMs = periods?.beforeMs ?? legacyPeriods?.totalMs ?? Infinity;
     const beforeStartsAt = Math.max(clientStartedAt + warmUpMs, this.#sampleAtOffer.at - beforeMs);
@@ -58,8 +59,8 @@ export class TrialCounters {
 
   /** A legacy report has a long and a short sliding window instead of `since`. Their warm-up starts at the offer. */
   #describeLegacy({ warmUpMs, totalMs, recentMs }: NonNullable<RolloutOffer['signals']>, now: Sample): object {
-    const warmAt = this.#sampleAtOffer.at + warmUpMs;
-    const countLast = (ms: number): Counters => this.history.countSince(Math.max(warmAt, now.at - ms));
+    const warmUpEndsAt = this.#sampleAtOffer.at + warmUpMs;
+    const countLast = (ms: number): Counters => this.history.countSince(Math.max(warmUpEndsAt, now.at - ms));
     return {
       before: toLegacyCounts(this.before),
       total: toLegacyCounts(countLast(totalMs)),

@@ -30,7 +30,7 @@ interface Health {
   readonly used: boolean;
 }
 
-/** Whether the service has taken up the candidates. The end of a trial takes precedence over this. */
+/** Whether the service has applied the candidates. Once the trial has ended, its final status is reported instead. */
 type Readiness = { readonly status: 'starting' } | { readonly status: 'healthy'; readonly since: number };
 
 type Delivery =
@@ -42,12 +42,13 @@ type Delivery =
 type Activity =
   | { readonly state: 'idle' }
   | { readonly state: 'sending'; readonly done: Promise<void> }
-  /** A job may end right after its rejection, so a timer keeps the process alive until `allowExit` is called. */
+  /** A short-lived process may exit right after a rejection, so a timer keeps it alive until `allowExit` is called. */
   | { readonly state: 'sending-rejection'; readonly done: Promise<void>; readonly allowExit: () => void };
 
 /** How long an undelivered rejection delays the end of the client or of its process. */
 export const rejectionTimeoutMs = 3_000;
 const retryDelayMs = 1_000;
+/** Nodes reject a longer reason. */
 const maxReasonLength = 2_000;
 
 export const isRejected = (trial: Trial): boolean => trial.end?.status === 'rejected';
@@ -94,17 +95,20 @@ export class TrialReporter {
   }
 
   #nextReadiness(): Readiness {
+    // The service has reported that it cannot apply its values, so its healthy time starts again.
     if (this.deps.applied.problem !== undefined) return { status: 'starting' };
     if (this.#readiness.status === 'starting' && this.#hasAppliedCandidates())
       return { status: 'healthy', since: this.deps.clock.now() };
     return this.#readiness;
   }
 
-  /** With the `reportsApplied` option, the service must confirm the candidates, unless no listener was told of them. */
+  /** With the `reportsApplied` option, the service must confirm the candidates by calling `reportApplied`. */
   #hasAppliedCandidates(): boolean {
     const { applied, listeners } = this.deps;
     const { candidates, index, isUnchanged } = this.trial;
+    // A control has no candidates, and a service that has never confirmed any values is still starting.
     if (candidates.size === 0 || !applied.hasConfirmedAny) return false;
+    // The service has nothing to confirm if the candidates equal the published values, or no listener was called.
     if (isUnchanged) return true;
     const wasNotified = [...candidates.keys()].some((key) => listeners.isNotifiedOf(key));
     return !wasNotified || applied.hasConfirmed(index);
@@ -127,6 +131,7 @@ export class TrialReporter {
     const delivered = this.#delivery.health;
     const current = this.#health();
     if (current.status !== delivered.status) return true;
+    // A final status is reported only once.
     return !this.trial.end && current.used !== delivered.used;
   }
 

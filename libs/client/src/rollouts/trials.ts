@@ -47,11 +47,12 @@ export class Trials {
     private readonly warn: (message: string) => void,
   ) {}
 
-  /** The trials of all rollouts that have picked this instance, including ended ones. */
+  /** The trials of all current offers, including those that were rejected or dropped. */
   get all(): readonly Trial[] {
     return [...this.#offered.values()];
   }
 
+  /** Whether any of the offer's candidates differs from the published value. */
   hasUnpublishedCandidate({ offer }: Trial): boolean {
     return [...offer.texts].some(([key, text]) => text !== this.values.find(key)?.text);
   }
@@ -72,7 +73,8 @@ export class Trials {
     for (const offer of offers) {
       const known = previous.get(attemptOf(offer)) ?? this.#ended.get(attemptOf(offer));
       const trial: Trial = known ?? { offer, candidates: new Map(), index, isRead: false };
-      // Within one attempt, only the rotation of a secret changes a candidate.
+      // Within one attempt, only the rotation of a secret changes a candidate. None is ever removed, because an offer
+      // without candidates (to a control, or after a halt) has a different attempt number.
       const hasSameCandidates = known && [...offer.texts].every(([key, text]) => known.offer.texts.get(key) === text);
       // An unchanged offer keeps its `texts` object, by which a running validation sees that it is still current.
       trial.offer = hasSameCandidates ? { ...offer, texts: known.offer.texts } : offer;
@@ -95,7 +97,7 @@ export class Trials {
     return trial !== undefined;
   }
 
-  /** A trial without candidates only provides counts for comparison, and goes on reporting. */
+  /** Drops every trial that has candidates. The others only provide counts for comparison, and keep reporting. */
   dropAll(reason: string): void {
     for (const trial of this.all) if (trial.offer.texts.size > 0) this.#end(trial, { status: 'dropped', reason });
     this.#apply();
@@ -122,6 +124,7 @@ export class Trials {
       trial.candidates = candidates;
       trial.index = this.values.index;
       trial.isUnchanged = texts.size > 0 && !this.hasUnpublishedCandidate(trial);
+      // There is nothing new to read, so the rollout must not wait for a read.
       if (trial.isUnchanged) trial.isRead = true;
     };
     if (asyncValidations.length === 0) return take();
@@ -168,6 +171,7 @@ export class Trials {
   }
 
   #reject(trial: Trial, key: string, reason: string): void {
+    // An asynchronous validator or listener can fail after the offer was withdrawn.
     if (!this.all.includes(trial)) return;
     this.#end(trial, { status: 'rejected', reason: `${key}: ${reason}` });
     this.#apply();

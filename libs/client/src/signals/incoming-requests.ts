@@ -24,6 +24,7 @@ interface OpenRequest {
   readonly isProbe: boolean;
 }
 
+/** A request that is still open after this time is counted then, so that a hung handler shows as a failure. */
 const maxOpenMs = 30_000;
 /**
  * The User-Agent prefixes of health probes. Probes are counted separately from responses, because they would dilute the
@@ -72,6 +73,7 @@ export class IncomingRequests {
       this.#finish(socket, response);
     },
     'http2.server.stream.start': ({ stream, headers }: { stream: ServerHttp2Stream; headers: IncomingHttpHeaders }) => {
+      // In HTTP/2, the streams that a server opens have even IDs.
       const isServerPush = (stream.id ?? 0) % 2 === 0;
       const isHealthRoute = headers[':path']?.startsWith(grpcHealthPath);
       const exchange: Exchange = { protocol: 'http2', response: stream, timeoutMs: parseGrpcTimeoutMs(headers) };
@@ -79,6 +81,7 @@ export class IncomingRequests {
       if (!isServerPush) this.#start(stream, exchange, headers['user-agent'], isHealthRoute);
     },
     'http2.server.stream.close': ({ stream }: { stream: ServerHttp2Stream }) => {
+      // A nonzero `rstCode` means that one side has reset the stream.
       if (stream.aborted || stream.rstCode) this.#endUnfinished(this.#queues.get(stream) ?? []);
       else this.#finish(stream, stream);
     },
@@ -149,6 +152,7 @@ export class IncomingRequests {
     const elapsedMs = this.clock.now() - request.startedAt;
     const status = statusOf(request.exchange, elapsedMs);
     if (request.isProbe) return this.#probes.record(this.clock.now(), status >= 400);
+    // `SignalTotals` defines which responses each of these three signals covers.
     const result = classifyResponse(status);
     this.#responses.add(result === 'bad');
     if (result !== 'bad') this.#refusals.add(result === 'refused');
@@ -162,6 +166,7 @@ export class IncomingRequests {
 /** Raises the emitter's limit too, so that the listener cannot cause a MaxListenersExceededWarning in the service. */
 function prependListenerQuietly(emitter: EventEmitter, event: string, listener: () => void): void {
   const limit = emitter.getMaxListeners();
+  // A limit of 0 means unlimited.
   if (limit > 0) emitter.setMaxListeners(limit + 1);
   emitter.prependListener(event, listener);
 }

@@ -6,7 +6,7 @@ import type { Counters, Sample, SignalHistory } from './signal-history';
  * the client's start, in which a service is often slow or failing. The counts never decrease.
  */
 export class OpenPeriod {
-  /** It is kept here, because the history drops samples after ten minutes. */
+  /** `start`, or else the first sample after the warm-up. It is cached, because the history keeps only ten minutes. */
   #firstCountedSample: Sample | undefined;
 
   constructor(

@@ -38,6 +38,7 @@ export class Outcomes {
   }
 
   #ignore(name: unknown, problem: string): void {
+    // Each problem is logged once, because a service may repeat the call on every request.
     if (this.#warnedProblems.has(problem)) return;
     this.#warnedProblems.add(problem);
     const label = typeof name === 'string' ? JSON.stringify(name.slice(0, 100)) : typeof name;

@@ -13,11 +13,14 @@ interface ResponseMessage<Request> {
 
 interface ErrorMessage<Request> {
   readonly request: Request;
-  /** `fetch` passes on the reason of an abort, which can be any value. */
+  /** After an abort, `fetch` reports the abort's reason as the error, and that can be any value. */
   readonly error: Partial<NodeJS.ErrnoException> | null;
 }
 
-/** Many libraries implement a timeout as a plain abort. Only the wait tells it from a hedged or superseded call. */
+/**
+ * Many libraries implement a timeout as a plain abort. An abort after this long counts as a timeout, and an earlier one
+ * as the cancellation of a hedged or superseded call.
+ */
 const minTimeoutMs = 1_000;
 const timeoutPattern = /time(d )?out/i;
 
@@ -69,10 +72,10 @@ export class OutgoingCalls {
   /** `node:http` has no channel for the end of a body. These listeners do not consume it. */
   #followBody(request: ClientRequest, response: IncomingMessage): void {
     if (!this.#answeredRequests.has(request)) return;
-    // A response that the service never reads is never closed.
+    // A response that the service never reads emits no `close`, so it counts now if its body has already arrived.
     setImmediate(() => response.complete && this.#onBodyEnd(request));
     response.once('close', () => this.#onBodyEnd(request));
-    // The event only reports silence. It is a timeout if one of the service's listeners then gives up.
+    // `timeout` only means that the socket is idle. The call has failed if a listener then destroys the socket.
     request.once('timeout', () => process.nextTick(() => request.socket?.destroyed && this.#countOnce(request, true)));
   }
 

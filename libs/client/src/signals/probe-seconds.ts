@@ -22,6 +22,7 @@ export class ProbeSeconds {
 
   #countUntil(now: number): void {
     const from = this.#countedUntil ?? now;
+    // The time from `from` to `now` is bad up to `#failedUntil`, and good after that.
     const failedMs = Math.max(0, Math.min(now, this.#failedUntil) - from);
     this.#seconds.add(true, failedMs / 1_000);
     this.#seconds.add(false, (now - from - failedMs) / 1_000);

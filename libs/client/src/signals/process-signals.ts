@@ -6,6 +6,7 @@ import type { SignalSource, SignalTotals } from './signal-source';
 import { Tally } from './tally';
 
 const tickMs = 200;
+/** A gap of this length between two ticks counts as a stall. */
 const stallMs = 1_000;
 
 /** Measures this process: the requests that it serves and sends, and the time for which its event loop is blocked. */

@@ -31,7 +31,10 @@ const http2InternalError = 2;
 /** UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const grpcServerErrors: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
 const grpcUnitsMs: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1_000, m: 1, u: 1e-3, n: 1e-6 };
-/** The caller's timer starts before its call arrives, so it can give up before the whole timeout has passed here. */
+/**
+ * A gRPC call that closes without a status after this share of its timeout has missed its deadline. The share is below
+ * 1, because the caller's timer starts before the call arrives.
+ */
 const minShareOfTimeout = 0.8;
 
 export function parseGrpcTimeoutMs(headers: IncomingHttpHeaders): number {
@@ -49,6 +52,7 @@ export function statusOf(exchange: Exchange, elapsedMs: number): number {
 function http1StatusOf(exchange: Http1Exchange): number {
   const { response, socket, bytesBeforeUpgrade } = exchange;
   if (response && hasWrittenHeaders(response)) return isBrokenOff(exchange) ? brokenStatus : response.statusCode;
+  // Bytes written after an Upgrade request are taken to be the handshake, 101 Switching Protocols.
   if (bytesBeforeUpgrade !== undefined && socket.bytesWritten > bytesBeforeUpgrade) return 101;
   return isMalformedRequest(socket.errored) ? 400 : unansweredStatus;
 }
@@ -61,14 +65,19 @@ function hasWrittenHeaders(response: ServerResponse): boolean {
 
 /** Whether the service, and not the caller, closed the connection during the body, as after a timeout or an error. */
 function isBrokenOff({ response, socket, server }: Http1Exchange): boolean {
+  // The response is still being sent, or the service has completed it.
   if (!socket.destroyed || response?.writableEnded) return false;
   // A server that shuts down has to end its event streams.
   if (server?.listening === false) return false;
+  // The caller has closed its side, or the socket has an error that did not come from destroying the response.
   const hasCallerLeft = socket.readableEnded || (socket.errored !== null && !response?.errored);
   return !hasCallerLeft;
 }
 
-/** A body that merely ends early is excluded, because its sender may have given up on a handler that hangs. */
+/**
+ * Node's HTTP parser has error codes that start with `HPE_`. A body that merely ends early is excluded, because its
+ * sender may have given up on a handler that hangs.
+ */
 function isMalformedRequest(error: NodeJS.ErrnoException | null): boolean {
   const code = String(error?.code);
   return code.startsWith('HPE_') && code !== 'HPE_INVALID_EOF_STATE';
@@ -83,6 +92,7 @@ function http2StatusOf({ response, timeoutMs }: Http2Exchange, elapsedMs: number
   const hasMissedDeadline = closed && sentGrpcStatus === undefined && elapsedMs >= minShareOfTimeout * timeoutMs;
   if (hasMissedDeadline) return unansweredStatus;
   const grpcStatus = Number(sentGrpcStatus ?? 0);
+  // Status 0 is gRPC's OK, and also stands for a response that is not gRPC.
   if (grpcStatus === 0) return Number(sentHeaders?.[':status']);
   return grpcServerErrors.has(grpcStatus) ? 500 : 400;
 }

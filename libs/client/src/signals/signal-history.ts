@@ -19,7 +19,7 @@ export interface Sample {
 }
 
 const sampleIntervalMs = 1_000;
-/** Covers ten minutes. */
+/** Ten minutes are 600 intervals, which need a sample at both ends. */
 const maxSamples = 601;
 
 /**
@@ -56,7 +56,7 @@ export class SignalHistory {
     return this.#samples.findLast((sample) => sample.at <= at) ?? (this.#samples[0] as Sample);
   }
 
-  /** Counts from a time in the last ten minutes until `end`. The period is empty if that time is later. */
+  /** Counts from `at`, a time in the last ten minutes, until `end`. The period is empty if `at` is after `end`. */
   countSince(at: number, end: Sample = this.sampleNow()): Counters {
     const first = at <= end.at ? this.findSample(at) : undefined;
     return countBetween(first ?? end, end);

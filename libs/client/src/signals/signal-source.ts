@@ -53,6 +53,7 @@ export const maxLatencyMs = 10_000;
 /** A refusal is a valid response that does not do what the caller asked for. */
 export function classifyResponse(status: number): 'good' | 'refused' | 'bad' {
   if (status >= 500) return 'bad';
+  // 304 Not Modified is a successful cache validation, not a redirect.
   return status >= 300 && status !== 304 ? 'refused' : 'good';
 }
 

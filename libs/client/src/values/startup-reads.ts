@@ -24,7 +24,7 @@ interface CurrentValues {
 
 /**
  * To keep reads fast, the caller skips `record` for a value whose `isRecorded` flag is set. This class sets the flag,
- * and clears it whenever it needs to hear of the next read of that value.
+ * and clears it whenever the next read of that value must be recorded.
  */
 export class StartupReads {
   /** The last read of each config that has been read only during the startup, by key. */
@@ -54,6 +54,7 @@ export class StartupReads {
 
   endStartup(): void {
     this.#hasStartupEnded = true;
+    // One more read of any of these values shows that its config is not a startup config.
     for (const { value } of this.#lastReads.values()) recordNextReadOf(value);
   }
 

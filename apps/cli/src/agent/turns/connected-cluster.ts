@@ -3,7 +3,7 @@ import type { ServiceClient } from '../../../../../libs/client/src/connect';
 import type { AgentSettings } from '../settings/agent-settings';
 import type { TurnAsk, TurnCluster, TurnReply, TurnResult, TurnValues } from './turn-messages';
 
-/** Nodes confirm the values every ten seconds. */
+/** A node sends a heartbeat every ten seconds. The other five allow for a late one. */
 const maxConnectedAgeMs = 15_000;
 
 /** Sends the requests about turns (permissions to restart) through the SDK client of the agent's first project. */
@@ -20,6 +20,7 @@ export class ConnectedCluster implements TurnCluster {
     this.#commandHash = createHash('sha256').update(program).digest('hex').slice(0, 16);
   }
 
+  /** True until a node shows that the cluster is too old to give turns. */
   get acceptsTurns(): boolean {
     return this.getClient()?.turns.isAccepted ?? true;
   }

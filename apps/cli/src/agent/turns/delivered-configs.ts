@@ -14,7 +14,9 @@ export function selectDelivered(
 ): DeliveredConfigs {
   const { files, folder, port, consul, restart } = settings;
   const servesPort = port !== undefined || consul !== undefined;
+  // The agent cannot tell which configs a service has read from its ports.
   const mayReadAnyConfig = reloadsAfterEveryChange || (restart && servesPort);
+  // A folder without a list of files gets one file for each config.
   const writesEveryConfig = folder !== undefined && !folder.files;
   if (mayReadAnyConfig || writesEveryConfig) return configs;
 
@@ -29,10 +31,11 @@ export function selectDelivered(
   return delivered;
 }
 
-/** Returns a text that changes whenever the config's environment variables do, or undefined if it has none. */
+/** Returns a string that changes whenever the config's environment variables do, or undefined if it has none. */
 function describeVariables(key: string, text: string, { safeEnv, keepEnv }: AgentSettings): string | undefined {
   const configs = [{ key, content: parseStored(text) }];
   const { variables, fieldsWithNul } = toConfigVariables(configs, safeEnv, keepEnv ? process.env : {});
+  // A field with a NUL character cannot be a variable. It counts as a change, so that the restart reports the error.
   const lines = [...Object.entries(variables).map(([name, value]) => `${name}=${value}`), ...fieldsWithNul];
   return lines.length > 0 ? lines.sort().join('\0') : undefined;
 }

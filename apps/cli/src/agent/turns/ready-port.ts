@@ -3,7 +3,7 @@ import { type Reply, sendReply } from '../http/reply';
 
 const maxConnections = 1_000;
 
-/** The port is open to the network, so no client may keep one of its connections. */
+/** Each response closes its connection, so that idle clients on the network cannot use up `maxConnections`. */
 const textReply = (status: number, body: string): Reply => ({
   status,
   type: 'text/plain',

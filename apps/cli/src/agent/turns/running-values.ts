@@ -8,9 +8,9 @@
 // A candidate is a value that a rollout is trying, and that has not been published.
 import type { TurnCandidate } from './turn-messages';
 
-/** A config, as far as a restart or reload passes it to the service. */
+/** The part of a config that the service gets at a load (see `selectDelivered`). */
 export interface DeliveredConfig {
-  /** Equal texts mean that the service would see no difference. */
+  /** The content, or its environment variables. If two of these strings are equal, the service sees no difference. */
   readonly text: string;
   readonly version: number | null;
   readonly candidate?: TurnCandidate | undefined;
@@ -38,7 +38,7 @@ export class RunningValues {
 
   constructor(
     private readonly now: () => number,
-    /** Whether the rollout of a config's candidate has finished, so that the candidate is no longer one. */
+    /** Whether the candidate's rollout has finished, which makes the candidate the published value. */
     private readonly wasPublished: (key: string, candidate: DeliveredConfig) => boolean,
   ) {}
 
@@ -64,8 +64,11 @@ export class RunningValues {
     return this.#mayRunUnknownCandidate || this.#candidatesAmong(this.#running).length > 0;
   }
 
+  /** Whether the service may still run with a candidate that its rollout has withdrawn, for example after a halt. */
   get runsWithdrawnCandidate(): boolean {
+    // If no candidate is current, the unknown one cannot be current either.
     if (this.#mayRunUnknownCandidate && this.latestCandidates.length === 0) return true;
+    // The latest value differs from the running candidate, and is a published value instead of a newer candidate.
     const isWithdrawn = ({ key }: TurnCandidate): boolean => this.isUntried(key) && !this.#latest.get(key)?.candidate;
     return this.#candidatesAmong(this.#running).some(isWithdrawn);
   }
@@ -78,8 +81,9 @@ export class RunningValues {
   findTriedAt(key: string, changedAt: number): number | undefined {
     if (this.isUntried(key)) return undefined;
     const loadedAt = this.#loadedAt.get(key);
-    // A config that no load has ever passed on reaches the service without one.
+    // This config is in no file or variable, so the service can read the change from the agent's port immediately.
     if (loadedAt === undefined) return changedAt;
+    // An earlier load cannot have included the change.
     return loadedAt >= changedAt ? loadedAt : undefined;
   }
 
@@ -105,7 +109,7 @@ export class RunningValues {
     this.#mayRunUnknownCandidate = false;
   }
 
-  /** Records that the service may run with other values of these configs, until the next load. */
+  /** Records that the service's values of these configs (by default all) are unknown until the next load. */
   markUncertain(keys: Iterable<string> = this.#latest.keys()): void {
     for (const key of keys) {
       this.#uncertainKeys.add(key);
@@ -118,7 +122,7 @@ export class RunningValues {
     this.#mayRunUnknownCandidate = true;
   }
 
-  /** Omits candidates that have been published since. That changes no text, so no write may have recorded it. */
+  /** Omits published candidates. Publishing changes no content, so `configs` may still mark them as candidates. */
   #candidatesAmong(configs: DeliveredConfigs): readonly TurnCandidate[] {
     const unpublished = [...configs].filter(([key, config]) => !this.wasPublished(key, config));
     return unpublished.flatMap(([, { candidate }]) => candidate ?? []);
@@ -132,7 +136,11 @@ export class RunningValues {
   }
 }
 
-/** An unwritten config differs from every written one, whatever its text is. */
+/**
+ * The file of an unwritten config has unknown content, so `text` is ignored. Such a config differs from every written
+ * one, so the service needs a load once the write succeeds. Two unwritten configs are equal, so a service that has
+ * loaded such a file is not reloaded again until then.
+ */
 function isSame(a: TrackedConfig | undefined, b: TrackedConfig | undefined): boolean {
   if (a?.isUnwritten || b?.isUnwritten) return a?.isUnwritten === b?.isUnwritten;
   return a?.text === b?.text;

@@ -1,7 +1,7 @@
 // Holds back the agent's reloads until the service has a turn, which is the cluster's permission to restart.
 //
 // The agent calls this class after each write of the service's files, after each health probe, and around each run of
-// the reload actions (`--signal`, `--reload` and `--restart`). It passes these events on to two others:
+// the reload actions (`--signal`, `--reload` and `--restart`). It forwards these events to two classes:
 //
 // - `RunningValues` knows which values the service has loaded. Uncertain ones need a reload even if they look equal.
 // - `TurnTaker` asks for the turn, decides when to restart, and reports the result.
@@ -42,6 +42,7 @@ export interface WrittenValues {
   readonly hasChangedFiles: boolean;
   /** Whether the write has changed files that may have held a candidate. */
   readonly hasReplacedCandidate: boolean;
+  /** Whether a reload is scheduled or running, for this write or an earlier one. */
   readonly needsReload: boolean;
   readonly hasFailedValidation: boolean;
 }
@@ -50,6 +51,7 @@ export interface WrittenValues {
 interface ReloadRun {
   readonly values: TurnValues;
   readonly keys: readonly string[];
+  /** Whether the service may have had a candidate before this run, and so may still have it if the run fails. */
   readonly mayReplaceCandidate: boolean;
 }
 
@@ -104,9 +106,10 @@ export class ServiceTurns implements ReloadGate {
     const hasNewValues = this.running.recordWrite(write.configs, write.unwrittenKeys);
     this.#lastWrite = write;
     if (!write.needsReload) this.onUpToDate();
-    // The service may have read a file that was edited, and has now been repaired.
+    // Files changed although no value did, so the write repaired an edited file. The service may have read the edit.
     else if (write.hasChangedFiles && !hasNewValues) this.running.markUncertain();
     if (isFirstWrite && !this.agent.service) this.#adoptService(write);
+    // A waiting reload is decided again, because the new values may need another turn, or none.
     if (this.#resolveDecision) this.#requestRestart();
   }
 
@@ -126,7 +129,7 @@ export class ServiceTurns implements ReloadGate {
         this.#resolveDecision = undefined;
         resolve(decision);
       };
-      // A reload that the previous agent left undone precedes the first write. `onWritten` requests that one.
+      // A reload left over from the previous agent can get here before the first write. `onWritten` then requests it.
       if (this.#lastWrite) this.#requestRestart();
     });
   }
@@ -148,7 +151,7 @@ export class ServiceTurns implements ReloadGate {
       if (mayReplaceCandidate) this.running.markCandidateUncertain();
       return this.#taker.onRestartFailed(values);
     }
-    // A reload has passed on the values from when it began.
+    // A reload gives the service the values that were current when the reload began.
     if (!this.settings.restart) return this.#recordStart(values);
     // The new process has the values of its start, which may have changed while the old one was stopping.
     this.running.recordLoad();
@@ -164,10 +167,11 @@ export class ServiceTurns implements ReloadGate {
   onProbe(error: string | undefined): void {
     this.#warnAboutOlderCluster();
     if (error === undefined) {
+      // A probe that began before the last start may have reached the old process.
       if (this.agent.health.wasGoodAfter(this.#lastStartAt)) this.#taker.onProbe('good');
       return;
     }
-    // A service that its own supervisor restarts reads the files without a turn.
+    // A closed port may mean that an external supervisor is restarting the service, which then reads the new files.
     if (isPortClosed(error) && !this.agent.service) this.running.markUncertain(this.running.untriedKeys);
     this.#taker.onProbe(isPortClosed(error) ? 'closed' : 'failed');
   }
@@ -177,7 +181,7 @@ export class ServiceTurns implements ReloadGate {
   }
 
   onExit(exitCode: number): void {
-    // A reload can end the service before its command returns.
+    // The service can exit before the reload command returns. The exit then counts against that reload's values.
     if (this.#currentRun) this.#recordStart(this.#currentRun.values);
     this.#taker.onFailure({ kind: 'exit', exitCode });
     this.#taker.stop();
@@ -187,7 +191,7 @@ export class ServiceTurns implements ReloadGate {
     this.#taker.stop();
   }
 
-  /** Resolves once the last result is delivered, or has timed out. It must precede the goodbye. */
+  /** Resolves once the last result is delivered, or has timed out. Await it before the client sends its goodbye. */
   close(): Promise<void> {
     this.#taker.stop();
     return new Promise((resolve) => {
@@ -197,7 +201,8 @@ export class ServiceTurns implements ReloadGate {
   }
 
   get #latestValues(): TurnValues {
-    // The index also advances without a write, for example when a rollout finishes.
+    // If everything is written, the files are current up to the received index, which also advances without a write
+    // (for example when a rollout finishes). Otherwise the last write's index applies. Index 0 means unknown.
     const [receivedIndex] = this.agent.projects.positions;
     const index = this.running.isFullyWritten ? receivedIndex : this.#lastWrite?.index;
     return { index: index ?? 0, candidates: this.running.latestCandidates };
@@ -205,7 +210,8 @@ export class ServiceTurns implements ReloadGate {
 
   #requestRestart(): void {
     const { running } = this;
-    // A restart keeps the previous variables if the latest ones have become invalid while the old process stopped.
+    // `running` can be wrong: if the latest variables became invalid while the old process was stopping, the new
+    // process was started with the previous ones.
     const looksCurrent = running.isFullyWritten && running.outdatedKeys.length === 0;
     if (looksCurrent && this.agent.service?.hasOutdatedVariables()) running.markUncertain();
     this.#taker.requestRestart();
@@ -213,6 +219,7 @@ export class ServiceTurns implements ReloadGate {
 
   /** Takes over a service that the agent does not start itself. */
   #adoptService({ needsReload, hasReplacedCandidate }: WrittenValues): void {
+    // Without earlier files, the service can only start with the ones that were just written.
     if (!this.agent.hadFiles) this.onFirstStart();
     // The existing files were current, so the service may be serving with the latest values.
     else if (!needsReload) this.#taker.onFound(this.#latestValues);

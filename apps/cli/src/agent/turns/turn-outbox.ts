@@ -11,7 +11,7 @@ import type { Clock } from '../../../../../libs/client/src/connect';
 import type { TurnAsk, TurnCluster, TurnReply, TurnResult } from './turn-messages';
 
 const [minRetryMs, maxRetryMs] = [500, 5_000];
-/** A node may still grant an abandoned ask for this long. */
+/** A node holds an ask for up to 25 s, and may grant an abandoned one until then. The rest is a margin. */
 const askLifetimeMs = 30_000;
 /** A node that responds early, as it does while it shuts down, must not cause a busy loop. */
 const minAskIntervalMs = 1_000;
@@ -46,7 +46,7 @@ export class TurnOutbox {
     return this.#hasAsked;
   }
 
-  /** Asks until a turn is granted, in place of any earlier ask. */
+  /** Asks until a turn is granted. Replaces any earlier ask. */
   ask(buildAsk: () => TurnAsk): void {
     this.#buildAsk = buildAsk;
     if (!this.#buildResult) this.#sendNext();
@@ -57,7 +57,7 @@ export class TurnOutbox {
     if (!this.#buildResult) this.#sendNext();
   }
 
-  /** Delivers the result, in place of any earlier one. */
+  /** Delivers the result. Replaces any earlier one that is still undelivered. */
   report(buildResult: () => TurnResult): void {
     this.#cancelSecondSkip();
     this.#buildResult = buildResult;
@@ -70,6 +70,7 @@ export class TurnOutbox {
     this.stopAsking();
     if (!this.#hasAsked) return;
     this.report(buildSkipped);
+    // A node may grant the abandoned ask after this result, so the result is repeated once that ask has expired.
     if (this.#hasAbandonedAsk)
       this.#cancelSecondSkip = this.clock.after(askLifetimeMs, () => this.report(buildSkipped));
     this.#hasAbandonedAsk = false;
@@ -92,10 +93,12 @@ export class TurnOutbox {
   }
 
   #sendResult(buildResult: () => TurnResult): void {
+    // An older cluster has no route for results, so the result is discarded.
     if (!this.cluster.acceptsTurns) return this.#finishResult();
     this.#cancelCurrent = this.cluster.report(buildResult(), (isDelivered) => {
       if (isDelivered) return this.#finishResult();
       this.#sendAfter(this.#backoff.next());
+      // The ask is stuck behind this result. Reporting it as failed lets `TurnTaker` react to the outage.
       if (this.#buildAsk) this.onReply({ status: 'error', reason: 'no node has accepted the previous result' });
     });
   }
@@ -109,6 +112,7 @@ export class TurnOutbox {
 
   #sendAsk(buildAsk: () => TurnAsk): void {
     const nextAskAt = this.clock.now() + minAskIntervalMs;
+    // A repeated `skipped` result would give back the turn that this ask gets.
     this.#cancelSecondSkip();
     this.#hasAsked = true;
     this.#isAskInFlight = true;

@@ -31,7 +31,7 @@ export interface TurnDependencies {
   readonly log: Pick<AgentLog, 'info' | 'warnIfNew'>;
   /** Compares the latest values with the running ones. `keys` is empty if they are equal. */
   readonly describeRestart: () => NeededRestart;
-  /** Called once for each `requestRestart`, or series of them. */
+  /** Called once with the decision, however often `requestRestart` was called while the decision was open. */
   readonly onDecision: (decision: RestartDecision) => void;
 }
 
@@ -56,7 +56,7 @@ type Phase =
 interface Start {
   readonly values: TurnValues;
   readonly at: number;
-  /** The configs for which it took a turn. */
+  /** The configs named in the ask for this start's turn. Empty if it had no turn. */
   readonly keys: readonly string[];
   /** It is `unknown` until the first good probe, or a failure before that. */
   outcome: 'unknown' | 'failed' | 'healthy';
@@ -65,7 +65,10 @@ interface Start {
 /** The protocol uses index 0 for values that are unknown. */
 const unknownValues: TurnValues = { index: 0, candidates: [] };
 
-/** In an outage, a candidate is dropped after a random delay of up to this many times the last start's duration. */
+/**
+ * In an outage, a candidate is dropped after a random delay of up to this many times the last start's duration. About
+ * a tenth of the instances that drop it are then down at the same time.
+ */
 const dropSpreadFactor = 10;
 
 export class TurnTaker {
@@ -107,13 +110,14 @@ export class TurnTaker {
     return [...new Set([...this.#askedKeys, ...startKeys])].sort();
   }
 
-  /** Call this after a change, and again after each further one until the decision is made. */
+  /** Call this after every change of the values, even while an earlier call still waits for `onDecision`. */
   requestRestart(): void {
     if (this.#isStopped || this.#phase === 'restarting') return;
     const { keys, dropsCandidate } = this.deps.describeRestart();
     if (!dropsCandidate) this.#resetDropDelay();
     if (keys.length === 0) return this.#skip();
     const { maxUnavailable } = this.options;
+    // `#setHealth` calls this method again once the probes show whether the service is serving.
     if (this.#health === 'unknown') this.#phase = 'undecided';
     else if (maxUnavailable === undefined || !this.deps.cluster.acceptsTurns) this.#spread();
     else if (this.#health === 'down') this.#restart();
@@ -142,7 +146,7 @@ export class TurnTaker {
   onRestartFailed(values: TurnValues): void {
     this.#endRestart();
     this.#recordStart(values, []);
-    // Outside a turn, the usual cause is a service that has yet to start.
+    // Without a turn, the failure is not reported: its usual cause is a service that has yet to start, not the values.
     if (this.#outbox.hasAsked) this.onFailure({ kind: 'reload' });
     // The service may still be serving with its old values, so its later probes prove nothing about the new ones.
     this.#lastStart = undefined;
@@ -151,9 +155,11 @@ export class TurnTaker {
   /** Records a health probe. The caller omits a good one that began before the last start. */
   onProbe(result: ProbeResult): void {
     this.#isPortClosed = result === 'closed';
+    // During a restart, a probe may reach the old process or none, so it is no evidence about the new values.
     if (this.#phase === 'restarting') return;
     if (result === 'good') return this.#onGoodProbe();
     this.#failedProbes += 1;
+    // One failed probe can be a glitch, but a port that is closed before any good probe shows that the service is down.
     const hasNotStarted = this.#health === 'unknown' && result === 'closed';
     if (hasNotStarted || this.#failedProbes >= maxFailedProbes) this.#setHealth('down');
   }
@@ -166,7 +172,7 @@ export class TurnTaker {
     this.#report(start, { result: 'failed', failure });
   }
 
-  /** Gives back a turn that was not used. One in which the service has restarted stays taken. */
+  /** Gives back an unused turn. A turn in which the service has restarted stays taken, because it may be down. */
   stop(): void {
     const wasWaiting = this.#isWaiting;
     this.#isStopped = true;
@@ -188,6 +194,7 @@ export class TurnTaker {
 
   #onGoodProbe(): void {
     const start = this.#lastStart;
+    // A start that was reported as failed can still become healthy. A stopping service is not reported as healthy.
     if (start && start.outcome !== 'healthy' && !this.#isStopped) {
       start.outcome = 'healthy';
       this.#lastStartDurationMs = this.deps.clock.now() - start.at;
@@ -217,7 +224,8 @@ export class TurnTaker {
     if (this.#phase === 'spreading' || this.#phase === 'granted') return;
     this.#phase = 'spreading';
     this.#outbox.stopAsking();
-    // If an older cluster gives no turns, draining would only add to the time for which all instances are down.
+    // With `maxUnavailable`, this is the fallback for a cluster that is too old to give turns. All instances may then
+    // restart together, and draining would only keep them down for longer.
     const drains = this.options.maxUnavailable === undefined;
     const delayMs = this.options.spreadMs * this.deps.random();
     this.#cancelSpread = this.deps.clock.after(delayMs, () => this.#grant({ drains }));
@@ -233,6 +241,7 @@ export class TurnTaker {
 
   /** In an outage, the service restarts only to drop a withdrawn candidate, which may be harmful. */
   #onAskFailed(reason: string): void {
+    // The failed ask has shown that the cluster is too old, so the restart is decided again without turns.
     if (!this.#takesTurns) return this.requestRestart();
     this.deps.log.warnIfNew('turns', [`Cannot ask for a turn, so the service keeps running: ${reason}`]);
     if (!this.deps.describeRestart().dropsCandidate) return;
@@ -259,13 +268,14 @@ export class TurnTaker {
 
   #grant({ drains }: { readonly drains: boolean }): void {
     const { drainMs } = this.options;
+    // A service that is not serving gets no traffic, so it has nothing to drain.
     if (!drains || drainMs === 0 || this.#health !== 'serving') return this.#restart();
     this.#phase = 'granted';
     if (this.#cancelDrain) return;
     this.deps.log.info(`Draining for ${formatSeconds(drainMs)}.`);
     this.#cancelDrain = this.deps.clock.after(drainMs, () => {
       this.#cancelDrain = undefined;
-      // The values may have changed, in which case the service takes traffic until it is granted a turn for those.
+      // If the values changed during the drain, the agent is asking again, and the service takes traffic meanwhile.
       if (this.#phase === 'granted') this.#restart();
     });
   }

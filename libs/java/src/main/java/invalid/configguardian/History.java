@@ -8,12 +8,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * The last ten minutes of a meter's totals, because a change is compared with the time before it.
- * The work in a period is the difference between two samples. The timer thread adds one each
- * second, and the watcher and the reporters read them.
+ * Keeps ten minutes of the {@link Meter}'s running totals, because the nodes compare the work after
+ * a change with the work before it. The work in a period is the difference between two samples. The
+ * timer thread adds one each second, and the watcher and the reporters read them.
  */
 final class History {
   private static final long SAMPLE_INTERVAL_MS = 1000;
+
+  /** Ten minutes are 600 intervals, which need a sample at both ends. */
   private static final int MAX_SAMPLES = 601;
 
   private final Meter meter;
@@ -28,6 +30,7 @@ final class History {
     samples.add(meter.sample());
   }
 
+  /** Runs several times a second, as the meter requires, but stores only one sample a second. */
   synchronized void tick(long nowMs) {
     meter.countTime();
     if (nowMs - samples.getLast().atMs() < SAMPLE_INTERVAL_MS) {
@@ -51,7 +54,7 @@ final class History {
         .reduce(samples.getFirst(), (earlier, later) -> later);
   }
 
-  /** Returns the work from a time up to a sample. */
+  /** Returns the work from a time up to a sample. It is empty if no sample lies between them. */
   Json count(long fromMs, Sample last) {
     return last.since(firstBetween(fromMs, last).orElse(last));
   }
@@ -62,6 +65,7 @@ final class History {
    * outlasts the history.
    */
   Supplier<Json> countFrom(Sample atChange, long warmAtMs) {
+    // After a change during the warm-up, the count is empty until a sample follows the warm-up.
     AtomicReference<Optional<Sample>> first =
         new AtomicReference<>(Optional.of(atChange).filter(sample -> sample.atMs() >= warmAtMs));
     return () -> {

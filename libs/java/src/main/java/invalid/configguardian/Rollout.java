@@ -6,9 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An entry of the watch stream's {@code candidates} event, as far as it concerns this instance.
- * Each instance has a <em>rank</em> in a rollout, and a stage picks those of an app up to a
- * <em>cut</em>.
+ * An entry of the watch stream's {@code candidates} event, as far as it concerns this instance. A
+ * candidate is a new value that the rollout tries. Each instance has a <em>rank</em>, a hash of the
+ * rollout's ID and the instance's name. A stage picks the instances whose rank is at most their
+ * app's <em>cut</em>.
  *
  * @param isPicked whether this instance tries the candidates, or reports without them as a control
  * @param reportMs the interval of reports. It is 0 if this instance reports only a rejection,

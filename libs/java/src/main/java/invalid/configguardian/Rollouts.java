@@ -24,14 +24,17 @@ final class Rollouts {
 
   private static final int MAX_ENDED_TRIALS = 100;
 
-  /** The counts from before a candidate, and the last time at which that candidate was offered. */
+  /** The counts from before an unpublished candidate, and when that candidate was last offered. */
   private record HeldCandidate(Json before, long lastOfferedAtMs) {}
 
   private final Session session;
   private volatile List<TrialReporter> offered = List.of();
   private final AtomicLong confirmedAtMs = new AtomicLong();
 
-  /** A node that lags behind may offer one of these again. Only the watcher uses this list. */
+  /**
+   * Rejected and dropped trials, which a node that lags behind may offer again. Only the watcher
+   * uses this list.
+   */
   private final Deque<TrialReporter> ended = new ArrayDeque<>();
 
   private Optional<HeldCandidate> lastHeld = Optional.empty();
@@ -57,15 +60,16 @@ final class Rollouts {
   }
 
   void withdrawAll() {
+    // Index 0 leaves the store's log index unchanged.
     replaceOffers(0, List.of());
   }
 
-  /** Postpones the return to the published values. */
+  /** Records that the offers were current at this time, which postpones dropping them. */
   void confirm(long timeMs) {
     confirmedAtMs.accumulateAndGet(timeMs, Math::max);
   }
 
-  /** Drops unconfirmed candidates, and reports their first use. It runs every second. */
+  /** Runs every second. Drops unconfirmed candidates, and reports the first use of a candidate. */
   void tick() {
     boolean isUnconfirmed = session.clock.nowMs() - confirmedAtMs.get() >= MAX_UNCONFIRMED_MS;
     for (TrialReporter reporter : offered) {
@@ -91,6 +95,7 @@ final class Rollouts {
     previous.stream().filter(reporter -> !next.contains(reporter)).forEach(this::retire);
   }
 
+  /** Skips a published candidate, because the work with it is the baseline of the next rollout. */
   private void rememberIfHeld(TrialReporter reporter) {
     if (reporter.offer().isUnpublished(session.store.values())) {
       lastHeld =
@@ -121,8 +126,8 @@ final class Rollouts {
     Sample now = history.now();
     long warmAtMs = session.startedAtMs + periods.warmUpMs();
     long fromMs = Math.max(warmAtMs, now.atMs() - periods.beforeMs());
-    // Failures under an earlier candidate must not look normal, so the counts from before it are
-    // reused.
+    // If that period overlaps an earlier candidate, its failures would look normal. The counts from
+    // before that candidate are used instead.
     Json before =
         lastHeld
             .filter(held -> held.lastOfferedAtMs() > fromMs)

@@ -65,7 +65,7 @@ final class Trial {
     return isUsed;
   }
 
-  /** Readers call this, so it only sets a flag. The reporter checks the flag every second. */
+  /** Only sets a flag, to keep reads fast. The reporter checks the flag every second. */
   void markUsed() {
     isUsed = true;
   }
@@ -90,7 +90,7 @@ final class Trial {
 
   private void end(Phase phase, String reason) {
     String reported = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
-    // Nodes accept only well-formed text without NUL, and the cut may have split a character.
+    // Nodes reject NUL and lone surrogates. Encoding replaces a surrogate left by the truncation.
     reported = new String(reported.getBytes(UTF_8), UTF_8).replace('\0', '?');
     Progress ended = new Progress(phase, 0, Optional.of(reported));
     Progress previous =

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * Sends the health reports of one {@link Trial}, for as long as the nodes offer its rollout. A
  * report is sent when the phase changes, when the candidates are first used, and at the rollout's
- * interval. A rollout without an interval wants only a rejection.
+ * interval. If that interval is 0, this instance reports only a rejection.
  *
  * <p>The watcher thread resumes and pauses the reporter, the timer thread marks a report as due,
  * and a background thread sends it. The monitor guards the fields that are neither final nor
@@ -43,6 +43,7 @@ final class TrialReporter {
     this.rollout = rollout;
     this.counters = counters;
     trial = new Trial(rollout.id(), rollout.attempt(), this::reportIfNeeded, session.log);
+    // The task is retried until no report is needed, or a node has accepted it.
     task =
         new CoalescedTask(
             session.background, session.clock, RETRY_DELAY_MS, () -> !claimReport() || send());
@@ -93,6 +94,7 @@ final class TrialReporter {
       if (accepted.isEmpty()) {
         isDue = true;
       } else if (!wasReported(Trial.Phase.REJECTED) && !wasReported(Trial.Phase.DROPPED)) {
+        // A final status is never replaced, because an older report may be accepted after it.
         lastAcceptedReport = accepted.get();
       }
     }
@@ -112,6 +114,7 @@ final class TrialReporter {
     reportIfNeeded();
   }
 
+  /** Returns whether a report is needed. It clears {@code isDue}, so the caller must send it. */
   private synchronized boolean claimReport() {
     boolean isNeeded = needsReport();
     isDue = false;
@@ -126,6 +129,7 @@ final class TrialReporter {
     if (!wasReported(phase)) {
       return true;
     }
+    // A final phase is reported only once.
     return !phase.isFinal()
         && (isDue || !Objects.equals(lastAcceptedReport.get("used"), trial.isUsed()));
   }
@@ -145,9 +149,10 @@ final class TrialReporter {
     boolean isHealthy = progress.phase() == Trial.Phase.HEALTHY;
     report.put("healthyMs", isHealthy ? session.clock.nowMs() - progress.sinceMs() : 0);
     report.put("uptimeMs", session.uptimeMs());
-    // After a halt, the nodes ask whether any config still waits for a restart.
+    // A halted rollout no longer lists its candidates, so any config may matter.
     Set<String> keys =
         rollout.isHalted() ? session.store.usages.usedKeys() : rollout.candidates().keySet();
+    // A minimum age of 0 lists every config that is pending now.
     Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
     counters.ifPresent(
         work ->

@@ -60,7 +60,7 @@ final class Usages {
       if (!wasReadAfterStartup && isStartupOver) {
         wasReadAfterStartup = true;
       }
-      // A thread that was overtaken must not hide the read of a newer state.
+      // A slow thread must not overwrite another thread's read of a newer state.
       Reading last = lastRead.get();
       while (last.generation() < reading.generation()) {
         if (lastRead.compareAndSet(last, reading) && reading.trial() != null) {
@@ -84,6 +84,7 @@ final class Usages {
   }
 
   void noteRead(String key, Reading reading) {
+    // A null text means that the config is missing.
     if (reading.text() != null || byKey.containsKey(key) || admitMissingKey(key)) {
       of(key).noteRead(reading);
     }
@@ -107,7 +108,8 @@ final class Usages {
   }
 
   /**
-   * Returns the configs that the process has read or bound. The nodes blame no other for a failure.
+   * Returns the configs that the process has read or bound. The nodes blame only these for a
+   * failure.
    */
   Set<String> usedKeys() {
     Set<String> keys = new HashSet<>(byKey.keySet());
@@ -127,6 +129,7 @@ final class Usages {
   private boolean isStartupConfig(String key) {
     Usage usage = byKey.get(key);
     Use use = frameworkUse(key);
+    // If the framework keeps the value, the service's own code may still use the config live.
     if (use == Use.STARTUP || use.isPending()) {
       return usage == null || !usage.isLive();
     }
@@ -152,7 +155,8 @@ final class Usages {
   private Optional<Pending> findPending(String key, Store.State state, long nowMs) {
     Usage usage = byKey.get(key);
     Reading lastRead = usage == null ? Reading.NONE : usage.lastRead.get();
-    // The caller's state may be older than the last read, and then proves nothing about it.
+    // The service keeps a text that differs from the current one. The generations are compared,
+    // because the caller's state may be older than the read, and would then differ too.
     boolean isReadOutdated =
         usage != null
             && usage.isReadOnlyAtStartup()

@@ -9,15 +9,15 @@ import java.util.function.Supplier;
 
 /**
  * Reports the service's work in a <em>window</em>: the time after a published change in which the
- * nodes watch an app. Further changes can fall into the same window. The nodes give a
- * <em>place</em> in it to some instances, and only those report.
+ * nodes watch an app. Further changes can fall into the same window. The nodes <em>offer</em> the
+ * window to some instances, and only those report.
  *
  * <p>The watcher thread joins and leaves windows, the timer thread requests reports, and a
  * background thread sends them. The monitor guards the mutable fields.
  */
 final class WindowReporter {
   /**
-   * A place in a window, from the watch stream's {@code health} event.
+   * A node's request to report on a window, from the watch stream's {@code health} event.
    *
    * @param ageMs the time since the window's first change
    * @param changeAgeMs the time since its latest change, which has the log index {@code
@@ -60,10 +60,10 @@ final class WindowReporter {
   private final Session session;
   private final CoalescedTask task;
 
-  /** It stays after the instance has left, because it may get a place in the same window again. */
+  /** Kept after the instance leaves, so that the counts continue if the window is offered again. */
   private Optional<Window> window = Optional.empty();
 
-  /** This is present while the instance has a place in the window. */
+  /** The timer of the next report. It is present exactly while the window is offered. */
   private Optional<Clock.Timer> timer = Optional.empty();
 
   private long confirmedAtMs;
@@ -76,6 +76,7 @@ final class WindowReporter {
           // The next report includes the counts of a lost one, so it needs no retry.
           return true;
         };
+    // The retry delay of 1000 ms applies only if sending throws.
     task = new CoalescedTask(session.background, session.clock, 1000, sendOnce);
   }
 
@@ -114,6 +115,7 @@ final class WindowReporter {
   private synchronized void join(WindowOffer offer) {
     long nowMs = session.clock.nowMs();
     Optional<Window> known = window.filter(current -> current.offer().id() == offer.id());
+    // Leaving cancels the previous window's timer, so a new window is reported immediately.
     if (known.isEmpty()) {
       leave();
     }
@@ -152,7 +154,8 @@ final class WindowReporter {
 
   private synchronized void onTimer() {
     if (timer.isPresent() && !session.background.isStopped()) {
-      // This timer may have fired just as a new window replaced it, whose timer must not run too.
+      // If a new window was joined just as this timer fired, the field holds that window's timer.
+      // Canceling it prevents two timers from running.
       timer.get().cancel();
       reportAndSchedule();
     }
@@ -173,6 +176,7 @@ final class WindowReporter {
     report.put("uptimeMs", session.uptimeMs());
     report.put("used", keys.stream().filter(usages.usedKeys()::contains).toList());
     if (session.acceptsUnreadKeys) {
+      // A minimum age of 0 lists every config that is pending now.
       Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
       Session.putUnlessEmpty(report, "startupKeys", usages.startupKeys(keys));
     }

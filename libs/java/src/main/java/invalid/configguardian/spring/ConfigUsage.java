@@ -21,6 +21,10 @@ import org.apache.commons.logging.LogFactory;
  *   <li>A config is <em>pending</em> if any reader may still have an old value of a property.
  * </ul>
  *
+ * <p>A <em>reader</em> is code that has looked up a property (see {@link PropertyReads}). To
+ * <em>commit</em> a change is to apply it to each {@link PropertyBinding}. A <em>pinned</em>
+ * property needs a restart even if its change is undone.
+ *
  * <p>The starting thread creates this object, and the client's listener thread then updates it.
  */
 final class ConfigUsage {
@@ -70,6 +74,7 @@ final class ConfigUsage {
     return hasLiveProperty ? Use.LIVE : Use.STARTUP;
   }
 
+  /** Whether a reader that cannot be updated, or a binding, may keep the property's old value. */
   private boolean needsRestart(String name, List<PropertyBinding> all) {
     return reads.kept().covers(name)
         || all.stream().anyMatch(binding -> binding.needsRestart(name));
@@ -85,7 +90,10 @@ final class ConfigUsage {
     needingRestart.pin(recent);
   }
 
-  /** Takes the differences between the published configs and those that the application has. */
+  /**
+   * Records the candidates with which the application has started, given as their differences from
+   * the published configs. A candidate is used once one of those properties is read.
+   */
   synchronized void recordStartedWith(ChangedProperties candidates) {
     for (String key : candidates.keys()) {
       List<PropertyChange> changes = candidates.certainIn(key);
@@ -93,7 +101,10 @@ final class ConfigUsage {
     }
   }
 
-  /** Nothing can read a removed property, so a change that only removes needs less proof. */
+  /**
+   * Nothing can read a removed property. If all changes are removals, it is therefore enough that a
+   * reader would have read one.
+   */
   private boolean wasAnyRead(List<PropertyChange> changes) {
     boolean onlyRemoves = changes.stream().allMatch(change -> change.after() == null);
     List<PropertyNames> readers = new ArrayList<>(List.of(reads.kept()));
@@ -122,7 +133,8 @@ final class ConfigUsage {
         evidence.get(change.key()).proofs().addAll(proofs);
       }
     }
-    // Removing a pending property would now uncover another value than the one that is in use.
+    // A pending property may override one of the hidden ones. Removing it would then uncover the
+    // changed value instead of the one in use, so it is pinned.
     PropertyNames hiddenNames = new PropertyNames();
     changes.hidden().forEach(change -> hiddenNames.add(change.name()));
     needingRestart.pin(hiddenNames);
@@ -133,7 +145,7 @@ final class ConfigUsage {
     List<BooleanSupplier> proofs = new ArrayList<>();
     if (needsRestart(change.name(), all)) {
       needingRestart.add(change);
-      // An undo returns to the value that the reader has kept.
+      // After an undo, the value that the reader has kept is current again, which counts as a use.
       proofs.add(() -> !needingRestart.contains(change));
     }
     for (PropertyBinding binding : all) {
@@ -148,6 +160,7 @@ final class ConfigUsage {
    * Records changes that the starter could neither try nor apply, so all of them need a restart.
    */
   synchronized void recordUnapplied(List<PropertyChange> changes) {
+    // Evidence without proofs always evaluates to UNREAD.
     changes.forEach(change -> evidence.put(change.key(), new Evidence(Use.LIVE, List.of())));
     changes.forEach(needingRestart::add);
   }
@@ -169,6 +182,7 @@ final class ConfigUsage {
     return pendingNames;
   }
 
+  /** Warns when the same properties have been pending for {@link #POLLS_BEFORE_WARNING} polls. */
   private void warnOnce(List<String> names) {
     pollsWithSameNames = names.equals(pendingNames) ? pollsWithSameNames + 1 : 0;
     pendingNames = names;

@@ -22,9 +22,9 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * </ul>
  *
  * <p>A copy replaces the current instance only if binding alone explains the bean's values: a copy
- * with the accepted properties equals the current instance, and the custom post-processors leave a
- * copy with the proposed properties as it is. This one check notices decrypted values, calls of
- * setters, modified collections and random values.
+ * with the <em>accepted</em> properties (before the change) equals the current instance, and the
+ * custom post-processors do not modify a copy with the <em>proposed</em> ones (after it). This one
+ * check notices decrypted values, calls of setters, modified collections and random values.
  *
  * <p>The thread that creates a bean initializes this object and creates its views. The methods of
  * {@link PropertyBinding} run on the client's listener thread. Any thread reads {@link #current}.
@@ -45,9 +45,15 @@ final class PropertiesBean implements PropertyBinding {
   private final ApplicationCode code;
   private final PropertyReads reads;
   private final StartupPeriod startup;
+
+  /** The property names that Spring has looked up to bind this bean. */
   private final PropertyNames names = new PropertyNames();
+
   private final Map<InjectionPoint, LiveProperties> lives = new ConcurrentHashMap<>();
+
+  /** The changes that the original lacks. */
   private final UnappliedChanges sinceOriginal = new UnappliedChanges();
+
   private volatile State state = State.CREATING;
   private volatile Object current;
 
@@ -84,7 +90,10 @@ final class PropertiesBean implements PropertyBinding {
     state = State.UP_TO_DATE;
   }
 
-  /** Spring also looks up the prefix itself, which would cover properties that nothing binds. */
+  /**
+   * Spring also looks up the prefix itself, which would make the bean depend on every property
+   * below it. That is true only of a map.
+   */
   private void forgetPrefix() {
     if (!Map.class.isAssignableFrom(properties.type())) {
       names.removeIf(properties.prefix()::equals);
@@ -98,7 +107,9 @@ final class PropertiesBean implements PropertyBinding {
     return proxy;
   }
 
-  /** Each injection point has its own, so that one reader cannot vouch for another. */
+  /**
+   * Each injection point has its own view, so that a read through one does not count for another.
+   */
   Live<Object> liveFor(InjectionPoint point) {
     return lives.computeIfAbsent(point, unused -> new LiveProperties(this, reads, startup));
   }
@@ -117,7 +128,10 @@ final class PropertiesBean implements PropertyBinding {
     return names;
   }
 
-  /** An unknown property fails a class with {@code ignoreUnknownFields = false}. */
+  /**
+   * Includes unbound properties below the prefix, because they fail the binding of a class with
+   * {@code ignoreUnknownFields = false}.
+   */
   @Override
   public boolean dependsOn(String name) {
     return state != State.CREATING
@@ -189,7 +203,10 @@ final class PropertiesBean implements PropertyBinding {
     return (state == State.FROZEN || isOriginalInUse()) && names.covers(name);
   }
 
-  /** A proxy hides the original. Without any view, code must have found it in another way. */
+  /**
+   * With a proxy, no code gets the original. Otherwise it is in use if it was injected, or if there
+   * is no {@code Live} through which code could read the bean instead.
+   */
   private boolean isOriginalInUse() {
     return proxyTracker == null && (lives.isEmpty() || isInjected.getAsBoolean());
   }
@@ -199,6 +216,8 @@ final class PropertiesBean implements PropertyBinding {
     if (names.covers(change.name())) {
       sinceOriginal.add(change);
     }
+    // No read can prove a use if the views still have the old values, or the bean has not bound
+    // this exact property.
     if (state == State.FROZEN || !names.contains(change.name())) {
       return () -> false;
     }

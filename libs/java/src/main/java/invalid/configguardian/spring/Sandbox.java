@@ -20,11 +20,16 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.PropertySources;
 
-/** A copy of the application's environment with given configs, which the application cannot see. */
+/**
+ * A private copy of the application's environment, with other values of the configs. The starter
+ * binds and validates a change here, without affecting the application.
+ */
 final class Sandbox implements AutoCloseable {
   private final ConfigurableApplicationContext application;
   private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
   private GenericApplicationContext scratch;
+
+  /** Collects the names that are looked up during {@link #recording}. Otherwise it is null. */
   private PropertyNames reader;
 
   Sandbox(ConfigurableApplicationContext application, PropertyValues values) {
@@ -34,7 +39,10 @@ final class Sandbox implements AutoCloseable {
     ConfigurationPropertySources.attach(environment);
   }
 
-  /** Chooses as Spring Boot does: a placeholder configurer can add properties of its own. */
+  /**
+   * Chooses as Spring Boot does: if there is exactly one placeholder configurer, its sources apply,
+   * because it can add properties.
+   */
   private static PropertySources sourcesOf(ConfigurableApplicationContext application) {
     var configurers =
         application.getBeansOfType(PropertySourcesPlaceholderConfigurer.class, false, false);
@@ -51,6 +59,7 @@ final class Sandbox implements AutoCloseable {
       } else if (source instanceof GuardianPropertySource config) {
         copies.addLast(config.with(values, this::onRead));
       } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
+        // Spring Boot's attached source is skipped, because it reads the application's own sources.
         copies.addLast(source);
       }
     }
@@ -66,7 +75,7 @@ final class Sandbox implements AutoCloseable {
     return environment;
   }
 
-  /** Runs the action, and adds the names that it looks up to the reader. */
+  /** Runs the action, and adds the property names that it looks up to {@code names}. */
   <T> T recording(PropertyNames names, Supplier<T> action) {
     reader = names;
     try {
@@ -85,9 +94,9 @@ final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Spring Boot binds a whole list from the first source that has it. This is not certain to hide
-   * the change, because a map with numeric keys has the same names, and a placeholder can name an
-   * item.
+   * Whether a source with a higher precedence has a list that encloses the changed property. Spring
+   * Boot binds a whole list from the first source that has it. This is not certain to hide the
+   * change, because a map with numeric keys has the same names, and a placeholder can name an item.
    */
   boolean mayBeInReplacedList(PropertyChange change) {
     return isOutranked(change, Sandbox::hasEnclosingList);
@@ -96,6 +105,7 @@ final class Sandbox implements AutoCloseable {
   private static boolean hasEnclosingList(
       ConfigurationPropertySource source, ConfigurationPropertyName name) {
     for (int size = 1; size <= name.getNumberOfElements(); size++) {
+      // A prefix of the name may be a list if an index follows it, or if it is the whole name.
       boolean mayBeList = size == name.getNumberOfElements() || name.isNumericIndex(size);
       if (mayBeList && hasList(source, name.chop(size))) {
         return true;
@@ -112,6 +122,10 @@ final class Sandbox implements AutoCloseable {
         || source.containsDescendantOf(firstItem) == ConfigurationPropertyState.PRESENT;
   }
 
+  /**
+   * Tests the sources that precede the change's config. Also returns true if that config is not
+   * among the sources, because the active profiles exclude it.
+   */
   private boolean isOutranked(
       PropertyChange change,
       BiPredicate<ConfigurationPropertySource, ConfigurationPropertyName> hides) {
@@ -141,7 +155,10 @@ final class Sandbox implements AutoCloseable {
         .postProcessBeforeInitialization(BeanUtils.instantiateClass(properties.type()), beanName);
   }
 
-  /** With only a parent bean factory, it finds the application's converters but sends no events. */
+  /**
+   * The context has a parent bean factory but no parent context, so it finds the application's
+   * converters, and sends the application no events.
+   */
   private GenericApplicationContext scratchContext() {
     if (scratch == null) {
       ConfigurableListableBeanFactory parent = application.getBeanFactory();

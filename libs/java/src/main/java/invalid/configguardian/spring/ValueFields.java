@@ -36,7 +36,7 @@ final class ValueFields {
   private final String beanName;
   private final Class<?> type;
 
-  /** Whether another bean has this one, so that its constructor can call any method. */
+  /** Whether this bean is injected into another, whose constructor can then call any method. */
   private final BooleanSupplier isInjected;
 
   ValueFields(
@@ -67,7 +67,10 @@ final class ValueFields {
     return fields;
   }
 
-  /** An expression can call any bean, so a sandbox must not evaluate it. */
+  /**
+   * Spring injects no static field, and a final one must not change. A SpEL expression can call any
+   * bean, so a {@link Sandbox} must not evaluate it.
+   */
   private static boolean isUpdatable(Field field) {
     Value value = field.getAnnotation(Value.class);
     return value != null
@@ -114,6 +117,7 @@ final class ValueFields {
         .flatMap(it -> Stream.concat(Stream.of(it), withSuperinterfaces(it.getInterfaces())));
   }
 
+  /** A type in the bean's own package is taken to belong to the same code as the bean. */
   private boolean isLibraryType(Class<?> supertype) {
     return !ApplicationCode.isJdkType(supertype)
         && !supertype.getPackageName().equals(type.getPackageName())
@@ -134,7 +138,10 @@ final class ValueFields {
             || name.equalsIgnoreCase("is" + fieldName));
   }
 
-  /** A post-processor sees every bean, and this bean cannot be copied to try what it would do. */
+  /**
+   * The application's own post-processors can read any bean's fields at startup. Unlike a {@link
+   * PropertiesBean}, this bean cannot be copied to test what they do.
+   */
   private boolean hasOwnPostProcessor() {
     return code.customPostProcessors().stream().map(Object::getClass).anyMatch(code::isOwnType);
   }
