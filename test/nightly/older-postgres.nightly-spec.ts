@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { startEmbeddedPostgres } from '../../apps/server/src/storage/database/embedded-postgres/embedded-postgres';
 import { itUnless, withoutMounts } from '../support/runner/skip-reasons';
 import { NodeProcess } from '../support/node/node-process';
-import { olderPostgres } from '../support/postgres/older-postgres';
+import { olderPostgres, withoutOlderPostgres } from '../support/postgres/older-postgres';
 import { temporaryDirectory } from '../support/postgres/postgres-directory';
 import { Release } from '../released/release';
 import { releaseNames } from '../released/release-names';
@@ -17,7 +17,6 @@ const rounds = Number(process.env['UPGRADE_ROUNDS'] ?? 0);
 
 /** Upgrading from an earlier version simulates a future upgrade from the current one. */
 const older = olderPostgres();
-const withoutOlder = older === undefined ? 'no system PostgreSQL older than the embedded one is installed' : undefined;
 
 jest.setTimeout(3 * timeoutMs * Math.max(1, rounds));
 
@@ -62,7 +61,7 @@ describe('a data directory whose database was created by an older PostgreSQL', (
   const clusters = (name: string): readonly string[] =>
     readdirSync(join(directory.path, name, 'postgres')).filter((file) => /^(cluster|replaced|upgrading)/.test(file));
 
-  itUnless(withoutOlder ?? withoutMounts(), 'is unchanged if the disk is too small for the copy', async () => {
+  itUnless(withoutOlderPostgres ?? withoutMounts(), 'is unchanged if the disk is too small for the copy', async () => {
     const disk = join(directory.path, 'disk');
     mkdirSync(disk);
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1g,mode=0711', 'tmpfs', disk]);
@@ -91,27 +90,31 @@ describe('a data directory whose database was created by an older PostgreSQL', (
     expect(clusters(name)).toEqual(['cluster']);
   }
 
-  itUnless(withoutOlder, 'is upgraded completely on startup, even if an earlier upgrade was killed', async () => {
-    const upgraded = await copyOriginal('upgraded');
-    // A kill between the two renames leaves these directories.
-    const postgres = join(directory.path, 'upgraded', 'postgres');
-    renameSync(join(postgres, 'cluster'), join(postgres, `replaced-${older?.version}`));
-    mkdirSync(join(postgres, 'upgrading-1-1'));
-    const startedAt = performance.now();
-    await upgraded.start(timeoutMs);
-    const upgradeMs = performance.now() - startedAt;
-    expect(upgraded.output).toContain(`upgrading the database from PostgreSQL ${older?.version} to 18`);
-    await expectUpgraded(upgraded, 'upgraded');
+  itUnless(
+    withoutOlderPostgres,
+    'is upgraded completely on startup, even if an earlier upgrade was killed',
+    async () => {
+      const upgraded = await copyOriginal('upgraded');
+      // A kill between the two renames leaves these directories.
+      const postgres = join(directory.path, 'upgraded', 'postgres');
+      renameSync(join(postgres, 'cluster'), join(postgres, `replaced-${older?.version}`));
+      mkdirSync(join(postgres, 'upgrading-1-1'));
+      const startedAt = performance.now();
+      await upgraded.start(timeoutMs);
+      const upgradeMs = performance.now() - startedAt;
+      expect(upgraded.output).toContain(`upgrading the database from PostgreSQL ${older?.version} to 18`);
+      await expectUpgraded(upgraded, 'upgraded');
 
-    for (let round = 0; round < rounds; round++) {
-      const name = `killed-${round}`;
-      const killed = await copyOriginal(name);
-      killed.launch();
-      await wait((upgradeMs * (round + Math.random())) / rounds);
-      await killed.kill();
-      console.info(`killed in round ${round}, which left ${clusters(name).join(' ')}`);
-      await killed.start(timeoutMs);
-      await expectUpgraded(killed, name);
-    }
-  });
+      for (let round = 0; round < rounds; round++) {
+        const name = `killed-${round}`;
+        const killed = await copyOriginal(name);
+        killed.launch();
+        await wait((upgradeMs * (round + Math.random())) / rounds);
+        await killed.kill();
+        console.info(`killed in round ${round}, which left ${clusters(name).join(' ')}`);
+        await killed.start(timeoutMs);
+        await expectUpgraded(killed, name);
+      }
+    },
+  );
 });

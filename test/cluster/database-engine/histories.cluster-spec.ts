@@ -1,3 +1,5 @@
+import { withoutOlderPostgres } from '../../support/postgres/older-postgres';
+import { describeUnless } from '../../support/runner/skip-reasons';
 import { runHistory } from '../history-run';
 import { replicaFaults } from '../nemesis/schedule';
 import { seed as firstSeed } from '../seed';
@@ -6,7 +8,7 @@ import { binariesFor, withPair } from './with-replicas';
 const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 30) * 1_000;
 const runs = Number(process.env.CLUSTER_RUNS ?? 1);
 
-describe('the client history of three replicas that share a primary with a synchronous standby', () => {
+describeUnless(withoutOlderPostgres, 'the history of three replicas on a primary with a synchronous standby', () => {
   const seeds = Array.from({ length: runs }, (_, n) => firstSeed + n);
 
   it.each(seeds)(

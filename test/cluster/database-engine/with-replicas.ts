@@ -26,7 +26,7 @@ export const withReplicas = (
     await withCluster({ size: 3, ...options, pair }, (cluster) => work(cluster, pair));
   });
 
-/** Every other run uses the system's PostgreSQL, if installed, because it is older than the embedded one. */
+/** Every other run uses the system's PostgreSQL, because it is older than the embedded one. */
 export function binariesFor(seed: number): string | undefined {
   return seed % 2 === 0 ? olderPostgres()?.directory : undefined;
 }

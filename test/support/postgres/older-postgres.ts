@@ -5,6 +5,7 @@ import {
   debianFolder,
 } from '../../../apps/server/src/storage/database/embedded-postgres/postgres-binaries';
 import { majorVersion } from '../../../apps/server/src/storage/database/embedded-postgres/postgres-cluster';
+import type { SkipReason } from '../runner/skip-reasons';
 
 /** The first version with `pg_backup_start`, which `PairServer` uses. */
 const minVersion = 15;
@@ -22,3 +23,6 @@ export function olderPostgres(): { readonly version: string; readonly directory:
     .sort((one, other) => Number(one.version) - Number(other.version))
     .at(-1);
 }
+
+export const withoutOlderPostgres: SkipReason =
+  olderPostgres() === undefined ? 'no system PostgreSQL older than the embedded one is installed' : undefined;

@@ -67,7 +67,11 @@ function entryOf(file) {
   if (existsSync(join(root, sharedNode))) return sharedNode;
   const kind = kindOf(file);
   const [name] = (selectedPaths() && groups[kind]?.find(([, pattern]) => pattern.test(file))) || [];
-  return name ? `test/${kind}/${name}.group.ts` : file;
+  if (!name) return file;
+  const entry = `test/${kind}/${name}.group.ts`;
+  // Jest ignores an entry file that is missing, so the whole group would silently not run.
+  if (!existsSync(join(root, entry))) throw new Error(`${file} belongs to the group ${entry}, which does not exist.`);
+  return entry;
 }
 
 const entriesOf = (kind) => [

@@ -81,6 +81,7 @@ class TlsTest {
       String output = new String(process.getInputStream().readAllBytes(), UTF_8);
       assertThat(process.waitFor()).as(output).isZero();
     } catch (IOException e) {
+      assertThat(System.getenv("CI")).as("CI needs openssl: %s", e.getMessage()).isNull();
       abort("openssl is not installed: " + e.getMessage());
     }
   }
