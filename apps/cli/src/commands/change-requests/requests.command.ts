@@ -24,7 +24,7 @@ interface Options {
 
 const states = ['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn', 'all'];
 
-const summary = 'List pending change requests and running temporary changes in all your projects';
+const summary = 'List open and scheduled change requests, and running temporary changes, in all your projects';
 const examples = [
   'cg requests',
   '# Show what needs your approval',

@@ -21,7 +21,7 @@ interface Options extends IfMissingOptions {
 export const createProjectCommand = (): Command =>
   defineCommand('create', 'Create a project and print its API key, which is shown only once', [
     'cg project create shop --description "Online shop"',
-    '# Start a service with the environments, roles and protections of a template',
+    '# Start a service with the environments, roles and protections of another project',
     'cg project create checkout --like service-template',
   ])
     .argument('<name>', 'Project name')
