@@ -1,9 +1,11 @@
 package guardian
 
-// This file decides whether a rollout has picked this instance.
+// This file decides whether a rollout has picked this instance: to get the new values, or as a control that only
+// reports.
 //
 // Each instance has a rank in a rollout: a hash of the rollout's ID and the instance's name. The nodes announce a cut
-// for each app, which is the highest rank that takes part. The client compares its rank with the cut.
+// for each app, which is the highest rank that takes part. The client compares its rank with the cut. The last stage
+// sets Everyone, which picks all instances.
 
 import (
 	"encoding/json"
@@ -13,7 +15,7 @@ import (
 
 type appCut struct {
 	App       string
-	Cut       int64
+	Cut       int64  // The highest rank that takes part.
 	ReportCut *int64 // The highest rank that reports regularly, or nil if all do.
 }
 
@@ -35,10 +37,12 @@ func (r rollout) wantsRegularReports(id identity) bool {
 			return false
 		}
 	}
+	// ReportMs is the interval between reports. Without a positive one, there are no regular reports.
 	return r.ReportMs.duration() > 0
 }
 
-// rankOf must equal the server's function, because the server derives the cuts from the same ranks.
+// rankOf must give the same number as the server's rankOf, from which the cuts are derived. Both take the SHA-256, in
+// hex, of the same JSON array, so the JSON must match byte for byte.
 func rankOf(rolloutID string, id identity) int64 {
 	digest := hashOf("[" + quote(rolloutID) + "," + quote(id.App) + "," + quote(id.Instance) + "]")
 	// The rank is the first 12 hex digits, which always parse as an int64.
@@ -46,7 +50,8 @@ func rankOf(rolloutID string, id identity) int64 {
 	return rank
 }
 
-// optionalEscapes undoes the escapes that only Go adds. Its first pair skips over an escaped backslash.
+// optionalEscapes undoes the escapes that Go adds and the server's JSON.stringify does not. Its first pair skips over
+// an escaped backslash, so that the text after it is not mistaken for an escape.
 var optionalEscapes = strings.NewReplacer(
 	`\\`, `\\`, `\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\u2028`, "\u2028", `\u2029`, "\u2029",
 )

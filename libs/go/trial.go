@@ -1,6 +1,7 @@
 package guardian
 
-// This file holds the status of a trial, which is this instance's part in one attempt of a rollout.
+// This file holds the status of a trial, which is this instance's part in one attempt of a rollout. A halted
+// rollout that is started again has a new attempt.
 //
 // A rollout tries new values, the candidates, on some instances before it publishes them. An instance that gets the
 // candidates is a holder. A control keeps the published values, and reports its work for comparison.
@@ -23,7 +24,7 @@ const maxReasonBytes = 2000
 type trialStatus string
 
 const (
-	// statusStarting means that the listeners have yet to run with the candidates. A control keeps this status.
+	// statusStarting means that the service's change listeners have yet to run with the candidates. A control keeps it.
 	statusStarting trialStatus = "starting"
 	// statusHealthy means that the service has applied the candidates.
 	statusHealthy trialStatus = "healthy"
@@ -36,12 +37,13 @@ const (
 func (s trialStatus) isFinal() bool { return s == statusRejected || s == statusDropped }
 
 // trial is shared between goroutines. The watcher, which follows a node's event stream, creates it. The service's reads
-// and listeners change its status, and a reporter goroutine reports it. Client.updateMu is always locked before mu.
+// and listeners change its status, and a reporter goroutine reports it. To avoid a deadlock, code that needs both
+// Client.updateMu, which serializes changes to the client's values, and mu locks them in that order.
 type trial struct {
 	// These fields never change.
 	rollout      string
 	attempt      int64
-	wakeReporter job
+	wakeReporter job // Its request method wakes the reporter goroutine, without blocking.
 
 	// isUsed says that the service has read a candidate or listens to one. It is atomic, so that reads take no lock.
 	isUsed atomic.Bool
@@ -54,7 +56,7 @@ type trial struct {
 
 	status       trialStatus
 	endReason    string        // Why the status is rejected or dropped.
-	healthySince time.Duration // The clock's time when the status became healthy.
+	healthySince time.Duration // When the status became healthy, on the client's monotonic clock.
 
 	// The watcher sets these from the node's latest description of the rollout.
 	candidateKeys  []string
@@ -67,7 +69,7 @@ type trial struct {
 	countWorkSince func() signals.Counters
 
 	lastDelivered  trialReport // The last report that a node has accepted.
-	isReportDue    bool        // The interval has passed, or the last report has failed.
+	isReportDue    bool        // reportInterval has passed, or the last report has failed.
 	isTimerRunning bool        // A timer will set isReportDue.
 }
 
@@ -94,9 +96,10 @@ func (t *trial) hasEnded() bool {
 	return t.status.isFinal()
 }
 
-// endTrial sets a final status. Call it inside Client.update, which then replaces the candidates with published values.
+// endTrial sets a final status. Call it from the function passed to Client.update (state.go), which then replaces the
+// candidates with the published values.
 func (c *Client) endTrial(t *trial, status trialStatus, reason string) {
-	// The reason is logged, because the server withholds it if it may quote a secret.
+	// The reason is also logged here, because the server hides a reason that may quote a secret from its users.
 	c.warn("A candidate was "+string(status)+". Using the published value", "rollout", t.rollout, "reason", reason)
 	t.mu.Lock()
 	defer t.mu.Unlock()

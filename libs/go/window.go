@@ -11,6 +11,9 @@ package guardian
 //
 // The watcher goroutine, which follows a node's event stream, joins and leaves windows. While the instance has joined
 // one, a reporter goroutine sends the reports. Client.Close sends a last one.
+//
+// Times are on the client's monotonic clock. Client.meter keeps samples of the running totals of the service's work,
+// and the difference between two samples is the work in that period.
 
 import (
 	"context"
@@ -26,12 +29,12 @@ type windowOffer struct {
 	ID     int64
 	AgeMs  millis   // The time since the window opened.
 	Change struct { // The latest change in the window.
-		Index int64
+		Index int64 // Its position in the cluster's log.
 		AgeMs millis
 	}
 	Keys     []string // The changed configs.
 	ReportMs millis   // The interval between reports.
-	Counters periods
+	Counters periods  // The lengths of the warm-up, and of the periods before and recent.
 }
 
 type window struct {
@@ -44,7 +47,7 @@ type window struct {
 	mu           sync.Mutex
 	offer        windowOffer // The latest offer.
 	recentWork   signals.Counters
-	confirmedAt  time.Duration      // The clock's time at which the offer was last known to be current.
+	confirmedAt  time.Duration      // When the offer was last known to be current.
 	stopReporter context.CancelFunc // Nil after the instance has left the window.
 }
 
@@ -54,7 +57,7 @@ type windowReport struct {
 	Window      int64            `json:"window"`
 	Change      int64            `json:"change"`
 	UptimeMs    int64            `json:"uptimeMs"`
-	Used        []string         `json:"used"`                  // The process has read or bound these.
+	Used        []string         `json:"used"`                  // The process has read these, or bound them to a type.
 	UnreadKeys  []string         `json:"unreadKeys,omitempty"`  // Their new values wait for a restart.
 	StartupKeys []string         `json:"startupKeys,omitempty"` // The process has read these only at startup.
 	Counters    reportedCounters `json:"counters"`
@@ -63,7 +66,7 @@ type windowReport struct {
 func (c *Client) handleHealthEvent(data string) error {
 	var event struct {
 		Window            *windowOffer // Nil if the node wants no reports.
-		AcceptsUnreadKeys bool
+		AcceptsUnreadKeys bool         // Older nodes reject reports with UnreadKeys or StartupKeys.
 	}
 	if err := json.Unmarshal([]byte(data), &event); err != nil {
 		return errMalformed
@@ -141,9 +144,10 @@ func (w *window) confirm(at time.Duration) {
 	w.confirmedAt = max(w.confirmedAt, at)
 }
 
-// reportWindowRegularly is the reporter goroutine. The timer starts before each request, so that a slow request does
+// reportWindowRegularly is the reporter goroutine. The timer starts before each HTTP request, so that a slow one does
 // not stretch the interval.
 func (c *Client) reportWindowRegularly(ctx context.Context, w *window) {
+	// A job is a wake-up signal: wait blocks until request is called.
 	intervalPassed := newJob()
 	for ctx.Err() == nil {
 		w.mu.Lock()
@@ -163,7 +167,7 @@ func (c *Client) reportWindow(ctx context.Context, w *window) {
 	hasLeft := w.stopReporter == nil
 	mayHaveClosed := c.clock.Now()-w.confirmedAt >= maxUnconfirmed
 	w.mu.Unlock()
-	// Without a heartbeat for maxUnconfirmed, the instance could have missed the end of the window.
+	// Without a heartbeat for a minute, the instance could have missed the end of the window.
 	if hasLeft || mayHaveClosed {
 		return
 	}

@@ -3,6 +3,9 @@
 A report is sent when the trial's status changes, when the service first uses a candidate, and at the interval that the
 node asks for. One background job sends them all, and the thread that closes the client sends the last ones. Neither
 takes a lock: `Rollouts` replaces the list of trials, and each trial's state, as a whole.
+
+_trial.py defines a trial's states. Its `offer` is the node's latest description of the rollout. Durations are in
+seconds, and times and deadlines are on the monotonic `Clock.now`.
 """
 
 from ._clock import Clock, Job
@@ -45,6 +48,7 @@ class TrialReports:
             if not is_accepted:
                 self.job.schedule(RETRY_DELAY)
                 return
+        # In a large app, only some processes report regularly. The others report only a rejection.
         if trial.offer.is_reporter:
             if is_due:
                 trial.next_report_at = now + trial.offer.report_interval
@@ -63,10 +67,12 @@ class TrialReports:
             "uptimeMs": self._reporter.uptime_ms,
             "healthyMs": round(healthy_time * 1000),
         }
+        # The comparison has the counts of the service's work before and since the trial began.
         if trial.comparison:
             report.update(trial.comparison.describe())
         if offer.role == "former-holder":
-            # A halted rollout no longer lists its candidates, so any config may matter.
+            # This process had the candidates until the rollout halted. The offer no longer lists them, so the report
+            # names every config that waits for a restart.
             report.update(self._restarts.describe_pending())
         else:
             report.update(self._restarts.describe_pending(offer.candidates))
@@ -83,6 +89,7 @@ class TrialReports:
         # If the candidates equal the published values, there is nothing new to read.
         if candidates and self._store.are_published(candidates):
             return True
+        # A candidate is in `unread_candidates` from its arrival until the service first reads it.
         return any(key not in self._store.unread_candidates or self._store.has_listener(key) for key in candidates)
 
 

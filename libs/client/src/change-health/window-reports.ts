@@ -1,6 +1,7 @@
 // Decides when to report the service's work for a window: the time after a published change in which the cluster
 // watches the app. A node offers the window in a `health` event, and each heartbeat of its stream confirms the offer.
 // Reports repeat on the event loop until the offer is withdrawn, or has had no confirmation for a minute.
+// Times are milliseconds on the client's monotonic clock.
 import type { Clock } from '../common/clock';
 import type { HealthWindow } from './health-window';
 import type { PendingRestarts } from '../restarts/pending-restarts';
@@ -11,7 +12,7 @@ import { WindowCounters } from './window-counters';
 interface WindowState {
   /** The latest offer for this window. */
   offered: HealthWindow;
-  /** Undefined if this client does not measure the service. */
+  /** The work before and during the window. Undefined without a `SignalHistory`. */
   readonly counters: WindowCounters | undefined;
   isSending: boolean;
 }
@@ -21,6 +22,7 @@ const maxUnconfirmedMs = 60_000;
 
 export class WindowReports {
   readonly #startedAt: number;
+  /** The service's recent counts of requests and jobs. Undefined if this client does not measure the service. */
   #history: SignalHistory | undefined;
   /** Kept when a node stops asking for reports, so that the counts continue if it offers the same window again. */
   #state: WindowState | undefined;
@@ -29,17 +31,19 @@ export class WindowReports {
   #cancelTimer: (() => void) | undefined;
 
   constructor(
+    /** Whether the service uses a config. */
     private readonly isUsed: (key: string) => boolean,
     private readonly restarts: PendingRestarts,
     private readonly sender: ReportSender,
     private readonly clock: Clock,
+    /** Aborts when the client closes. */
     private readonly signal: AbortSignal,
   ) {
     this.#startedAt = clock.now();
     signal.addEventListener('abort', () => this.#stopTimer());
   }
 
-  /** The changed configs of the open window that the service uses. */
+  /** The changed configs of the open window that the service uses. The agent suspects them if its service fails. */
   get usedKeys(): readonly string[] {
     return this.#activeState?.offered.keys.filter(this.isUsed) ?? [];
   }
@@ -68,8 +72,9 @@ export class WindowReports {
   }
 
   /**
-   * Records that the last offer was current `ageMs` ago, and starts the reports unless they are running. For a
-   * heartbeat, that is the age of the node's state: a node that is cut off does not learn that the window has closed.
+   * Records that the last offer was current `ageMs` ago, and starts the reports unless they are running. A heartbeat
+   * says how long ago its node was last known to be up to date. That age matters, because a node that is cut off from
+   * the cluster keeps sending heartbeats, but does not learn that the window has closed.
    */
   confirm(ageMs: number): void {
     this.#confirmedAt = Math.max(this.#confirmedAt, this.clock.now() - ageMs);

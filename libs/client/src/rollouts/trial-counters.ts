@@ -4,6 +4,9 @@
 //
 // The offer gives the lengths of these periods. A cluster of release 0.5.0 asks for other periods, and gets a legacy
 // report. An older one asks for none.
+//
+// A `Sample` has the signals' running totals at one time, and `SignalHistory` keeps those of the last ten minutes.
+// Times are milliseconds on the client's monotonic clock.
 import type { RolloutOffer } from './rollout-offer';
 import { OpenPeriod } from '../signals/open-period';
 import { isMeasured } from '../signals/signal-history';
@@ -21,6 +24,7 @@ export interface LastCandidate {
 export class TrialCounters {
   readonly before: Counters;
   readonly #sampleAtOffer: Sample;
+  /** Counts from the offer until now. */
   readonly #since: OpenPeriod;
 
   constructor(
@@ -41,8 +45,8 @@ export class TrialCounters {
   }
 
   /**
-   * Returns the counts for a health report. Pass the latest offer, because a cluster upgrade changes the format
-   * mid-rollout.
+   * Returns the fields with counts for the trial's next report, or none if the service measures no signal. Pass the
+   * latest offer, because a cluster upgrade changes the format mid-rollout.
    */
   describe({ counters: periods, signals: legacyPeriods }: RolloutOffer): {
     readonly counters?: object;
@@ -74,6 +78,7 @@ function toLegacyCounts({ seconds, responses, stalls }: Counters): object {
     responses: responses?.all ?? 0,
     failedResponses: responses?.bad ?? 0,
     seconds,
+    // `stalls.bad` is the number of seconds in which the event loop was blocked.
     stalledSeconds: Math.min(seconds, stalls?.bad ?? 0),
   };
 }

@@ -6,6 +6,7 @@ import type { TurnResponse } from '../../../../../libs/client/src/connect';
 export interface TurnCandidate {
   readonly key: string;
   readonly rollout: string;
+  /** Identifies one run of the rollout, which can be started again after a halt. */
   readonly attempt: number;
 }
 
@@ -20,7 +21,7 @@ export interface TurnValues {
 export interface NeededRestart extends TurnValues {
   /** The configs whose values differ. */
   readonly keys: readonly string[];
-  /** Whether the service runs with a candidate that has been withdrawn. */
+  /** Whether the service runs with a candidate that its rollout no longer offers, as after a halt. */
   readonly dropsCandidate: boolean;
 }
 
@@ -29,17 +30,23 @@ export interface TurnAsk extends NeededRestart {
   readonly maxUnavailable: string;
 }
 
+/** Before it became healthy, the service exited, passed no health probe in time, or could not be reloaded. */
 export type TurnFailure =
   | { readonly kind: 'exit'; readonly exitCode: number }
   | { readonly kind: 'unhealthy' | 'reload' };
 
+/** `skipped` withdraws an ask, or gives its turn back: the agent will not restart the service after all. */
 export type TurnOutcome =
   | { readonly result: 'healthy' | 'skipped' }
   | { readonly result: 'failed'; readonly failure: TurnFailure };
 
+/** Has the values that the service started or reloaded with, and the time since then. */
 export type TurnResult = TurnValues & TurnOutcome & { readonly serviceUptimeMs: number };
 
-/** The reply to an ask. `error` means that no node gave a response. */
+/**
+ * The reply to an ask: `granted`, `waiting` (ask again), `stopped` (a failed restart blocks the turns), or `error` if
+ * no node gave a response.
+ */
 export type TurnReply = TurnResponse | { readonly status: 'error'; readonly reason: string };
 
 /**

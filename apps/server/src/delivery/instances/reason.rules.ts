@@ -4,12 +4,12 @@ import { filteredFormsOf } from '../../content/secret-values/templates';
 
 const maxReasonLength = 500;
 
-/** Replaces control and formatting characters, which could disturb a terminal or cannot be stored. */
+/** Replaces control (Cc) and format (Cf) characters, which disturb terminals, and unstorable lone surrogates (Cs). */
 export const toPlainText = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Cs}]+/gu, ' ');
 
 /**
- * The forms in which error messages quote a value. None is shorter than the trimmed value, so the callers skip a secret
- * that is too long to occur in the text.
+ * The forms in which an error message can quote a secret. `filteredFormsOf` gives the encodings that a template can
+ * apply, such as base64. No form is shorter than the trimmed value, so a longer value than the text cannot occur in it.
  */
 const formsOf = (value: string): readonly string[] =>
   [value, value.trim(), encodeURIComponent(value), ...filteredFormsOf(value)].filter((form) => form !== '');
@@ -24,7 +24,10 @@ export const quotesSecret = (text: string, secretValues: readonly string[]): boo
     .flatMap(formsOf)
     .some((form) => text.includes(form));
 
-/** Like `quotesSecret`, for many short strings. The cost of a check does not depend on the number of secrets. */
+/**
+ * Returns a check like `quotesSecret`, for texts of at most `maxLength` characters. It looks up each substring of the
+ * text in a set, so its cost does not depend on the number of secrets.
+ */
 export function createShortTextCheck(secretValues: readonly string[], maxLength: number): (text: string) => boolean {
   const shortValues = secretValues.filter((value) => value.trim().length <= maxLength);
   const forms = new Set(shortValues.flatMap(formsOf).filter((form) => form.length <= maxLength));
@@ -37,6 +40,6 @@ export function createShortTextCheck(secretValues: readonly string[], maxLength:
   };
 }
 
-/** Makes an instance's untrusted text safe to store and show. */
+/** Shortens a text and removes its control characters. It does not hide secrets: check with `quotesSecret`. */
 export const toBoundedText = (text: string): string =>
   toPlainText(text.length > maxReasonLength ? `${text.slice(0, maxReasonLength - 1)}…` : text).trim();

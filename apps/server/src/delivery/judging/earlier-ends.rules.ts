@@ -1,4 +1,5 @@
 // Measures how often the processes of an app ended before a change, so that the change is not blamed for it.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { youthMs } from './process.rules';
 import type { Process } from './process.rules';
 import type { AppFacts } from './trial.rules';
@@ -6,8 +7,8 @@ import type { AppFacts } from './trial.rules';
 export const hourMs = 3_600_000;
 
 /**
- * `ended` has the processes that ended young in the last ten minutes (`youthMs`), and `running` those that run now.
- * The result has:
+ * `running` has the processes that run at `now`. `ended` has those that ended in the ten minutes before it (`youthMs`),
+ * at an age of under ten minutes. The result is empty if none has ended, and otherwise has:
  * - `earlierLossRate`: the crashes per hour of process time. A crash is an end without a clean shutdown (`hasLeft`).
  * - `isShortLived`: whether processes keep ending, as those of a cron job or a crash loop do.
  */

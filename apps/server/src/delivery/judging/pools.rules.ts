@@ -4,6 +4,7 @@
 // series, so crash loops still show.
 //
 // process.rules.ts defines the roles and states of a process. A holder is a process that has the change.
+// Times are only compared with each other, so any clock will do if all processes in a call are on the same one.
 import { groupBy } from '../../common/group-by';
 import { isPending, processKeyOf, reportOf, reportsHealth } from './process.rules';
 import type { HealthReport, ObservedProcess, Process } from './process.rules';
@@ -40,22 +41,22 @@ const inheritAge = <Worker extends Process>(successor: Worker, predecessor: Work
   startedAt: predecessor.startedAt,
 });
 
-/** Gives the successor the age of its predecessor and, if possible, its time with the change and its healthy time. */
+/** Gives the successor its predecessor's `startedAt` and, if possible, its `roleSince` and `healthySince`. */
 function inheritHistory<Worker extends ObservedProcess>(successor: Worker, predecessor: Worker): Worker {
-  const aged = inheritAge(successor, predecessor);
-  // Time in a role carries over only to the same role, and only holders and controls have a healthy time.
-  if (predecessor.role !== successor.role || !reportsHealth(predecessor.role)) return aged;
+  const withSeriesAge = inheritAge(successor, predecessor);
+  // Time in a role carries over only to the same role, and only holders and controls report `healthySince`.
+  if (predecessor.role !== successor.role || !reportsHealth(predecessor.role)) return withSeriesAge;
   // A pending worker still ran with the old value, so the first one that uses the change must prove its health itself.
   // Only the successor's own report can show that it is no longer pending.
   const ownReport = reportOf(successor);
   const isFirstWithChange = isPending(predecessor) && ownReport !== undefined && !isPending(successor);
-  if (isFirstWithChange) return aged;
+  if (isFirstWithChange) return withSeriesAge;
 
   const earlier = reportOf(predecessor) ?? assumedReportOf(predecessor);
-  // Until the successor reports, it is as pending as its predecessor.
+  // Until the successor reports, it is assumed to have the same pending configs (`unreadKeys`) as its predecessor.
   const own = ownReport ?? { ...assumedReportOf(successor), unreadKeys: earlier.unreadKeys };
   const report = { ...own, isUsed: own.isUsed || earlier.isUsed, healthySince: earlier.healthySince };
-  return { ...aged, roleSince: predecessor.roleSince, report };
+  return { ...withSeriesAge, roleSince: predecessor.roleSince, report };
 }
 
 /**
@@ -89,8 +90,8 @@ export function splitByEnd(processes: readonly Process[]): Readonly<Record<'runn
 }
 
 /**
- * Takes processes in the order of their arrival, and returns each pool's first holder that has exited cleanly. A node
- * must not forget that one, because it shows how long the pool has had the change.
+ * Takes processes in the order of their arrival, and returns each pool's first holder that has exited cleanly. When a
+ * node evicts ended processes from memory, it must keep that one, which shows how long the pool has had the change.
  */
 export function findFirstHolders(processes: readonly ObservedProcess[]): ReadonlySet<ObservedProcess> {
   const exitedHolders = processes.filter(({ pool, role, hasLeft }) => pool && role === 'holder' && hasLeft);

@@ -1,5 +1,9 @@
 // Defines what the rules that judge one app take and return, and lists the changes that can have caused a symptom.
-// window.rules.ts defines the terms.
+// window.rules.ts defines window, step, failure and suspect. Times are epoch milliseconds on the leader's clock
+// (`consensus.now`).
+//
+// An app that reads a config only at startup first uses a change when its processes start again. A `Restart` records
+// such starts for one app and one change.
 import type { FailedRestart, WatchedProcess } from './evidence.rules';
 import type { Failure, HealthWindow, NotedChange, Restart, WatchedApp } from './window.rules';
 
@@ -10,9 +14,9 @@ export interface AppContext {
   readonly processes: readonly WatchedProcess[];
   /** The changes of the window, oldest first. */
   readonly changes: readonly NotedChange[];
-  /** The changes of the configs that the app uses. */
+  /** Those of `changes` that wrote a config that the app uses. */
   readonly readChanges: readonly NotedChange[];
-  /** The app's restarts whose changes have not been tried yet. */
+  /** The app's restarts that are still suspects, because it has not yet worked well for long enough after them. */
   readonly restarts: readonly Restart[];
   readonly failedRestarts: readonly FailedRestart[];
   /** When this leader began to watch the project. */
@@ -29,8 +33,8 @@ export interface Symptom {
 }
 
 /**
- * Returns the changes in the order in which they reached the app. A change that a restart first used also appears at
- * the times of the first and the last start.
+ * Returns the changes in the order in which they reached the app. A change that needed a restart reached the processes
+ * as they started, so it appears at its publication, and again at the first and the last of those starts.
  */
 export function withRestartChanges(
   changes: readonly NotedChange[],
@@ -45,12 +49,12 @@ export function withRestartChanges(
 }
 
 /**
- * Returns whether the app never used the change: no restart names it, but later restarts name other changes of all its
- * configs. That happens after a change and its undo.
+ * Returns whether the app never used the change: it has no `Restart`, but each of its configs has a later one for
+ * another change. That happens if a change is undone before the app restarts.
  */
 function wasSkipped({ index, at, keys }: NotedChange, restarts: readonly Restart[]): boolean {
   if (restarts.some(({ change }) => change.index === index)) return false;
-  // Restarts in turns name only the newest change of each config, so they do not show that an older one was skipped.
+  // Restart turns record only the newest change of each config, so they do not show that an older one was skipped.
   const laterRestarts = restarts.filter((restart) => !restart.isInTurns && at < restart.at);
   return keys.every((key) => laterRestarts.some(({ change }) => change.keys.includes(key)));
 }

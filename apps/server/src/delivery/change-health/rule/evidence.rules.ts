@@ -1,6 +1,9 @@
-// Defines the input of each step: the nodes' observations of a project's processes. window.rules.ts defines the terms.
-// A reporter is offered a list of recently changed configs, and reports its work and which of those configs it uses.
-// Times are on the leader's clock.
+// Defines the input of each step, in which the leader evaluates a window: the nodes' observations of a project's
+// processes. window.rules.ts defines window, roll-over and pending, and ../../judging/process.rules.ts a `Process`.
+// - A process follows the configs that its stream watches, whether or not it reads them.
+// - A reporter is a process that a node has asked to report. It is offered a list of recently changed configs, and
+//   reports its work and which of those configs it uses.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import type { Counters } from '../../instances/counters.rules';
 import { mergeProcess, silentAfterMs } from '../../judging/process.rules';
 import type { Process } from '../../judging/process.rules';
@@ -8,9 +11,9 @@ import type { Process } from '../../judging/process.rules';
 /** A reporter sends this every five seconds. */
 export interface WindowReport {
   readonly at: number;
-  /** The ID of the window that `before` and `since` refer to. */
+  /** The ID of the window that `counters.before` and `counters.since` refer to. */
   readonly window: number;
-  /** The index of the change that `recent` precedes. */
+  /** The log index of the newest change that the process knows. `counters.recent` ends at that change. */
   readonly change: number;
   /** The offered configs that the process has read. */
   readonly used: readonly string[];
@@ -25,8 +28,9 @@ export interface WindowReport {
 /** A published value that a process could not apply. */
 export interface ReportedFailure {
   readonly key: string;
+  /** A listener threw, the value could not be parsed, or an agent's service failed to reload or crashed. */
   readonly kind: 'listener' | 'parse' | 'reload' | 'crash';
-  /** When the process first reported it, or the problem that led to it. */
+  /** When the process first reported the failure or, if it began as a problem (`hasProblem`), that problem. */
   readonly at: number;
 }
 
@@ -34,18 +38,21 @@ export interface ReportedFailure {
 export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'instance'> {}
 
 export interface WatchedProcess extends Process {
-  /** The configs that it watches and may read, or null for all. Those that have not changed may be left out. */
+  /** The configs that it follows and may read, or null for all. Those that have not changed may be left out. */
   readonly keys: readonly string[] | null;
-  /** Since when it has been asked to report, or null if it is not a reporter. A process that ends keeps the value. */
+  /** When it became a reporter, or null if it is not one. A process that ends keeps the value. */
   readonly placedAt: number | null;
   /** Its newest report, which is for the previous window right after a roll-over. */
   readonly report: WindowReport | null;
   readonly failures: readonly ReportedFailure[];
   /** Whether it reports that it has not applied its values, as an agent does until its service is healthy. */
   readonly hasProblem?: boolean | undefined;
-  /** All configs that are pending, as of its last applied report: it read them only at startup, with another value. */
+  /**
+   * All its pending configs, offered or not. They are from its last applied report, which every process sends to
+   * acknowledge the values that it has received.
+   */
   readonly unreadKeys?: readonly string[] | undefined;
-  /** Its work in the ten minutes before that report. Only a process with `unreadKeys` sends this. */
+  /** Its work in the ten minutes before that applied report. Only a process with `unreadKeys` sends this. */
   readonly baseline?: Counters | undefined;
   /** The last time at which it held a rollout's candidate, or null if it never has. */
   readonly heldCandidateAt: number | null;
@@ -62,10 +69,16 @@ export interface WindowEvidence {
   readonly hasGap: boolean;
 }
 
-/** A process can fail within milliseconds of a change, and different nodes may have timed the two. */
+/**
+ * The margin for comparing the time of a change with that of a process's start, end or failure. They can be
+ * milliseconds apart, and different nodes may have timed them.
+ */
 export const clockToleranceMs = 500;
 
-/** All workers of a pool may be restarting together, so the pool follows its configs for a while after the last one. */
+/**
+ * Returns until when a process counts as following its configs. For a worker of a pool, such as gunicorn's, that is a
+ * while after its end, because all workers may be restarting together.
+ */
 export const followedUntil = ({ pool, lastSeenAt }: Pick<Process, 'pool' | 'lastSeenAt'>): number =>
   lastSeenAt + (pool ? silentAfterMs : 0);
 

@@ -1,12 +1,16 @@
 // Finds the signals of an app that are failing, such as its responses, and when each began to fail. That onset
-// separates the changes that may have caused a failure from those that were made during it. window.rules.ts defines the
-// terms.
+// separates the changes that may have caused a failure from those that were made during it. window.rules.ts defines
+// window, step and suspect, and app-context.rules.ts the input.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 //
-// The shared rules keep a scorecard for each signal. Its debt grows while work fails, and its episode lasts until good
-// work has repaid the debt. That takes minutes, so an episode can span several failures and cannot date them. This file
-// therefore tracks runs: a run begins with failed work, and ends after a few seconds of good work.
+// Each signal has a scorecard, as in a rollout: see ../../judging/scorecard.rules.ts. All processes have a published
+// change, so all are its `holders`. Their debt, in seconds of lost work, grows while work fails, and the scorecard's
+// episode lasts until good work has repaid the debt. That takes minutes, so an episode can span several failures and
+// cannot date them. This file therefore tracks runs: a run begins with failed work, and ends after a few seconds of
+// good work.
 //
-// In each step, `judgeApp` calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this order.
+// In each step, `judgeApp` in verdict.rules.ts calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this
+// order. Its `view` is the same app in the form that the rules in ../../judging take.
 import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
@@ -35,11 +39,11 @@ interface FailureRun {
   readonly goodCount: number;
 }
 
-/** The state of one signal, for the whole app or for one group of its instances. */
+/** The state of one signal, for the whole app or for one group of its instances, such as a zone. */
 export interface Track {
   readonly scorecard: Scorecard;
   readonly run?: FailureRun | undefined;
-  /** The end of the last run that good work has followed. */
+  /** The `lastBadAt` of the last run that has ended. */
   readonly endedAt?: number | undefined;
 }
 
@@ -47,6 +51,7 @@ export interface Track {
 export interface PriorFailure {
   readonly signal: string;
   readonly onsetAt: number;
+  /** The events in those seconds: `all` of them, and the `bad` ones. */
   readonly count: Count;
 }
 
@@ -64,15 +69,19 @@ const minRunDebt = 0.5;
 /** A run ends only after this long without failed work. */
 const minCalmMs = 2 * reportMs;
 
-/** The baseline of ten minutes hides a fresh incident, so clients also report the 20 s before the newest change. */
+/**
+ * The app's baseline covers the ten minutes before the window, which hides a fresh incident. So clients also report
+ * their `recent` work: the 20 s (`recentMs`) before the newest change.
+ */
 export function findPriorFailures(context: AppContext): readonly PriorFailure[] {
   const { app, processes, changes } = context;
-  const reported = new Set(processes.map(({ report }) => report?.change));
-  // If the app recovered during or after the 20 s before a change, their counts belong to a failure that is over.
+  const reportedIndexes = new Set(processes.map(({ report }) => report?.change));
+  // If the app recovered (`clearedAt`) during or after the 20 s before a change, the counts of those seconds belong to
+  // a failure that is over.
   const followsRecovery = ({ at }: NotedChange): boolean =>
     app.clearedAt !== undefined && at - recentMs < app.clearedAt;
   return changes
-    .filter((change) => reported.has(change.index) && !followsRecovery(change))
+    .filter((change) => reportedIndexes.has(change.index) && !followsRecovery(change))
     .flatMap((change) => findFailuresBefore(change, context));
 }
 
@@ -102,7 +111,8 @@ function findFailuresBefore(change: NotedChange, context: AppContext): readonly 
 function precedesWindow({ signal, onsetAt, count }: PriorFailure, { app, window }: AppContext): boolean {
   // Even a total outage needs this long to fail that share of the recent events.
   const minDurationMs = (count.bad / count.all) * recentMs;
-  // The baseline ends at the start of the window, so it has at least half of the failures only if they are that old.
+  // The baseline (`app.before`) ends at the start of the window. If it has at least half as many failures as the recent
+  // seconds, they probably began before the window.
   const isInBaseline = (app.before?.[signal]?.bad ?? 0) >= count.bad / 2;
   const latestBeginning = onsetAt - minDurationMs;
   // The estimate must precede the window clearly, because clients count their work only at intervals.
@@ -110,7 +120,10 @@ function precedesWindow({ signal, onsetAt, count }: PriorFailure, { app, window 
   return isInBaseline && latestBeginning < window.startedAt - toleranceMs;
 }
 
-/** A run has ended after some calm seconds with enough good events: twice as many as have failed, or a full sample. */
+/**
+ * A run has ended after some calm seconds with enough good events: twice as many as have failed, but at most
+ * `minSampleSize` are needed.
+ */
 function hasEnded({ lastBadAt, badCount, goodCount }: FailureRun, now: number): boolean {
   const minGoodCount = Math.min(minSampleSize, 2 * badCount);
   return now - lastBadAt >= minCalmMs && goodCount >= minGoodCount;
@@ -118,11 +131,13 @@ function hasEnded({ lastBadAt, badCount, goodCount }: FailureRun, now: number): 
 
 /**
  * Clears a run that has ended, and its debt, once the debt is nearly repaid or a new change follows. A failure after
- * that change then gets its own onset, and the short wait of a failure that begins right after a change.
+ * that change then gets its own onset and episode. That matters because the verdict comes sooner for an episode that
+ * begins right after a change: see ../../judging/failures.rules.ts.
  */
 function forgetEndedRun(track: Track, { readChanges, window }: AppContext): Track {
   const { scorecard, run } = track;
-  // An episode of mere noise would make the next failure look late, and dilute its counts.
+  // Without a run, the episode is mere noise. If it stayed, the next failure would continue it, with diluted counts and
+  // the longer wait for a verdict.
   if (!run) return { ...track, scorecard: withoutEpisode(scorecard, scorecard.holders.debt) };
   if (!hasEnded(run, window.observedUntil)) return track;
 
@@ -180,9 +195,13 @@ function stepRun(
   return { onsetAt, lastBadAt: until, badCount: (run?.badCount ?? 0) + work.bad, goodCount: 0 };
 }
 
-/** A suspicion from an earlier leader stands until this one has had the time to rebuild the debts. */
+/**
+ * Returns the onset of a suspicion that an earlier leader stored. Debts are not in the log, so the suspicion stands
+ * until this leader has had the time to rebuild them.
+ */
 export function inheritedSuspicionOf({ app, window, watchedSince, now }: AppContext): number | undefined {
   const { suspectedSince } = app;
+  // The window was opened before this leader began to watch, so another leader opened it.
   const isLeaderNew = watchedSince > window.openedAt && now - watchedSince < newLeaderWatchMs;
   const isFromEarlierLeader = suspectedSince !== undefined && suspectedSince < watchedSince;
   return isLeaderNew && isFromEarlierLeader ? suspectedSince : undefined;
@@ -220,7 +239,7 @@ export function findFailedWork(
     // A group can appear while its app is already failing, and then takes the app's earlier onset.
     const onsetAt = Math.min(run.onsetAt, findRunOf(wholeApp)?.onsetAt ?? run.onsetAt);
     const failure = { signal, group, onsetAt, before: app.before?.[signal] };
-    // A restart is a suspect only if the restarted processes fail.
+    // A restart is a suspect only if the processes that restarted to use a change fail. They form `restartedGroup`.
     const haveRestartedFailed = findRunOf(restartedGroup) !== undefined;
     const changes = withRestartChanges(readChanges, haveRestartedFailed ? restarts : []);
 

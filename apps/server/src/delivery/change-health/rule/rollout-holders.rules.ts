@@ -1,5 +1,6 @@
 // Recognizes the processes that a rollout may have harmed. A rollout gives an unpublished value (its candidate) to some
 // instances (its holders), and judges them itself. Their failures are no evidence against a published change.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
@@ -8,7 +9,11 @@ const candidateAftermathMs = 35_000;
 /** A start can take this long to fail, for example while a connection pool waits for its database. */
 const maxStartMs = 180_000;
 
-/** Returns whether a process that started with the candidate of a halted rollout may still be affected by it. */
+/**
+ * Returns whether a process that started with the candidate of a halted rollout may still be affected by it.
+ * `haltedKeys` are the configs of such candidates, and `unreadKeys` those whose current values it uses only after a
+ * restart.
+ */
 function mayKeepCandidate({ haltedKeys, unreadKeys = [], startedAt }: WatchedProcess, at: number): boolean {
   if (!haltedKeys) return false;
   const mayStillBeStarting = at - startedAt < maxStartMs;
@@ -16,6 +21,7 @@ function mayKeepCandidate({ haltedKeys, unreadKeys = [], startedAt }: WatchedPro
   return mayStillBeStarting || needsRestartToDropIt;
 }
 
+/** These apps are not reported as working well, because their good work may not have used the published values. */
 export function findAppsWithHaltedCandidate({ processes, now }: WindowEvidence): ReadonlySet<string> {
   const keepers = processes.filter((process) => process.isConnected && mayKeepCandidate(process, now));
   return new Set(keepers.map(({ app }) => app));

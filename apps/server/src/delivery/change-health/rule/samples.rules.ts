@@ -1,7 +1,10 @@
-// Computes the work that each process of an app has done since the previous step. Reports have running totals, so that
-// work is the difference between two of them. It is returned in two forms: as samples (`Sample`, one for each process),
-// which the shared rules in ../../judging score to find failures, and as good work, which can make a change
-// `no-harm-seen`. window.rules.ts defines the other terms.
+// Computes the work that each process of an app has done since the previous step, which is the leader's evaluation
+// every five seconds. Reports have running totals, so that work is the difference between two of them. It has two
+// forms:
+// - samples, one for each process, which ../../judging/debt.rules.ts scores to find failures;
+// - good work, which can earn a change the health status `no-harm-seen`.
+// window.rules.ts defines window, roll-over and pending, and evidence.rules.ts the fields of a process and its report.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import type { Sample } from '../../judging/debt.rules';
@@ -16,7 +19,7 @@ import type { HealthWindow, WorkPeriod } from './window.rules';
 /** The last report that was counted for each process. Its totals are subtracted from those of the next one. */
 export type LastReports = ReadonlyMap<string, WindowReport>;
 
-/** The requests and jobs that one process has handled in a step, without refusals. */
+/** The requests and jobs that one process has handled in a step, without refusals. `at` is the time of its report. */
 interface GoodWork extends Pick<WorkPeriod, 'count' | 'unreadKeys'> {
   readonly at: number;
 }
@@ -30,7 +33,7 @@ export interface StepWork {
   readonly lastReports: LastReports;
 }
 
-/** Refusals (3xx and 4xx) are left out, because they do not show that the app works. */
+/** Refusals (3xx and 4xx) are among the responses. They are subtracted, because they do not show that the app works. */
 function countRequestsAndJobs({ counts }: Counters): number {
   const signals = Object.keys(counts).filter(isResponsesOrOutcomes);
   const total = signals.reduce((sum, signal) => sum + (counts[signal]?.all ?? 0), 0);
@@ -46,8 +49,8 @@ interface NewWork {
 
 export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
   const { newWork, lastReports } = findNewWork(context, previousReports);
-  // Every process has the published change, and so is a holder. Its own earlier counts may include an outage, so
-  // `before` is empty, and only the app's baseline applies.
+  // Every process has the published change, and so is a holder. Its own counts from before the window may include an
+  // outage, which must not look normal. So `before` is empty, and the work is compared only with the app's baseline.
   const samples = newWork.map(({ process: { instance, group }, work }): Sample => ({
     instance,
     group,
@@ -63,13 +66,14 @@ function findNewWork(
   { window, processes, now }: AppContext,
   previousReports: LastReports,
 ): { newWork: readonly NewWork[]; lastReports: LastReports } {
-  // New work can predate the previous step by two report intervals: one that the report covers, and one for its age.
+  // New work can predate the previous step (`observedUntil`) by two report intervals: one that the report covers, and
+  // one for its age.
   const maxWorkAgeMs = now - window.observedUntil + 2 * reportMs;
   const lastReports = new Map<string, WindowReport>();
   const newWork: NewWork[] = [];
   for (const process of processes) {
     const { instance, client, report } = process;
-    // The totals start again with each window.
+    // The totals start again with each window. `client` identifies a process within its instance.
     const key = `${window.id} ${client} ${instance}`;
     const previous = previousReports.get(key);
     // The previous report stays in effect if this one is skipped below.
@@ -93,18 +97,18 @@ function findNewWork(
   return { newWork, lastReports };
 }
 
-/** Labels the work of each process with its pending configs. The work does not count for their changes. */
+/** Labels the work of each process with its pending configs (`unreadKeys`), for whose changes it does not count. */
 function toGoodWork(newWork: readonly NewWork[], { window, processes }: AppContext): readonly GoodWork[] {
   const connected = processes.filter(({ isConnected }) => isConnected);
   const pending = pendingByInstance(connected);
-  // A process that takes restart turns is treated as the agent of its instance.
+  // A process that takes restart turns is treated as the agent that starts the other processes of its instance.
   const instancesWithAgent = new Set(connected.filter(({ takesTurns }) => takesTurns).map(({ instance }) => instance));
   return newWork.flatMap(({ process, at, work }) => {
     const count = countRequestsAndJobs(work);
     if (count <= 0) return [];
     // A process also takes on the pending configs of its instance: a cron job with the new value does not prove that
-    // the service works with it. A pool's worker is the service itself, so only its own pending configs apply, unless
-    // it has inherited its values from an agent.
+    // the service works with it. A worker in a pool, such as gunicorn's, is the service itself. So only its own pending
+    // configs apply, unless it has inherited its values from an agent.
     const isIndependentWorker = Boolean(process.pool) && !instancesWithAgent.has(process.instance);
     const pendingInInstance = isIndependentWorker ? [] : (pending.get(process.instance) ?? []);
     return [{ at, count, unreadKeys: unreadKeysOf(process, pendingInInstance, window) }];
@@ -124,5 +128,6 @@ function unreadKeysOf(
   return changed.length > 0 ? changed.sort() : undefined;
 }
 
+/** Returns the samples of a group of instances, such as a zone, or all samples if no group is named. */
 export const samplesIn = (samples: readonly Sample[], group: string | undefined): readonly Sample[] =>
   group ? samples.filter((sample) => sample.group === group) : samples;

@@ -1,5 +1,7 @@
-// Derives restarts and failed restarts from turns. A turn is the permission for one instance to restart its service
-// (see ../../turns/rule/turn.rules.ts). window.rules.ts defines the other terms.
+// Derives restarts and failed restarts from turns. A turn is the permission for one instance to restart its service,
+// and a round is an app's turns for its latest change: see ../../turns/rule/turn.rules.ts. A `Restart` records when an
+// app first used a change that needed one: see window.rules.ts.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 //
 // The processes do not show these events: an agent outlives the restarts of its service, and an instance that fails to
 // start is soon gone. The turns are in the log, and show both.
@@ -19,6 +21,7 @@ export interface RecentTurns {
 
 const isPublished = ({ rollout }: Change): boolean => rollout === undefined;
 
+/** Returns the apps whose turns for published values are recent enough to open a window, in which they are watched. */
 export function findRecentTurns(apps: ReadonlyMap<string, AppTurns>, now: number): readonly RecentTurns[] {
   return [...apps].flatMap(([app, { turns, round }]) => {
     // A turn is removed when it ends, so only the round still has the changes of finished turns.
@@ -32,9 +35,12 @@ export function findRecentTurns(apps: ReadonlyMap<string, AppTurns>, now: number
 }
 
 /**
- * Returns whether a turn only restores a published change after a candidate. That is so if all agents started after the
- * change, and one of them ran with it before it held a candidate. An agent with `haltedKeys` did not, because it
- * started with the candidate. For agents that predate the change, `selectUntried` decides by the restart marks.
+ * Returns whether a turn only returns the service from a rollout's candidate to a published change that it has already
+ * used. That is so if all agents started after the change, and one of them ran with it before it held a candidate. An
+ * agent with `haltedKeys` did not, because it started with the candidate.
+ *
+ * If an agent predates the change, this returns false. `selectUntried` in restarts.rules.ts then drops the restart if
+ * the app has already worked well with the change.
  */
 function isReturnAfterCandidate(agents: readonly WatchedProcess[], publishedAt: number): boolean {
   const hasRunItBefore = ({ heldCandidateAt, haltedKeys }: WatchedProcess): boolean =>
@@ -42,7 +48,10 @@ function isReturnAfterCandidate(agents: readonly WatchedProcess[], publishedAt: 
   return agents.every(({ startedAt }) => startedAt > publishedAt) && agents.some(hasRunItBefore);
 }
 
-/** Returns the changes that the turns may use first. `history` has the latest changes of the configs. */
+/**
+ * Returns a restart for each change that the turns may be the app's first use of. `history` has the latest changes of
+ * the configs.
+ */
 export function toTurnRestarts(
   { app, at, changes }: RecentTurns,
   history: readonly NotedChange[],
@@ -61,6 +70,7 @@ export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonl
   return [...apps].flatMap(([app, { turns }]) =>
     turns.filter(hasReportedFailure).flatMap(({ instance, changes, stop }) => {
       if (!stop || !changes.every(isPublished)) return [];
+      // The service exited or failed in its startup code. Otherwise, it stayed unhealthy or could not be reloaded.
       const kind = stop.kind === 'exit' || stop.kind === 'start' ? 'crash' : 'reload';
       return changes.map(({ key }): FailedRestart => ({ app, instance, key, kind, at: stop.at }));
     }),
@@ -68,11 +78,12 @@ export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonl
 }
 
 /**
- * Returns since when an app's work has been failing. A change that is made during such an outage may restart half of
- * the instances at a time. Crashes and reported failures do not count: an instance that is down needs no turn, and one
- * failed restart must not let the next attempt reach half of the instances.
+ * Returns since when an app's work has been failing. A change that is made during such an outage may be its fix, and so
+ * is allowed to restart half of the instances at a time. Crashes and reported failures do not count: an instance that
+ * is down needs no turn, and one failed restart must not let the next change reach half of the instances.
  */
 export function findOutageOnset({ failures }: WatchedApp): number | undefined {
+  // Only a reported failure, in which a process could not apply a config, has a `key`.
   const workFailures = failures.filter((failure) => failure.key === undefined && !hasEndedProcesses(failure));
   return workFailures.find(isOngoing)?.onsetAt;
 }

@@ -2,9 +2,12 @@
 // the config only at startup, and restarts after both, has used neither. So neither is a suspect if it then fails.
 import type { NotedChange } from './window.rules';
 
-/** A change from the history. */
+/** A published change, as loaded from the stored versions of its configs (`keys`). */
 export interface PastChange extends NotedChange {
-  /** Identifies the content that each config got. Equal IDs mean equal content, and an unknown one is missing. */
+  /**
+   * An opaque ID, by config key, for the content that the change wrote. Equal IDs mean equal content. The ID is null or
+   * missing if the content is unknown, as after an erasure.
+   */
   readonly contentIds?: Readonly<Partial<Record<string, string | number | null>>>;
 }
 
@@ -14,8 +17,11 @@ export interface UndoneChange {
 }
 
 /**
- * Takes the changes oldest first. A change stands until it is undone, and an undo restores the content from before the
- * last one that stands. Rotating a secret leaves the content as it is, so it is never undone, nor are earlier changes.
+ * Takes the changes oldest first, and keeps a stack of those that are not undone (`standing`). A change undoes the top
+ * one if it restores the content of the one below. With the contents A, B, C, B, A, the second B undoes C, and the
+ * second A undoes the first B.
+ *
+ * Rotating a secret is a change that leaves the config's content as it is. It is never undone, nor are earlier changes.
  */
 export function findUndoneChanges(key: string, history: readonly PastChange[]): readonly UndoneChange[] {
   const contentOf = (change: PastChange | undefined) => change?.contentIds?.[key] ?? undefined;

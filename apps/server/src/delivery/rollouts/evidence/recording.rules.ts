@@ -1,5 +1,9 @@
-// Records the evidence that users see for one attempt of a rollout. The leader calls `recordStep` while the rollout is
-// active. After a halt, it calls `recordRecovery` instead, to show whether the former holders work well again.
+// Records the evidence that users see for one attempt of a rollout: a table of counts, with a plot for each row. An
+// attempt is one run of the rollout, which can be started again after a halt.
+//
+// While the rollout is active, the leader calls `recordStep` each time it has collected the instances' reports (a
+// step). After a halt, it calls `recordRecovery` instead, to show whether the former holders work well again.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { addCounts, noCount } from '../../instances/counters.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
@@ -31,6 +35,7 @@ export interface Recording {
   readonly recoveryWatch: RecoveryWatch | null;
 }
 
+/** The processes with their latest reports. `gap` says why reports may be missing, and is null if none are. */
 type Reports = Pick<Evidence, 'now' | 'processes' | 'gap'>;
 
 export const openRecording = (startedAt: number): Recording => ({
@@ -54,7 +59,10 @@ const addSampleIfDue = (row: RecordedRow, tally: Tally, rollout: Progress): Reco
   samples: addIfDue(row.samples, sampleOf(row, tally, rollout), reportIntervalOf(rollout) / 1_000),
 });
 
-/** Adds the newly reported work to the tally, and rebuilds the rows from it. Each row keeps its earlier samples. */
+/**
+ * Adds the newly reported work to the tally, and rebuilds the rows from it. Each row keeps its earlier samples. The
+ * scorecards say how badly each signal is failing: see ../../judging/scorecard.rules.ts.
+ */
 export function recordStep(
   recording: Recording,
   rollout: Progress,
@@ -62,6 +70,7 @@ export function recordStep(
   scorecards: readonly Scorecard[],
 ): Recording {
   const previousTally = recording.tally;
+  // Work that may not have used the change is counted only if it adds to a failure that is already suspected.
   const suspicious = findSuspicious(scorecards, rollout);
   const tally = countWork(previousTally, rollout, reports, { suspicious });
   // A new row needs a starting sample. Its first report arrived after the previous step (`previousTally.at`) and covers
@@ -103,7 +112,7 @@ function endSamplesAtHalt({ rows, tally }: Recording, rollout: Progress): readon
   return rows.map((row) => ({ ...row, samples: endAt(row.samples, sampleOf(row, tally, rollout, haltedAt)) }));
 }
 
-/** Returns whether the recording can end. It continues for two reports after a recovery, so that a relapse shows. */
+/** Returns whether the recording can end. It lasts two report intervals past a recovery, to show a relapse. */
 export function hasSettled({ recoveryWatch, tally }: Recording, rollout: Progress): boolean {
   const secondsToRecover = recoveryWatch?.recovery.seconds ?? null;
   if (secondsToRecover === null) return false;

@@ -1,6 +1,7 @@
 // Decides who reports after a rollout has halted, and for how long. The former holders, which had the change, report
 // for two minutes to show whether they work again. They do so in the role of controls, which have no candidate values.
 // Editing, withdrawing or restarting the rollout ends this early, because each removes or replaces the halted rollout.
+// `now` is in epoch milliseconds on the cluster's clock (`consensus.now`), as is the time of the halt.
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
@@ -10,30 +11,31 @@ import type { RoleLookup } from '../rule/cuts.rules';
 import type { Progress } from '../rule/progress.rules';
 
 export const recoveryMs = 120_000;
-/** The first reports would compete with the halt, which must reach all holders first. */
-const offerDelayMs = 500;
+/** Reporting begins this long after a halt, so that its traffic does not delay the halt on its way to the holders. */
+const reportingDelayMs = 500;
 
 const timeSinceHaltMs = ({ stateChangedAt }: Rollout, now: number): number => now - Date.parse(stateChangedAt);
 
+/** Only a cluster that accepts counts of work in reports can measure a recovery. */
 export const isInRecoveryWindow = (state: StateView, rollout: Rollout, now: number): boolean =>
   rollout.state === 'halted' &&
   timeSinceHaltMs(rollout, now) < recoveryMs &&
   state.clusterVersion >= rolloutCountersFeature.since;
 
-/** Returns whether instances are asked to report for the rollout. */
+/** Returns whether instances are asked to report: until the rollout halts or finishes, and during a recovery. */
 export const expectsReports = (state: StateView, rollout: Rollout, now: number): boolean =>
-  isActive(rollout) || (isInRecoveryWindow(state, rollout, now) && timeSinceHaltMs(rollout, now) >= offerDelayMs);
+  isActive(rollout) || (isInRecoveryWindow(state, rollout, now) && timeSinceHaltMs(rollout, now) >= reportingDelayMs);
 
 /** Returns the time until reporting begins or ends for one of the halted rollouts, or undefined if it never will. */
 export function nextRecoveryChangeMs(state: StateView, rollouts: readonly Rollout[], now: number): number | undefined {
   const delays = rollouts
     .filter((rollout) => isInRecoveryWindow(state, rollout, now))
     .map((rollout) => timeSinceHaltMs(rollout, now))
-    .map((elapsedMs) => (elapsedMs < offerDelayMs ? offerDelayMs - elapsedMs : recoveryMs - elapsedMs));
+    .map((elapsedMs) => (elapsedMs < reportingDelayMs ? reportingDelayMs - elapsedMs : recoveryMs - elapsedMs));
   return delays.length > 0 ? Math.min(...delays) : undefined;
 }
 
-/** Returns a predicate for the instances that had the change. */
+/** Returns a predicate for the former holders that the rollout has recorded by name (`picked`). */
 export function formerHolderTest({ apps }: Pick<Progress, 'apps'>): (name: InstanceName) => boolean {
   const pickedByApp = new Map(apps.map(({ app, picked }) => [app, new Set(picked.map(({ instance }) => instance))]));
   return ({ app, instance }) => pickedByApp.get(app)?.has(instance) ?? false;

@@ -7,10 +7,13 @@ export function countSpared({ apps, percent }: Pick<Progress, 'apps' | 'percent'
   return apps.reduce((sum, app) => sum + countSparedInApp(app, percent), 0);
 }
 
+/** `percent` is the share of the instances that the halted stage was to reach. */
 function countSparedInApp(app: AppProgress, percent: number): number {
-  // An instance is ineligible if its client does not take part in rollouts, such as one that polls.
+  // Both counts are from the start of the stage. An instance is ineligible if its client does not take part in
+  // rollouts, such as one that polls.
   const { size: eligibleCount = 0, bystanders: ineligibleCount = 0 } = app;
-  // A large app records only a sample of its holders by name. A successor under a new name makes the estimate lower.
+  // `picked` names the holders, but only a sample of them in a large app, so the planned number is a lower bound. It
+  // can also name both a holder and its replacement, in which case too few instances count as spared.
   const holderCount = Math.max(countPlannedHolders(app, percent), app.picked.length);
   return ineligibleCount + Math.max(0, eligibleCount - holderCount);
 }

@@ -1,6 +1,10 @@
-// Takes an app's baseline: the failure share and the throughput of each signal, such as responses, before the rollout.
-// Each process that takes part reports its counters from the ten minutes `before` it joined (`roleSince`). The baseline
-// is taken once, from the first reports, because later ones could include damage that the change has done.
+// Takes an app's baseline: how each signal, such as responses, did before the rollout. For each signal, it has the
+// share of failed events (`earlierShares`) and the good events per second of one process (`earlierRates`).
+//
+// A process joins the rollout when it becomes a holder or a control (`roleSince`), and then reports its counters from
+// the ten minutes `before` that. The baseline is taken once, from the first reports, because later ones could include
+// damage that the change has done. verdict.rules.ts adds it to the app's progress, which is stored in the log.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { countersOf } from '../../instances/counters.rules';
 import { toSignalBaseline } from '../../judging/baseline.rules';
 import { reportOf, silentAfterMs } from '../../judging/process.rules';
@@ -11,7 +15,7 @@ import { signalsIn, sumWork } from '../../judging/work.rules';
 import type { RolloutAppView } from './evidence.rules';
 import type { Progress } from './progress.rules';
 
-/** A process that was running at the start reports within this time, or else counts as crashed. */
+/** A process that was running at the start joins and reports within this time, or else counts as crashed. */
 const startGraceMs = silentAfterMs;
 
 /** A process that joins later is no use for the app's baseline, because the change may already have affected it. */
@@ -21,7 +25,7 @@ export const wasPresentAtStart = ({ roleSince }: ObservedProcess, rollout: Pick<
 /** Computes the baseline from the first reports. Returns undefined if it is already stored, or not known yet. */
 export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutAppView): AppBaseline | undefined {
   const isStored = app.earlierRates !== undefined;
-  // Processes report as soon as they join, so half an interval is enough to hear from all of them.
+  // Processes report as soon as they join, so half a report interval is enough to hear from all of them.
   const isAwaitingReports = now - rollout.startedAt < reportIntervalOf(rollout) / 2;
   if (isStored || isAwaitingReports) return undefined;
 
@@ -30,7 +34,8 @@ export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutA
     .flatMap((process) => countersOf(reportOf(process))?.before ?? []);
   if (countersBefore.length === 0) return undefined;
 
-  // A leader of release 0.5.0 may have stored shares, without rates.
+  // A rollout that began under release 0.5.0 may have stored shares without rates. Those shares are older, and are
+  // kept.
   const earlierShares = { ...app.earlierShares };
   const earlierRates: Record<string, number> = {};
   for (const signal of signalsIn(countersBefore)) {

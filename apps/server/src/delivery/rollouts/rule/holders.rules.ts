@@ -1,7 +1,11 @@
-// Keeps the log's record of an app's holders (the instances that have the change) up to date during a stage. The record
-// is `AppProgress.picked`. It lets a new leader, or a node that has restarted, know which holders have crashed or
-// exited.
-// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
+// Keeps the log's record of an app's holders (the instances that have the change) up to date during a stage. It lets a
+// new leader, or a node that has restarted, know which holders have crashed (are lost) or shut down cleanly (have
+// left).
+//
+// The record is `AppProgress.picked`, whose fields progress.rules.ts describes. A stage starts it with the instances
+// that it picks by name. Others become holders by their rank, a hash of their name: see cuts.rules.ts.
+// A `RolloutAppView` has the stored progress of one app, and its processes (../../judging/process.rules.ts).
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
 import { noGroup } from '../../judging/groups.rules';
 import { replacementMs } from '../../judging/losses.rules';
@@ -21,12 +25,13 @@ export function withMissingHolders(
   now: number,
 ): readonly ObservedProcess[] {
   const known = new Set(processes.map(({ instance }) => instance));
-  // An instance that shut down cleanly, or has been replaced, is not expected to report.
+  // An instance that shut down cleanly, or was lost and has a replacement, is not expected to report.
   const expected = picked.filter(({ leftAt, isReplaced }) => leftAt === undefined && !isReplaced);
   const missing = expected.filter(({ instance }) => !known.has(instance));
   return [...processes, ...missing.map((entry) => toMissingProcess(app, entry, now))];
 }
 
+/** Only the name and the times are known. The other fields have neutral values. */
 function toMissingProcess(app: string, { instance, pickedAt, lostAt }: PickedInstance, now: number): ObservedProcess {
   // A recorded loss keeps its time. Otherwise, the last contact is backdated so that the process counts as silent
   // immediately, but not to before its pick: a new holder gets the usual time for its first report.
@@ -87,8 +92,8 @@ export function updatePicked(
   };
   for (const entry of app.picked) record(entry);
 
-  // The limits bound the size of the log entry. A stage picks about `reporterLimitOf` instances by name, and
-  // `maxPresent` leaves room for as many holders by rank.
+  // The limits bound the size of the log entry. `reporterLimitOf` is the number of an app's holders that report their
+  // health. A stage picks about that many by name, and `maxPresent` leaves room for as many holders by rank.
   const maxAbsent = reporterLimitOf(rollout.apps);
   const maxPresent = 2 * maxAbsent;
   const recorded = new Set(instancesOf(app.picked));
@@ -103,8 +108,9 @@ export function updatePicked(
 }
 
 /**
- * Takes the processes of one instance. Keeps the recorded times, because observed ones differ slightly from call to
- * call, and each difference would cause a write. Flags are omitted instead of false, which keeps the log entry small.
+ * Updates an entry from the processes of its instance. It keeps the recorded times, because observed ones differ
+ * slightly from call to call, and each difference would cause a write. Flags are omitted instead of false, which keeps
+ * the log entry small.
  */
 function updateEntry(
   entry: PickedInstance,
@@ -135,8 +141,8 @@ const wasOnlyCutOff = ({ lostAt }: PickedInstance, processes: readonly ObservedP
   lostAt !== undefined && processes.some((process) => process.startedAt < lostAt && isLive(process, now));
 
 /**
- * Returns the app's `controlCut`. Controls are the instances whose rank (a hash of their name) is at least that cut. A
- * stage starts with at most half as many controls as `reporterLimitOf`. If the app has grown until they exceed the
+ * Returns the app's `controlCut`, the lowest rank of a control. It bounds the number of controls, because each sends
+ * reports. A stage starts with at most half as many as `reporterLimitOf`. If the app has grown until they exceed the
  * whole limit, this raises the cut so that about half of the limit remains.
  */
 export function limitControls({ rollout, app, processes }: RolloutAppView): AppProgress['controlCut'] {

@@ -1,4 +1,7 @@
-// Ends or stops the turns whose holders report no result, such as after a crash. turn.rules.ts defines the terms.
+// Decides what happens to a restart turn whose holder reports no result, such as after a crash. Here, a holder is the
+// instance that has the turn. A turn either ends, so that the next instance can restart, or stops, which blocks the
+// others. turn.rules.ts defines the fields of a turn.
+// Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from './progress.rules';
 import { replaceTurn, withoutTurn } from './turn.rules';
@@ -13,13 +16,13 @@ type HolderState = 'absent' | 'restarting' | 'settled';
 
 /** How long a holder may be absent or settled. A client needs 15 s to leave a dead node, and a few more to report. */
 const graceMs = 30_000;
-/** An orchestrator replaces a process within this time, even on a new machine. */
+/** Applies if the holder exits in order to restart. An orchestrator replaces it in this time, even on a new machine. */
 const graceAfterExitMs = 180_000;
-/** The connection of a lost machine can stay open for a long time. */
+/** Limits every turn, because the holder on a lost machine can look connected for a long time. */
 const maxTurnMs = 900_000;
 /**
- * Webhooks announce a stop this much later. By then, the other instances have reported that they wait, and a rollout
- * has halted, which releases its turns.
+ * The delay between a stop and its webhook. By then, the other instances have reported that they wait. If a rollout
+ * caused the stop, it has halted, which removes the stopped turn.
  */
 const announcementDelayMs = 3_000;
 
@@ -27,21 +30,21 @@ function stateOf({ exits, changes }: Turn, processes: readonly ListedInstance[] 
   if (!processes) return 'absent';
   // An application that exits to restart reports its values as applied before it is ready.
   if (exits) return 'restarting';
-  // A turn without changes is only for the configs of other projects, whose state is not listed here.
+  // A turn without changes is a restart for the configs of another project. `processes` shows only this project's.
   if (changes.length === 0) return 'restarting';
   return processes.every(hasAppliedAllValues) ? 'settled' : 'restarting';
 }
 
-/** An `appliedIndex` of 0 means that the process has not applied any values yet. */
+/** An `appliedIndex` of 0 means that no values are applied yet, and `unreadKeys` are those that need a restart. */
 const hasAppliedAllValues = ({ appliedIndex, unreadKeys, problem }: ListedInstance): boolean =>
   appliedIndex > 0 && unreadKeys === undefined && problem === undefined;
 
 /**
  * Remembers for how long each holder has been in its state. The leader's `TurnConductor` calls `step` every two
- * seconds. A new leader creates a new instance, and so starts these times again.
+ * seconds. A new leader creates a new `HolderWatch`, and so starts these times again.
  */
 export class HolderWatch {
-  /** A turn is a new object whenever its row changes, which resets its time. */
+  /** A turn is a new object whenever its stored state changes, which resets its time. */
   readonly #states = new WeakMap<Turn, { readonly state: HolderState; readonly since: number }>();
 
   /** `connected` has the app's instances that take turns. Returns the same object if nothing has changed. */
@@ -73,7 +76,8 @@ const recordGone = (app: AppTurns, turn: Turn, now: number): AppTurns =>
   turn.hasSuccessor ? withoutTurn(app, turn) : replaceTurn(app, turn, { ...turn, stop: { kind: 'gone', at: now } });
 
 /**
- * Marks the stops that are old enough as announced. `isNews` is set only for an app's first one, which webhooks get.
+ * Marks the stops that are old enough as announced. `isNews` asks the caller to send a webhook. It is false if the app
+ * already has an announced stop.
  */
 export function announceStops(app: AppTurns, now: number): { readonly app: AppTurns; readonly isNews: boolean } {
   let next = app;

@@ -23,13 +23,15 @@ import java.util.stream.Stream;
  *   <li>A config is <em>live</em> if it has a listener, or was read after the startup.
  *   <li>A <em>startup config</em> was read, but is not live. The process probably keeps its value.
  *   <li>A startup config is <em>pending</em> while its text differs from the one that was last
- *       read.
- *   <li>A <em>generation</em> numbers the store's states, so a higher one is newer.
+ *       read. The <em>text</em> is its content as JSON.
+ *   <li>A <em>generation</em> numbers the {@link Store}'s snapshots of all configs, so a higher one
+ *       is newer.
  * </ul>
  *
  * <p>A framework, such as the Spring Boot starter, reads all configs itself, and states a {@link
  * Use} for each on the listener thread. The service's threads record their reads without a lock.
- * The timer and the reporters' threads ask for the results.
+ * The threads that report to the nodes, and the client's timer, ask for the results. Times are from
+ * the monotonic {@link Clock#nowMs}.
  */
 final class Usages {
   /** This bounds the memory of a service that looks up keys from its input. */
@@ -64,6 +66,8 @@ final class Usages {
       Reading last = lastRead.get();
       while (last.generation() < reading.generation()) {
         if (lastRead.compareAndSet(last, reading) && reading.trial() != null) {
+          // The value is a rollout's candidate. Its trial, which is this process's part in the
+          // rollout, reports to the nodes that the service has read it.
           reading.trial().markUsed();
         }
         last = lastRead.get();
@@ -108,7 +112,7 @@ final class Usages {
   }
 
   /**
-   * Returns the configs that the process has read or bound. The nodes blame only these for a
+   * Returns the configs that the service or a framework uses. The nodes blame only these for a
    * failure.
    */
   Set<String> usedKeys() {
@@ -129,7 +133,7 @@ final class Usages {
   private boolean isStartupConfig(String key) {
     Usage usage = byKey.get(key);
     Use use = frameworkUse(key);
-    // If the framework keeps the value, the service's own code may still use the config live.
+    // The framework needs a restart for a change, but the service's own code may use it live.
     if (use == Use.STARTUP || use.isPending()) {
       return usage == null || !usage.isLive();
     }
@@ -137,7 +141,8 @@ final class Usages {
   }
 
   /**
-   * Returns those of the keys that have been pending since a check at least {@code minAgeMs} ago.
+   * Returns those of the keys that have been pending for at least {@code minAgeMs}. That time
+   * counts from the first call that found the key pending, which this method records.
    */
   synchronized List<String> pendingKeys(
       Collection<String> keys, Store.State state, long nowMs, long minAgeMs) {
@@ -155,8 +160,8 @@ final class Usages {
   private Optional<Pending> findPending(String key, Store.State state, long nowMs) {
     Usage usage = byKey.get(key);
     Reading lastRead = usage == null ? Reading.NONE : usage.lastRead.get();
-    // The service keeps a text that differs from the current one. The generations are compared,
-    // because the caller's state may be older than the read, and would then differ too.
+    // The read is outdated if its text differs from the current one. But if the read is newer than
+    // the caller's state, a difference only means that the state is outdated.
     boolean isReadOutdated =
         usage != null
             && usage.isReadOnlyAtStartup()

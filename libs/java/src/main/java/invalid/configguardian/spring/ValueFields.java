@@ -18,9 +18,10 @@ import org.springframework.util.ReflectionUtils;
 /**
  * The {@code @Value} fields of one of the application's singletons.
  *
- * <p>The starter can set a field, but cannot see who reads it. So it looks for <em>startup
- * code</em>: code that runs once and can reach the field. Such code may have built something from
- * the old value, so a change then needs a restart, although the field is set.
+ * <p>This Spring Boot starter can set a field when a config changes, but cannot see who reads it.
+ * So it looks for <em>startup code</em>: code that runs once and can reach the field. Such code may
+ * have copied the old value, or built something from it. The change then needs a restart, although
+ * the field is set.
  *
  * <p>{@link #collect} runs on the thread that creates the bean, just before Spring injects the
  * fields. {@link #mayBeCopied} runs on the client's listener thread, at each change.
@@ -52,14 +53,19 @@ final class ValueFields {
     type = ClassUtils.getUserClass(bean);
   }
 
-  /** Returns a binding for each field that a change can set. The other fields need a restart. */
+  /**
+   * Returns a {@link ValueField} for each field that a change can set. The other fields need a
+   * restart. {@code reads} tracks which properties the application looks up.
+   */
   List<ValueField> collect(PropertyReads reads) {
     List<ValueField> fields = new ArrayList<>();
     ReflectionUtils.doWithFields(
         type,
         field -> {
+          // Resolving the placeholders reveals the names of the properties that the field uses.
           List<String> names = reads.capture(() -> resolvePlaceholders(field));
-          // Spring is about to look up the same names, and the binding accounts for those reads.
+          // Spring is about to look up the same names to inject the field. Those reads are ignored:
+          // the field can be updated, so they do not call for a restart.
           reads.expect(beanName, names);
           fields.add(new ValueField(beanFactory, bean, field, names, () -> mayBeCopied(field)));
         },
@@ -68,8 +74,8 @@ final class ValueFields {
   }
 
   /**
-   * Spring injects no static field, and a final one must not change. A SpEL expression can call any
-   * bean, so a {@link Sandbox} must not evaluate it.
+   * Spring injects no static field, and a final one must not change. Each change is first tried in
+   * a {@link Sandbox}, which must have no side effects, but a SpEL expression can call any bean.
    */
   private static boolean isUpdatable(Field field) {
     Value value = field.getAnnotation(Value.class);
@@ -139,8 +145,9 @@ final class ValueFields {
   }
 
   /**
-   * The application's own post-processors can read any bean's fields at startup. Unlike a {@link
-   * PropertiesBean}, this bean cannot be copied to test what they do.
+   * The application's own bean post-processors can read any bean's fields at startup. Their effect
+   * can be tested on a copy of a {@code @ConfigurationProperties} bean (see {@link
+   * PropertiesBean}), but an arbitrary bean cannot be copied.
    */
   private boolean hasOwnPostProcessor() {
     return code.customPostProcessors().stream().map(Object::getClass).anyMatch(code::isOwnType);
