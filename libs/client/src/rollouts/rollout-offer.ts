@@ -1,19 +1,24 @@
-// Parses the `candidates` event, and decides which of its rollouts have picked this instance.
+// Parses the watch stream's `candidates` event into offers: the rollouts in which this instance takes part.
 //
-// A candidate is a new value that a rollout tries, and a holder is an instance that gets it. Each instance has a rank
-// in a rollout: a hash of the rollout's ID and the instance's name. An app's cut is the highest rank that is picked.
+// A candidate is a new value that a rollout tries. A holder gets the candidates. A control gets none, and only reports
+// its health for comparison. Both count as picked here.
+//
+// Each instance has a rank in a rollout: a hash of the rollout's ID and the instance's name. It is picked if its rank
+// is at most its app's cut, or if the rollout has reached 100% (`everyone`).
 import { createHash } from 'node:crypto';
 import { jsonFields, jsonItems } from '../common/json-text';
 import type { Settings } from '../options/options';
 import { copyString } from '../values/received-config';
 
-/** The lengths of the periods in a report. `TrialCounters` describes them, and their legacy form below. */
+/** The periods that determine which work a health report counts. See trial-counters.ts. */
 interface CounterPeriods {
-  /** Counted from the start of the client. */
+  /** Work is ignored for this long after the start of the client. */
   readonly warmUpMs: number;
+  /** The work in this time before the change is reported for comparison. */
   readonly beforeMs: number;
 }
 
+/** Older nodes ask for the work in two sliding windows instead: a short one and a long one. */
 interface LegacyPeriods {
   readonly warmUpMs: number;
   readonly recentMs: number;
@@ -27,11 +32,11 @@ export interface RolloutOffer {
   readonly attempt: number;
   /** After a halt, former holders report whether they recover. */
   readonly isHalted: boolean;
-  /** The interval between health reports, or null if this instance only reports a rejection. */
+  /** The interval between health reports, or null if this instance reports only when it rejects a candidate. */
   readonly reportMs: number | null;
-  /** The periods to count, from cluster version 6. */
+  /** Sent from cluster version 6, which is the feature level that all nodes support (docs/operate/upgrade.md). */
   readonly counters: CounterPeriods | undefined;
-  /** The periods to count in cluster version 5. */
+  /** Sent from cluster version 5, and used only without `counters`. */
   readonly signals: LegacyPeriods | undefined;
   /** The JSON text of each candidate, by key. */
   readonly texts: ReadonlyMap<string, string>;
@@ -87,7 +92,10 @@ export function parseOffers(text: string, name: InstanceName): RolloutOffers {
   return { index, offers };
 }
 
-/** Cuts each candidate out of the event's text, because `JSON.parse` would round large numbers. */
+/**
+ * Extracts each candidate from the event's text, because `JSON.parse` would round large numbers. It copies the
+ * substrings, which would otherwise keep the whole event in memory.
+ */
 function parseCandidateTexts(text: string, rolloutStart: number): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const { start } of jsonItems(text, findField(text, rolloutStart, 'candidates').start)) {
@@ -99,6 +107,7 @@ function parseCandidateTexts(text: string, rolloutStart: number): ReadonlyMap<st
   return texts;
 }
 
+/** Returns the range in `text` of a field's value. The field's object begins at the position `from`. */
 function findField(text: string, from: number, name: string): { readonly start: number; readonly end: number } {
   for (const field of jsonFields(text, from)) if (field.name === name) return field;
   throw new SyntaxError(`no ${name}`);

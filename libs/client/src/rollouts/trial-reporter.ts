@@ -1,8 +1,11 @@
-// Decides when to report a trial, which is this instance's part in a rollout of new values (the candidates).
+// Decides when to report a trial, which is this instance's part in a rollout of new values (the candidates). The
+// trial's `offer` is the node's description of that rollout. See trials.ts.
 //
-// The status is `starting` until the service has applied the candidates, and then `healthy`. It ends as `rejected` if a
-// candidate fails, or as `dropped` if the nodes are unreachable. A report is sent when the status or the use of the
-// candidates changes, and at the interval that the node asks for. Reports run on the event loop, one at a time.
+// The status is `starting` until the service has applied the candidates, and then `healthy`. The trial ends (`end`) as
+// `rejected` if a validator, a listener or the service rejects a candidate, or as `dropped` if the nodes are
+// unreachable for too long. A report is sent when the status or the use of the candidates changes, and at the interval
+// that the node asks for. Reports run on the event loop, one at a time. Times are monotonic milliseconds from
+// `clock.now()`.
 import type { AppliedIndex } from '../values/applied-index';
 import type { Clock } from '../common/clock';
 import type { Listeners } from '../values/listeners';
@@ -15,7 +18,9 @@ import type { Trial } from './trials';
 
 export interface TrialReporterDependencies {
   readonly listeners: Listeners;
+  /** Tracks up to which log index the service has applied its values. */
   readonly applied: AppliedIndex;
+  /** Knows the configs whose new values the service uses only after a restart. */
   readonly restarts: PendingRestarts;
   readonly sender: ReportSender;
   readonly clock: Clock;
@@ -62,6 +67,7 @@ export class TrialReporter {
 
   constructor(
     private readonly trial: Trial,
+    /** Counts the service's work. Undefined if the client measures no signals. */
     readonly counters: TrialCounters | undefined,
     private readonly deps: TrialReporterDependencies,
   ) {}
@@ -70,7 +76,7 @@ export class TrialReporter {
     return this.#delivery.state === 'delivered' && this.#delivery.health.status === 'rejected';
   }
 
-  /** Sends a report if one is needed. */
+  /** Sends a report if one is needed. `HealthReports` calls this whenever the status or the use may have changed. */
   update(): void {
     this.#readiness = this.#nextReadiness();
     if (this.#activity.state === 'idle' && this.#needsReport())
@@ -149,6 +155,7 @@ export class TrialReporter {
     const { sender, clock, signal } = this.deps;
     const buildReport = () => ({ fields: this.#toReport(), keepsProcessAlive: isRejected(this.trial) });
     do {
+      // This returns the report that a node accepted, or undefined if none did.
       const health = await sender.send('/v1/watch/health', buildReport, signal);
       if (health) this.#delivery = { state: 'delivered', health };
       else await sleep(clock, retryDelayMs, signal);

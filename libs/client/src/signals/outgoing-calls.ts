@@ -24,13 +24,22 @@ interface ErrorMessage<Request> {
 const minTimeoutMs = 1_000;
 const timeoutPattern = /time(d )?out/i;
 
-/** Counts the requests that this process sends with `node:http`, `node:https` and `fetch`. */
+// The values of `hasFailed`.
+const failed = true;
+const succeeded = false;
+
+/**
+ * Counts the requests that this process sends with `node:http`, `node:https` and `fetch`, and how many of them fail.
+ * That is the `calls` signal, which reveals a change that breaks the access to another service. A call fails on a
+ * network error, a timeout, or the status 5xx, 401 or 403.
+ */
 export class OutgoingCalls {
   readonly #calls = new Tally();
   /** Only a request's first result counts, although an error can follow a failed status or another error. */
   readonly #settledRequests = new WeakSet<object>();
   /** These requests have a good status. They count when their body ends, because it can still time out. */
   readonly #answeredRequests = new WeakSet<object>();
+  /** In monotonic milliseconds, from `clock.now()`. */
   readonly #startTimes = new WeakMap<object, number>();
 
   /** The listeners for `node:diagnostics_channel`, by channel name. Undici is the library behind `fetch`. */
@@ -46,6 +55,7 @@ export class OutgoingCalls {
     'http.client.request.error': (message: ErrorMessage<ClientRequest>) => {
       if (isServiceCall(message.request)) this.#onError(message, isHttpAbort(message));
     },
+    // The SDK does not use `fetch`, so these need no `isServiceCall`. `trailers` marks the end of every body.
     'undici:request:create': ({ request }: { request: object }) => this.#onStart(request),
     'undici:request:headers': (message: ResponseMessage<object>) => this.#onResponse(message),
     'undici:request:trailers': ({ request }: { request: object }) => this.#onBodyEnd(request),
@@ -54,6 +64,7 @@ export class OutgoingCalls {
 
   constructor(private readonly clock: Clock) {}
 
+  /** Returns the running totals of all calls and of the failed ones. */
   read(): Count {
     return this.#calls.read();
   }
@@ -65,7 +76,7 @@ export class OutgoingCalls {
   #onResponse({ request, response: { statusCode = 0 } }: ResponseMessage<object>): void {
     const isInformational = statusCode < 200;
     if (isInformational) return;
-    if (isFailedCall(statusCode)) this.#countOnce(request, true);
+    if (isFailedCall(statusCode)) this.#countOnce(request, failed);
     else this.#answeredRequests.add(request);
   }
 
@@ -76,23 +87,28 @@ export class OutgoingCalls {
     setImmediate(() => response.complete && this.#onBodyEnd(request));
     response.once('close', () => this.#onBodyEnd(request));
     // `timeout` only means that the socket is idle. The call has failed if a listener then destroys the socket.
-    request.once('timeout', () => process.nextTick(() => request.socket?.destroyed && this.#countOnce(request, true)));
+    request.once('timeout', () =>
+      process.nextTick(() => request.socket?.destroyed && this.#countOnce(request, failed)),
+    );
   }
 
   #onBodyEnd(request: object): void {
-    if (this.#answeredRequests.has(request)) this.#countOnce(request, false);
+    if (this.#answeredRequests.has(request)) this.#countOnce(request, succeeded);
   }
 
-  /** A call that the service cancels is not counted, but a timeout is a failure. */
+  /**
+   * Any error is a failure, except an abort that the service seems to have intended. Such a call is a success if it
+   * already had a good status, and is otherwise not counted (see `minTimeoutMs`).
+   */
   #onError({ request, error }: ErrorMessage<object>, isAbort: boolean): void {
     const now = this.clock.now();
     const waitedMs = now - (this.#startTimes.get(request) ?? now);
     const namesTimeout = [error, error?.cause].some((reason) => timeoutPattern.test(String(reason)));
     const isDeliberate = isAbort && !namesTimeout;
     // A service may stop reading a download or a stream at any time.
-    if (isDeliberate && this.#answeredRequests.has(request)) this.#countOnce(request, false);
+    if (isDeliberate && this.#answeredRequests.has(request)) this.#countOnce(request, succeeded);
     else if (isDeliberate && waitedMs < minTimeoutMs) this.#settledRequests.add(request);
-    else this.#countOnce(request, true);
+    else this.#countOnce(request, failed);
   }
 
   #countOnce(request: object, hasFailed: boolean): void {

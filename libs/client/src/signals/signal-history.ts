@@ -1,3 +1,6 @@
+// Keeps ten minutes of a service's signals, so that a health report can count the work in any recent period.
+// signal-source.ts defines the signals. Most count `all` events and the `bad` ones. `latency` has a total time instead,
+// and `outcomes` has one count for each kind of job. Times are monotonic milliseconds from `Clock.now`.
 import type { Clock } from '../common/clock';
 import type { Count, Latency, SignalSource, SignalTotals } from './signal-source';
 
@@ -73,6 +76,7 @@ export class SignalHistory {
   }
 }
 
+/** Returns whether the source could measure any signal at the time of the sample. */
 export const isMeasured = ({ measured }: Sample): boolean => Object.keys(measured).length > 0;
 
 export function countBetween(first: Sample, last: Sample): Counters {
@@ -101,4 +105,5 @@ function subtractLatency(last: Latency, first: Latency = { all: 0, totalMs: 0 })
   return { all: toWhole(last.all - first.all), totalMs: toWhole(last.totalMs - first.totalMs) };
 }
 
+/** Rounds a value, and turns a negative one or NaN into 0. */
 const toWhole = (value: number): number => (value > 0 ? Math.round(value) : 0);

@@ -2,7 +2,8 @@
 //
 // - The startup is the first minute after `connect`.
 // - A startup config is one that the service has read during the startup, has not read since, and has no listener for.
-// - A startup config is pending while the text that was last read differs from the text that a read would return now.
+// - A startup config is pending while its JSON text at the last read differs from the text that a read would return
+//   now.
 //
 // All methods are synchronous and run on the service's event loop.
 import type { ConfigValue } from '../common/config-value';
@@ -17,14 +18,16 @@ interface LastRead {
 }
 
 interface CurrentValues {
-  /** Returns the value that a read would return now, without local overrides. */
+  /** Returns the value that a read would return now, ignoring any local override file (../options/overrides.ts). */
   current(key: string): ValueOrMissing;
+  /** Whether the service has subscribed to the config's changes. */
   hasListener(key: string): boolean;
 }
 
 /**
- * To keep reads fast, the caller skips `record` for a value whose `isRecorded` flag is set. This class sets the flag,
- * and clears it whenever the next read of that value must be recorded.
+ * `LiveValues` (live-values.ts) calls `record` when the service reads a config. To keep reads fast, it skips the call
+ * for a value whose `isRecorded` flag is set. This class sets the flag, and clears it whenever the next read of that
+ * value must be recorded.
  */
 export class StartupReads {
   /** The last read of each config that has been read only during the startup, by key. */
@@ -44,7 +47,7 @@ export class StartupReads {
 
   /** Records that the service has read this value. */
   record(key: string, value: ValueOrMissing): void {
-    // The previous value can become current again, for example when a rollout is halted.
+    // The previous value can become current again, for example when a rollout is halted, so its flag is cleared.
     recordNextReadOf(this.#lastReads.get(key)?.value);
     skipFurtherReadsOf(value);
     // A read after the startup shows that the service picks up changes of this config without a restart.

@@ -1,3 +1,5 @@
+// The agent's `--ready-listen` port, which tells a load balancer whether to send requests to the agent's service. The
+// service is ready while it is healthy, and is not about to restart or stop (see turn-taker.ts).
 import { type OpenPort, openListener } from '../http/listener';
 import { type Reply, sendReply } from '../http/reply';
 
@@ -12,8 +14,8 @@ const textReply = (status: number, body: string): Reply => ({
 });
 
 /**
- * Serves `/ready` to a load balancer. It accepts any method, because HAProxy probes with OPTIONS unless it is told
- * otherwise.
+ * Serves `/ready` at the address `listen`, such as `0.0.0.0:8017`. It accepts any method, because HAProxy probes with
+ * OPTIONS unless it is told otherwise.
  */
 export function openReadyPort(listen: string, isReady: () => boolean): Promise<OpenPort> {
   const replyTo = (target = ''): Reply => {
@@ -24,6 +26,7 @@ export function openReadyPort(listen: string, isReady: () => boolean): Promise<O
     { listen, allowRemote: true },
     {
       maxConnections,
+      // This port reveals no configs, so it skips the checks that keep web pages out. Probes often lack a Host header.
       servesNoValues: true,
       respond: (request, response) => sendReply(request, response, replyTo(request.url)),
       errorReply: () => textReply(503, 'not ready'),

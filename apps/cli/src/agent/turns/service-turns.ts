@@ -1,12 +1,15 @@
 // Holds back the agent's reloads until the service has a turn, which is the cluster's permission to restart.
 //
-// The agent calls this class after each write of the service's files, after each health probe, and around each run of
-// the reload actions (`--signal`, `--reload` and `--restart`). It forwards these events to two classes:
+// The agent passes configs to its service in files and environment variables. It calls this class after each write of
+// the files, after each health probe, and around each run of the reload actions (`--signal`, `--reload` and
+// `--restart`). The class forwards these events to two others:
 //
-// - `RunningValues` knows which values the service has loaded. Uncertain ones need a reload even if they look equal.
-// - `TurnTaker` asks for the turn, decides when to restart, and reports the result.
+// - `RunningValues` (running-values.ts) knows which values the service has loaded. A config is untried if the service
+//   has not been given its latest value, uncertain if its loaded value is unknown, and outdated in both cases.
+// - `TurnTaker` (turn-taker.ts) asks for the turn, decides when to restart, and reports the result to the cluster.
 //
-// A candidate is a value that a rollout is trying. Everything runs on the agent's event loop.
+// A candidate is a value that a rollout is trying, and withdraws if it halts. Everything runs on the agent's event
+// loop.
 import { systemRuntime } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
 import { findFinishedAfter } from '../agent-values';
@@ -20,7 +23,7 @@ import { type DeliveredConfigs, RunningValues } from './running-values';
 import type { TurnValues } from './turn-messages';
 import { type RestartDecision, TurnTaker } from './turn-taker';
 
-/** How long an undelivered result delays the agent's exit. */
+/** How long the agent delays its exit to tell the cluster the result of the last restart. */
 const lastResultTimeoutMs = 5_000;
 
 export interface AgentParts {
@@ -36,14 +39,16 @@ export interface AgentParts {
 /** The state after a write of the files. */
 export interface WrittenValues {
   readonly configs: DeliveredConfigs;
-  /** The log index of the first project when the write began. */
+  /** The log index of the agent's first project when the write began. Only that project gives turns. */
   readonly index: number;
+  /** The configs that have changed since the write began, or that it failed to write. */
   readonly unwrittenKeys: ReadonlySet<string>;
   readonly hasChangedFiles: boolean;
   /** Whether the write has changed files that may have held a candidate. */
   readonly hasReplacedCandidate: boolean;
   /** Whether a reload is scheduled or running, for this write or an earlier one. */
   readonly needsReload: boolean;
+  /** Whether a file is held back because its new content failed validation. */
   readonly hasFailedValidation: boolean;
 }
 
@@ -63,6 +68,7 @@ export class ServiceTurns implements ReloadGate {
   #resolveDecision: ((decision: RestartDecision) => void) | undefined;
   #lastWrite: WrittenValues | undefined;
   #currentRun: ReloadRun | undefined;
+  /** When the service last started or reloaded, from `performance.now()`. */
   #lastStartAt = -Infinity;
 
   constructor(
@@ -93,10 +99,12 @@ export class ServiceTurns implements ReloadGate {
     );
   }
 
+  /** Whether a load balancer should send requests to the service. */
   get isReady(): boolean {
     return this.#taker.isReady;
   }
 
+  /** The configs for which the service waits to restart, or has restarted without a result so far. */
   get unreadKeys(): readonly string[] {
     return this.#taker.unreadKeys;
   }
@@ -113,6 +121,7 @@ export class ServiceTurns implements ReloadGate {
     if (this.#resolveDecision) this.#requestRestart();
   }
 
+  /** Records that the service starts for the first time, with the values that were written last. */
   onFirstStart(): void {
     this.running.recordLoad();
     // `--signal` and `--reload` may be for another process, which still has the old files.
@@ -120,6 +129,7 @@ export class ServiceTurns implements ReloadGate {
     this.#recordStart(this.#latestValues);
   }
 
+  /** Resolves once the reload actions may run, or are to be skipped. */
   waitForDecision(signal: AbortSignal): Promise<RestartDecision> {
     return new Promise((resolve) => {
       const onAbort = (): void => resolve('skip');
@@ -160,10 +170,12 @@ export class ServiceTurns implements ReloadGate {
 
   /** Call this when no reload is left to do. */
   onUpToDate(): void {
-    // Any remaining difference needs no reload, so it counts as loaded, unless a failed validation holds it back.
+    // If a value still differs from the loaded one, the difference needs no reload, so the value counts as loaded. The
+    // exception is a value that a failed validation holds back.
     if (!this.#lastWrite?.hasFailedValidation) this.running.recordLoad();
   }
 
+  /** `error` is undefined if the health probe succeeded. */
   onProbe(error: string | undefined): void {
     this.#warnAboutOlderCluster();
     if (error === undefined) {
@@ -180,6 +192,7 @@ export class ServiceTurns implements ReloadGate {
     this.#taker.onFailure({ kind: 'unhealthy' });
   }
 
+  /** Called when the service has exited. */
   onExit(exitCode: number): void {
     // The service can exit before the reload command returns. The exit then counts against that reload's values.
     if (this.#currentRun) this.#recordStart(this.#currentRun.values);
@@ -210,14 +223,14 @@ export class ServiceTurns implements ReloadGate {
 
   #requestRestart(): void {
     const { running } = this;
-    // `running` can be wrong: if the latest variables became invalid while the old process was stopping, the new
-    // process was started with the previous ones.
+    // `running` can be wrong: if the latest environment variables became invalid while the old process was stopping,
+    // the new process was started with the previous ones.
     const looksCurrent = running.isFullyWritten && running.outdatedKeys.length === 0;
     if (looksCurrent && this.agent.service?.hasOutdatedVariables()) running.markUncertain();
     this.#taker.requestRestart();
   }
 
-  /** Takes over a service that the agent does not start itself. */
+  /** Infers from the first write which values a service has, if the agent does not start that service itself. */
   #adoptService({ needsReload, hasReplacedCandidate }: WrittenValues): void {
     // Without earlier files, the service can only start with the ones that were just written.
     if (!this.agent.hadFiles) this.onFirstStart();

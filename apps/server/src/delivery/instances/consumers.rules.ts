@@ -10,7 +10,7 @@ import type { StateView } from '../../storage/consensus/state/state';
 
 export interface Consumer {
   readonly projectId: string;
-  /** The project's display name, made unique among the owner's consumers. It never contains the separator. */
+  /** A name such as `checkout/production`, made unique among the owner's consumers. It never contains a colon. */
   readonly name: string;
   /** The owner's configs that it links. */
   readonly keys: readonly string[];
@@ -19,7 +19,9 @@ export interface Consumer {
 /** A qualified name split into its parts, as the API returns it. An app of the owner has only `app`. */
 export interface LocatedApp {
   readonly app: string;
+  /** The consumer's ID. */
   readonly projectId?: string;
+  /** The consumer's `name`. */
   readonly consumer?: string;
 }
 
@@ -43,7 +45,8 @@ export function findConsumers(state: StateView, ownerId: string, keys?: readonly
 
 /** Returns the projects that link configs of these owners, or once did. Some of them may be deleted. */
 export function findPastConsumerIds(state: StateView, ownerIds: ReadonlySet<string>): readonly string[] {
-  // A consumer gets a `secretSources` row with its first link to an owner, and keeps it after unlinking.
+  // `secretSources` has a row for each owner from which a project has ever linked a config. The row outlives the link,
+  // because running services can still hold the owner's secrets.
   const links = [...state.withDeleted(secretSources).all()];
   const linksToOwners = links.filter(({ sourceProjectId }) => ownerIds.has(sourceProjectId));
   return [...new Set(linksToOwners.map(({ projectId }) => projectId))];
@@ -53,11 +56,14 @@ export function findPastConsumerIds(state: StateView, ownerIds: ReadonlySet<stri
 export const qualifyApp = (consumerName: string | undefined, app: string): string =>
   consumerName === undefined ? app : consumerName + separator + app;
 
-/** Returns the consumer that the prefix of a qualified name refers to, as in `checkout/production:web/pod-1`. */
-export function findConsumerOf(consumers: readonly Consumer[], text: string): Consumer | undefined {
-  const end = text.indexOf(separator);
+/**
+ * Takes the qualified name of an app, or of an instance, such as `checkout/production:web/pod-1`. Returns the consumer
+ * that its prefix names, or undefined if it is the owner's or the consumer is unknown.
+ */
+export function findConsumerOf(consumers: readonly Consumer[], qualifiedName: string): Consumer | undefined {
+  const end = qualifiedName.indexOf(separator);
   if (end < 0) return undefined;
-  const prefix = text.slice(0, end);
+  const prefix = qualifiedName.slice(0, end);
   return consumers.find(({ name }) => name === prefix);
 }
 

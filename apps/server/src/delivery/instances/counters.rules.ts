@@ -3,9 +3,13 @@
 // which this file converts.
 import type { VersionChain } from '../../storage/consensus/command';
 
-/** The cluster version from which clients are asked for counters. Older nodes reject a report that has them. */
+/**
+ * The cluster version from which clients are asked for counters. That version rises once all nodes support it (see
+ * docs/operate/upgrade.md), and older nodes reject a report that has counters.
+ */
 export const rolloutCountersFeature = { since: 6 } as const satisfies VersionChain;
 
+/** docs/reference/halting-rule.md#signals defines what each of these counts, and which events are bad. */
 export const builtInSignals = ['responses', 'stalls', 'calls', 'probes', 'refusals', 'latency'] as const;
 
 /** A program counts the results of its jobs with `config.record(name, …)`. Each name is a signal with this prefix. */
@@ -14,7 +18,7 @@ export const maxOutcomes = 10;
 
 export interface Count {
   readonly all: number;
-  /** For latency, this is the total time in milliseconds, so that `bad / all` is the mean. */
+  /** The number of bad events. For latency, it is the total time in milliseconds, so that `bad / all` is the mean. */
   readonly bad: number;
 }
 
@@ -25,10 +29,10 @@ export interface Counters {
   readonly counts: Readonly<Partial<Record<string, Count>>>;
 }
 
-/** The counters from before the process became a holder or control, and the cumulative ones since then. */
+/** The work in the ten minutes before the process became a holder or control, and its running totals since then. */
 export type ReportedCounters = Readonly<Record<'before' | 'since', Counters>>;
 
-/** One window in the report of a 0.5.0 client. */
+/** The counts of one period (a window) in the report of a 0.5.0 client. */
 export interface SignalCounts {
   readonly responses: number;
   readonly failedResponses: number;
@@ -50,12 +54,15 @@ export const noCounters: Counters = { seconds: 0, counts: {} };
 
 export const addCounts = (a: Count, b: Count): Count => ({ all: a.all + b.all, bad: a.bad + b.bad });
 
-/** For stalls, each second is one event, which is bad if the process was blocked. */
-const windowToCounters = (window: SignalCounts, factor = 1): Counters => ({
-  seconds: window.seconds * factor,
+/**
+ * Converts a `share` of a window, by default all. For stalls, each second is one event, which is bad if the process was
+ * blocked.
+ */
+const windowToCounters = (window: SignalCounts, share = 1): Counters => ({
+  seconds: window.seconds * share,
   counts: {
-    responses: { all: window.responses * factor, bad: window.failedResponses * factor },
-    stalls: { all: window.seconds * factor, bad: window.stalledSeconds * factor },
+    responses: { all: window.responses * share, bad: window.failedResponses * share },
+    stalls: { all: window.seconds * share, bad: window.stalledSeconds * share },
   },
 });
 

@@ -1,14 +1,15 @@
-// Computes baselines: the failure share and the throughput of each signal, such as responses, before a change.
-// There are two sources:
-// - the app's baseline, which is taken once, before any process has the change;
-// - each process's own counts from the ten minutes before it began to report, which may be in a later stage.
+// Computes baselines: the failure share (`badPerEvent`) and the throughput (`goodRate`) of each signal, such as
+// responses, before a change. signals.rules.ts compares later work with them. There are two sources:
+// - the app's baseline (`earlierShares` and `earlierRates`), which is taken once, before any process has the change;
+// - each process's own counts from the ten minutes before it became a holder or control. That may be in a later stage
+//   of a rollout, when other processes already have the change.
 import type { Count } from '../instances/counters.rules';
 import type { SignalBaseline, Work } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
 
 /** Fewer events give no usable mean or rate. */
 export const minSampleSize = 20;
-/** An app was healthy at the start if its failure share was below this. */
+/** An app was healthy before the change if its failure share was below this. */
 const healthyShare = 0.05;
 /**
  * In a healthy app, this caps the failure share that a process takes from its own earlier counts. It is high enough to
@@ -17,6 +18,9 @@ const healthyShare = 0.05;
 const maxOwnShare = 0.4;
 
 /**
+ * Takes the number of events (`all`), the number that failed (`bad`), and the `seconds` that they cover, summed over
+ * the processes.
+ *
  * `goodRate` is the number of good events per second of one process, or undefined if there are too few events. Too few
  * events are also padded with successes, so that they cannot excuse much: one failure in two requests gives a share of
  * 5% instead of 50%.
@@ -28,7 +32,7 @@ export function toSignalBaseline(signal: string, { all, bad, seconds }: Work): S
     all < minSampleSize ? undefined : count / Math.max(1, seconds);
   if (signal !== 'latency') return { badPerEvent: bad / paddedCount, goodRate: toRate(Math.max(0, all - bad)) };
   // Latency counts only good responses, and its `bad` is their total time. Padding lowers the mean of a few responses,
-  // which is harmless: latency is not scored without a `goodRate`.
+  // which is harmless: latency is not judged without a `goodRate`.
   const paddedMeanMs = bad / paddedCount;
   return { badPerEvent: paddedMeanMs, goodRate: toRate(all) };
 }
@@ -43,7 +47,7 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
   const appRate = app.earlierRates?.[signal];
   // Instances that got the change earlier can make other instances fail, for example by overloading a shared database.
   // `maxOwnShare` keeps such an outage from becoming the baseline of those instances. It does not apply to latency,
-  // which is in milliseconds, or to an app that was not healthy at the start, for which a high share may be normal.
+  // which is in milliseconds, or to an app that was already unhealthy, for which a high share may be normal.
   const isShare = signal !== 'latency';
   const wasAppHealthy = appBadPerEvent !== undefined && appBadPerEvent < healthyShare;
   const ownBadPerEvent = isShare && wasAppHealthy ? Math.min(own.badPerEvent, maxOwnShare) : own.badPerEvent;

@@ -1,7 +1,11 @@
-// Detects a change that makes processes shut down cleanly, for example because it disables their only task.
-// A clean exit is normally no evidence against a change. It becomes evidence if every holder (a process that has the
-// change) exits soon after receiving it. The finding is conclusive if no holder has stayed up `replacementMs` later.
+// Detects a change that makes processes shut down cleanly, for example because it disables their only task. A clean
+// exit (`hasLeft`) is normally no evidence against a change. It becomes a finding if every holder (a process that has
+// the change) exits within a minute of receiving it. A finding is only a reason to wait until it is conclusive, which
+// this one is if no holder has stayed up three minutes later.
+//
 // An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
+// `scaleToStage` shortens a period if the stage lasts under ten minutes.
+// Times are epoch milliseconds on the leader's clock.
 import { listNames } from '../../common/problems/list-names';
 import { earlyLossMs, replacementMs } from './losses.rules';
 import { instancesOf } from './process.rules';
@@ -9,7 +13,7 @@ import type { ObservedProcess } from './process.rules';
 import { scaleToStage } from './trial.rules';
 import type { AppView, Finding } from './trial.rules';
 
-/** A process that is younger when it receives the change may be a cron job, which exits once it has finished. */
+/** A process that is younger than this when it receives the change may be a cron job, which exits once it is done. */
 const establishedMs = 120_000;
 
 /** `roleSince` is when the holder received the change. */
@@ -33,7 +37,10 @@ export function judgeExits({ trial, app, processes, now }: AppView): readonly Fi
   return [{ isConclusive: now >= conclusiveAt, text, conclusiveAt }];
 }
 
-/** Another instance may get the change after the first holders have exited. Its exit must not prolong the wait. */
+/**
+ * Returns when the last of the holders that got the change first has exited. Another instance may get the change after
+ * that, and its exit must not prolong the wait.
+ */
 function findEndOfFirstHolders(holders: readonly ObservedProcess[]): number {
   const firstReceivedAt = Math.min(...holders.map(({ roleSince }) => roleSince));
   const firstHolders = holders.filter(({ roleSince }) => roleSince - firstReceivedAt <= earlyLossMs);

@@ -7,9 +7,13 @@
 //   it rises by one each second in a total outage, and drains while the work succeeds.
 // - An episode lasts while the holders have a debt. It counts the events `with` the change and `without` it.
 //
-// A small debt makes a scorecard suspicious. A large one sets `failingSince`, and becomes conclusive after a wait.
+// A debt of 5 s makes a scorecard suspicious. One of 20 s sets `failingSince`, and becomes conclusive after a wait: it
+// then halts a rollout, or counts as harm by a published change. scorecard.rules.ts describes the fields.
 // A single broken machine is an exception, which outlier.rules.ts decides.
+//
 // An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
+// `scaleToStage` shortens a period if the stage lasts under ten minutes.
+// Times are epoch milliseconds on the leader's clock.
 import { suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
 import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules';
@@ -20,10 +24,11 @@ import type { AppView, Finding } from './trial.rules';
 const minute = 60_000;
 
 /**
- * How long the holders must be failing before that is conclusive. The wait is longer if the failure began well after
- * the change (`later`), if an unrelated incident could be the cause (`ambiguous`), or if the signal is noisy. For
- * example, latency is noisy, because it also rises during a warm-up. Failed responses are reliable.
- * A failure that began under an earlier leader (`inherited`) counts as `later`, because its onset is unknown.
+ * How long the holders must be failing before that is conclusive. The wait is longer:
+ * - if the holders first worked well with the change for over 30 s (`later`). A failure that began under an earlier
+ *   leader (`inherited`) also counts as `later`, because its onset is unknown;
+ * - if an unrelated incident could be the cause (`ambiguous`);
+ * - if the signal is `noisy`, as latency is, which also rises during a warm-up. Failed responses are `reliable`.
  */
 const waitsMs = {
   early: {
@@ -90,8 +95,8 @@ function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): numb
   const { signal, episode } = scorecard;
   const isEarly = episode.onset === 'early';
   // A failure gets the shorter, `attributable` wait in three cases:
-  // - The change is published, so it has no controls. A verdict then undoes nothing, and a false one costs less than a
-  //   late one.
+  // - The change is published to all instances, so it has no controls. A verdict then undoes nothing, and a false one
+  //   costs less than a late one.
   // - The controls are healthy, which rules out an incident that affects the whole app.
   // - The app's only instance failed right after it got the change. It has no controls, so the timing has to suffice.
   const isAttributable = trial.isPublished || areControlsHealthy(scorecard) || (isEarly && app.size === 1);

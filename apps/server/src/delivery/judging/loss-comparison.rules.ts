@@ -4,7 +4,12 @@
 //
 // The expected number of losses comes from the controls, and from the app's crash rate before the change. The whole app
 // is one scope of this comparison, and each group of its instances, such as a zone, is another.
+// The result is a finding, which blames the change if it is conclusive, and is otherwise a reason to wait.
+//
 // An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
+// `scaleToStage` shortens a period if the stage lasts under ten minutes.
+// A live process is connected and reports. process.rules.ts has the details.
+// Times are epoch milliseconds on the leader's clock.
 import { listNames } from '../../common/problems/list-names';
 import { hourMs } from './earlier-ends.rules';
 import { describeScope, groupsOf, isInScope, wholeApp } from './groups.rules';
@@ -46,8 +51,8 @@ function judgeScope(scope: string, view: AppView, losses: readonly Loss[]): Find
   const { trial, now } = view;
   const lost = losses.filter((loss) => loss.isHolder && isInScope(loss, scope));
   const counted = lost.filter(({ isCounted }) => isCounted);
-  // A recent loss that is not counted yet may turn out to be part of a crash loop: its successor has not had the time
-  // to fail.
+  // A loss in the last ten minutes (`youthMs`) that is not counted yet may turn out to be part of a crash loop: its
+  // successor has not had the time to fail.
   const recent = lost.filter(({ at }) => now - at < scaleToStage(youthMs, trial));
   const possibleCount = new Set([...counted, ...recent]).size;
   if (possibleCount === 0) return undefined;
@@ -93,8 +98,8 @@ interface Period {
 }
 
 /**
- * A hung process stays connected, so its period ends when its next report was due: one report interval (half of
- * `overdueMs`) after the last one.
+ * A period ends when the process was last connected (`lastSeenAt`). A hung process stays connected, so its period ends
+ * when its next report was due: one report interval (half of `overdueMs`) after the last one (`heardAtOf`).
  */
 const endOf = (process: ObservedProcess): number => Math.min(process.lastSeenAt, heardAtOf(process) + overdueMs / 2);
 
@@ -148,7 +153,7 @@ function estimateFromControls(
 const countRunningAt = (at: number, periods: readonly Period[]): number =>
   periods.filter(({ from, to }) => from <= at && at <= to + overdueMs).length;
 
-/** Adds up the parts of the periods that lie within the trial, and within the last `lossMemoryMs`. */
+/** Adds up the parts of the periods that lie within the trial, and in which a loss would still be remembered. */
 function totalMs(periods: readonly Period[], { trial, now }: AppView): number {
   const earliest = Math.max(trial.startedAt, now - lossMemoryMs);
   const lengthOf = ({ from, to }: Period): number => Math.max(0, to - Math.max(from, earliest));

@@ -6,7 +6,14 @@
 // - sudden: it came right after the process received the change (`roleSince`);
 // - repeated: the process had only started during the trial, as in a crash loop; or
 // - permanent: no new process has replaced it, and it was not part of a scale-in.
+//
 // An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
+// `scaleToStage` shortens a period if the stage lasts under ten minutes.
+// Times are epoch milliseconds on the leader's clock. process.rules.ts defines the states of a process:
+// - It was last heard at its last report, and last seen when it was last connected. `hasLeft` means it said goodbye.
+// - It is silent after 30 s without a report, and young for its first ten minutes (`youthMs`).
+// - It has dropped the change if it reached no node for a minute, and so returned to the published values.
+// - It is live if it is connected and reports, and has not dropped the change.
 import { groupBy } from '../../common/group-by';
 import { hasDropped, heardAtOf, isLive, isSilent, reportsHealth, youthMs } from './process.rules';
 import type { ObservedProcess, Process } from './process.rules';
@@ -15,6 +22,7 @@ import type { AppView } from './trial.rules';
 
 export interface Loss {
   readonly instance: string;
+  /** The instance's label, such as its zone. See groups.rules.ts. */
   readonly group: string;
   /** When the process last reported. */
   readonly at: number;
@@ -23,6 +31,7 @@ export interface Loss {
   readonly isReplaced: boolean;
   /** Whether it is evidence: sudden, repeated or permanent, and not explained by another change. */
   readonly isCounted: boolean;
+  /** Whether it may have been an ordinary stop by SIGTERM. See `goodbyeAdvice`. */
   readonly mayBeSigterm: boolean;
 }
 
@@ -78,7 +87,10 @@ export function findLosses(view: AppView): readonly Loss[] {
   });
 }
 
-/** A control that hangs stays connected, and so can still be made a holder. Its report was already overdue by then. */
+/**
+ * Returns whether a holder had already hung when it was a control. A control that hangs stays connected, and so can
+ * still be made a holder. Its report was overdue by then.
+ */
 function wasLostAsControl({ report, roleSince }: ObservedProcess): boolean {
   // A control that reported `dropped` did not hang. It was cut off from the nodes.
   if (report?.role !== 'control' || report.status === 'dropped') return false;
@@ -103,7 +115,8 @@ function isMissing(process: ObservedProcess, now: number): boolean {
   const { role, pool, isConnected, hasLeft, lastSeenAt } = process;
   if (!reportsHealth(role) || hasLeft || isLive(process, now)) return false;
   const absentMs = now - lastSeenAt;
-  // A pool's worker that has just disconnected may have been replaced routinely, with its goodbye still on the way.
+  // A supervisor such as gunicorn routinely replaces the workers of its `pool`, so the goodbye of one that has just
+  // disconnected may still be on the way.
   const mayStillSayGoodbye = Boolean(pool) && !isConnected && absentMs < goodbyeGraceMs;
   return !mayStillSayGoodbye && absentMs < lossMemoryMs;
 }

@@ -1,7 +1,11 @@
-// Prepares each node's knowledge of processes (its views) for the leader, which judges them after a change. A node
-// sends a subset of its views, and the leader converts their times and merges the views of each process. A reporter is
-// a process that was asked to report its work, and so has a `placedAt`. A process is pending if it needs a restart to
-// use a changed config.
+// Prepares each node's knowledge of processes (its views) for the leader, which judges them after a published change. A
+// node sends a subset of its views, with times in milliseconds on its own clock (`ProcessRegistry.now`). The leader
+// converts them to its clock (`ConsensusService.now`), and merges the views of each process.
+//
+// - A stream is the connection on which a process receives changes. Its reports are separate requests, to any node.
+// - A reporter is a process that was asked, at `placedAt`, to report its work. A node has a limited number of them.
+// - A process is pending if it needs a restart to use a changed config.
+// ../rule/evidence.rules.ts describes the other fields of a view.
 import { groupBy } from '../../../common/group-by';
 import { interleave } from '../../../common/interleave';
 import { mergeViews, shift } from '../../rollouts/conductor/rollout-survey';
@@ -19,8 +23,9 @@ const maxOptionalPerApp = 20;
 const maxOptional = 500;
 
 /**
- * Keeps all reporters, and all processes that have ended. The others are optional: it prefers those with failures, and
- * then the newest, which may have replaced a lost one.
+ * Limits the views that a node sends. It keeps all reporters, and all processes that have ended. The others are
+ * optional: it prefers those that failed to apply a value (`failures`), and then the newest, which may have replaced a
+ * crashed one. The apps share `maxOptional` evenly.
  */
 export function sampleProcesses(views: readonly ProcessView[]): readonly ProcessView[] {
   const isOptional = ({ isConnected, placedAt }: ProcessView): boolean => isConnected && placedAt === null;
@@ -34,14 +39,17 @@ export function sampleProcesses(views: readonly ProcessView[]): readonly Process
   return [...views.filter((view) => !isOptional(view)), ...interleave(samples).slice(0, maxOptional)];
 }
 
-/** Returns the processes of the oldest pending instance, without which a deployment would not look like a restart. */
+/**
+ * Returns the oldest processes of the oldest pending instance. The leader needs to see one pending instance to conclude
+ * that the new instances of a deployment are the first to use the change (see ../rule/restarts.rules.ts).
+ */
 function findPendingInstance(newestFirst: readonly ProcessView[]): readonly ProcessView[] {
   const pending = pendingByInstance(newestFirst);
   const oldest = newestFirst.findLast(({ instance }) => pending.has(instance));
   return newestFirst.filter(({ instance }) => instance === oldest?.instance).slice(-maxOptionalPerApp);
 }
 
-/** Converts another node's times to this node's clock. */
+/** Converts a node's times to the leader's clock. `offsetMs` is the leader's time minus that node's. */
 export function shiftView(view: ProcessView, offsetMs: number): ProcessView {
   const convert = (time: number | null): number | null => (time === null ? null : Math.round(time + offsetMs));
   return {
@@ -54,13 +62,16 @@ export function shiftView(view: ProcessView, offsetMs: number): ProcessView {
   };
 }
 
-/** Returns one view for each process. It drops a process of which no node has seen a stream, only reports. */
+/**
+ * Returns one view for each process. It drops a process of which no node has seen a stream, because only a stream shows
+ * which configs the process watches.
+ */
 export const mergeProcessViews = (views: readonly ProcessView[]): readonly WatchedProcess[] =>
   mergeViews(views, mergePair).filter(({ streamedAt }) => streamedAt !== null);
 
 /**
- * The node with the newer stream has the current state. A process that has moved to a node without a free reporter slot
- * would otherwise keep its old `placedAt`, and look silent.
+ * The node with the newer stream has the current state. A reporter can move to a node that has enough reporters
+ * already. It then stops reporting, and with its old `placedAt` it would look as if it hung.
  */
 function mergePair(a: ProcessView, b: ProcessView): ProcessView {
   const hasNewerStream = a.streamedAt !== null && (b.streamedAt === null || a.streamedAt > b.streamedAt);

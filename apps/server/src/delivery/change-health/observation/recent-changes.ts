@@ -17,6 +17,7 @@ const maxProjects = 2_000;
 const sweepIntervalMs = 30_000;
 const loadTimeoutMs = 10_000;
 
+/** A row of `storedChangesSql`. PostgreSQL returns the log index, a bigint, as a string. */
 export interface StoredChange {
   readonly index: string;
   readonly createdAt: Date;
@@ -24,7 +25,8 @@ export interface StoredChange {
 }
 
 /**
- * Selects the changes of project $1 between the log indexes $2 and $3. One extra key shows that a change has too many.
+ * Selects the changes of project $1 between the log indexes $2 and $3, newest first. Clients are asked about at most
+ * `maxOfferedKeys` configs, so one extra key is enough to show that a change has more.
  */
 const storedChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", (array_agg(key))[:${maxOfferedKeys + 1}] AS keys
   FROM config_revisions WHERE project_id = $1 AND mod_index BETWEEN $2 AND $3
@@ -32,13 +34,19 @@ const storedChangesSql = `SELECT mod_index AS index, min(created_at) AS "created
 
 /**
  * Remembers each project's recently published changes, which are the possible causes if an app fails. Every node notes
- * them in memory as it applies the log, so that any node can become the leader and judge them. A change is kept while
- * its project has an open window (see ../rule/window.rules.ts), or may still get one.
+ * them in memory as it applies the log, so that any node can become the leader and judge them.
+ *
+ * A window is the time in which a project's apps are watched after changes (see ../rule/window.rules.ts). Windows are
+ * stored in the log. A change is kept while its project has an open window, or may still get one. Times are epoch
+ * milliseconds on the clock of the log's timestamps (`consensus.now`).
  */
 @Injectable()
 export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   readonly #byProject = new LRUCache<string, NotedChanges>({ max: maxProjects });
-  /** Set while the changes up to this index are missing, because they came with a loaded state and emitted no events. */
+  /**
+   * Set while the changes up to this log index are missing. That happens when the node loads its whole state, at its
+   * start or from a snapshot, because no events are emitted for the changes in it.
+   */
   #missedIndex: number | undefined;
   #timer: NodeJS.Timeout | undefined;
 
@@ -52,6 +60,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
 
   onModuleInit(): void {
     onConfigChanges(this.events, (projectId, { index, changes }, at) => {
+      // Change health can be turned off in the settings, and is off until all nodes support it.
       if (this.windows.isEnabled)
         this.#note(projectId, { index, at: Date.parse(at), keys: changes.map(({ key }) => key) });
     });
@@ -75,7 +84,10 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     return this.#byProject.peek(projectId)?.list(this.consensus.now) ?? [];
   }
 
-  /** Returns the configs whose followers are watched. The logged window supplies those that this node has forgotten. */
+  /**
+   * Returns the changed configs that clients are asked to report on (the offered keys). The open window adds those that
+   * this node has forgotten.
+   */
   keysOf(projectId: string): readonly string[] {
     const window = this.windows.openIn(projectId);
     if (!window) return offeredKeysOf(this.of(projectId));
@@ -83,15 +95,16 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     return [...new Set([...recent, ...window.keys.map(({ key }) => key)])];
   }
 
-  /** Forgets the changes that need no window. */
+  /** Forgets the project's changes for which `isObsolete` returns true. */
   forget(projectId: string, isObsolete: (change: NotedChange) => boolean): void {
     const remaining = this.of(projectId).filter((change) => !isObsolete(change));
     this.#replace(projectId, remaining);
   }
 
   /**
-   * Reloads the changes of open windows from the history, after this node has restarted or installed a snapshot.
-   * Otherwise an earlier change would be blamed for their failures. The leader awaits this before each pass.
+   * Reloads the missing changes of each open window from the database, starting at its first change (`watchesFrom`).
+   * Otherwise an earlier change would be blamed for their failures. The leader awaits this each time before it
+   * evaluates the windows.
    */
   async loadMissed(): Promise<void> {
     const missedIndex = this.#missedIndex;

@@ -1,8 +1,14 @@
 // Determines an app's baseline: how it behaved before a window, which its later work is compared with. An outage in
-// that time must not become its normal level. window.rules.ts defines the other terms.
+// that time must not become its normal level. ./window.rules.ts has the stored fields, and more on these terms:
+// - A window is the time in which a project's apps are watched after published changes. A roll-over replaces a window
+//   that is still open after 30 minutes with a new one.
+// - A failure is proven harm to an app, and its suspects are the changes that may have caused it. A suspicion
+//   (`suspectedSince`) is not proven yet. `clearedAt` is the time of the app's last recovery.
+// - A restart is a start by which an app first uses a change of a config that it reads only at startup.
 //
-// For each signal, `before` has the counts that messages show, `earlierShares` the share of failed events, and
-// `earlierRates` the good events per second. A signal with too few events has no rate.
+// For each signal, an app's `before` has the counts that users see in messages, `earlierShares` the share of failed
+// events, and `earlierRates` the good events per second. A signal with too few events has no rate.
+// Times are epoch milliseconds on the leader's clock.
 import type { Counters } from '../../instances/counters.rules';
 import { baselineOf, minSampleSize } from '../../judging/baseline.rules';
 import { summarizeEarlierEnds } from '../../judging/earlier-ends.rules';
@@ -32,7 +38,10 @@ function rewindTo(at: number, process: WatchedProcess): WatchedProcess {
   return { ...process, hasLeft: hasLeftCleanly(process) };
 }
 
-/** Notes whether the app's processes kept ending before the window, as those of a cron job or a crash loop do. */
+/**
+ * Creates an app's entry in a window. It notes whether the app's processes kept ending before the window, as those of a
+ * cron job or a crash loop do (`isShortLived`), and how often they crashed (`earlierLossRate`).
+ */
 export function openApp(app: string, processes: readonly WatchedProcess[], { startedAt }: HealthWindow): WatchedApp {
   const earlier = processes.filter((process) => process.startedAt < startedAt);
   const { running, ended } = splitByEnd(
@@ -41,7 +50,8 @@ export function openApp(app: string, processes: readonly WatchedProcess[], { sta
   // Only short lives indicate a cron job or a crash loop. A deployment ends old processes too.
   const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
   const { earlierLossRate, isShortLived } = summarizeEarlierEnds(endedYoung, running, startedAt);
-  // A pool whose workers were all being replaced at that time is not short-lived.
+  // A supervisor such as gunicorn may have been replacing all its workers at that time, which does not make the app
+  // short-lived. `followedUntil` extends the life of such a worker by 30 s.
   const isBetweenWorkers = running.length === 0 && earlier.some((process) => followedUntil(process) >= startedAt);
   return { app, earlierLossRate, isShortLived: isShortLived && !isBetweenWorkers, work: [], failures: [] };
 }
@@ -55,8 +65,9 @@ const withoutSuspects = (failure: Failure): Failure => ({
 });
 
 /**
- * Returns the apps that keep their baseline in the next window, because a new baseline would include a failure: one
- * that is ongoing or suspected, or that ended within the period that clients count as `before`.
+ * Returns the apps that keep their baseline in the next window, which begins at `startedAt`, because a new baseline
+ * would include a failure: one that is ongoing or suspected, or that ended in the ten minutes (`beforeMs`) that a
+ * baseline covers.
  */
 export function carryOver(previous: HealthWindow, startedAt: number): readonly WatchedApp[] {
   // Only a roll-over keeps failures and suspicions. After a closed window, the app went unobserved.
@@ -70,7 +81,10 @@ export function carryOver(previous: HealthWindow, startedAt: number): readonly W
   });
 }
 
-/** Returns a process's counts from before the window, or from before the restart that has replaced it. */
+/**
+ * Returns a process's counts from before the window. A process that predates a restart may have a `baseline`: the
+ * counts that it sent while it was waiting for that restart. Those take precedence.
+ */
 function earlierCountsOf(process: WatchedProcess, { window, restarts }: AppContext): Counters | undefined {
   const { report, baseline, startedAt } = process;
   const predatesRestart = restarts.some(({ at }) => startedAt < at);
@@ -97,12 +111,14 @@ export function withBaseline(context: AppContext): WatchedApp {
   const earlierRates = { ...app.earlierRates };
   for (const signal of missing) {
     const work = sumWork(signal, earlier);
+    // The last argument is the app's existing baseline, which is empty because it is being taken here.
     const { badPerEvent, goodRate } = baselineOf(signal, work, {});
     before[signal] = { all: work.all, bad: work.bad };
     earlierShares[signal] = badPerEvent;
     if (goodRate !== undefined) earlierRates[signal] = goodRate;
   }
-  // The seconds before the newest change show whether an outage in the baseline had ended by then.
+  // `recent` covers the 20 s before the newest change, and so shows whether an outage in the baseline had ended by
+  // then.
   const recent = reported.map((counters) => counters.recent);
   return lowerBaseline({ ...app, before, earlierShares, earlierRates }, recent, minSampleSize);
 }
@@ -117,12 +133,13 @@ export function lowerBaseline(app: WatchedApp, newer: readonly Counters[], minCo
   const earlierShares = { ...app.earlierShares };
   for (const [signal, share = 0] of Object.entries(earlierShares)) {
     const { all, bad } = sumWork(signal, newer);
-    // Refusals and latency are normal at some level, so a high baseline of theirs need not be an outage.
+    // Refusals (3xx and 4xx) and latency are normal at some level, so a high baseline of theirs need not be an outage.
     if (!isFailureSignal(signal) || all < minCount) continue;
     const maxShare = bad / all + maxExcessShare;
     if (share <= maxShare) continue;
     earlierShares[signal] = maxShare;
     before[signal] = { all, bad };
   }
+  // `before` stays undefined in an app that has no baseline yet.
   return { ...app, before: app.before && before, earlierShares };
 }

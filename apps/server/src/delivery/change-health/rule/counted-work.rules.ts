@@ -1,6 +1,10 @@
 // Records the periods in which an app has worked well, and adds up the part of that work which counts for a change.
-// Work does not count if one of the change's configs was pending in the process that did it, since that process still
-// had the old value. window.rules.ts defines the terms.
+// Enough of it shows that a published change is harmless.
+//
+// - A window is the time in which a project's apps are watched after changes, and a step is one evaluation of it.
+// - `unreadKeys` are the configs that were pending in the processes that did the work. Those processes still had the
+//   old values, so their work does not count for a change of these configs.
+// ./window.rules.ts describes the stored fields. Times are epoch milliseconds on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import type { AppContext } from './app-context.rules';
 import type { StepWork } from './samples.rules';
@@ -8,14 +12,16 @@ import { maxPauseMs, reportMs } from './window.rules';
 import type { Period, WorkPeriod } from './window.rules';
 
 const maxWorkPeriods = 40;
-/** Limits the total length of the pending keys in an app's periods, which are stored in the log. */
+/** Limits the characters of all `unreadKeys` in an app's periods, because the periods are stored in the log. */
 const maxUnreadKeyLength = 4_000;
 
 const joinUnreadKeys = ({ unreadKeys = [] }: Pick<WorkPeriod, 'unreadKeys'>): string => unreadKeys.join('\n');
 
 /** Adds a step in which the app worked well. Processes with different pending configs get separate periods. */
 export function recordWork({ app, window, watchedSince }: AppContext, { goodWork }: StepWork): readonly WorkPeriod[] {
-  // A period spans neither a failure nor the time that a new leader has missed.
+  // A period spans neither the time that a new leader has missed, nor a failure, which is over at `clearedAt`. This
+  // leader has watched since `watchedSince`. The leader that opened the window has also seen the work between the first
+  // change (`startedAt`) and the opening, because reports include it.
   const hasLeaderChanged = watchedSince > window.openedAt;
   const observedSince = hasLeaderChanged ? watchedSince : window.startedAt;
   const earliestStart = Math.max(observedSince, app.clearedAt ?? observedSince);
@@ -38,7 +44,10 @@ export function recordWork({ app, window, watchedSince }: AppContext, { goodWork
   return keepNewest(work);
 }
 
-/** A period can bridge a short idle time, but not a time in which the app worked with other pending configs. */
+/**
+ * Returns whether the period can be extended until `to`. It can bridge a short idle time, but not a time in which the
+ * app worked with other pending configs.
+ */
 function canExtend(period: WorkPeriod, to: number, allPeriods: readonly WorkPeriod[]): boolean {
   const wasInterrupted = allPeriods.some((other) => other !== period && other.from >= period.to);
   return to - period.to <= maxPauseMs && !wasInterrupted;
@@ -59,7 +68,10 @@ function keepNewest(work: readonly WorkPeriod[]): readonly WorkPeriod[] {
 /** Returns the milliseconds that two periods have in common. */
 export const overlapOf = (a: Period, b: Period): number => Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from));
 
-/** Adds up the work in a period, without that of processes in which one of the configs was pending. */
+/**
+ * Returns the number of requests and jobs `within` a period, and the time that they cover. It omits the work of
+ * processes in which one of the change's configs (`keys`) was pending.
+ */
 export function sumCountedWork(
   work: readonly WorkPeriod[],
   keys: readonly string[],

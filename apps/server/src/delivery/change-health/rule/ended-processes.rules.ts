@@ -1,7 +1,15 @@
-// Decides whether an app's processes have ended because of a change. A loss is a process that ends without a goodbye
-// (the report of a clean shutdown), or goes silent. It is sudden if it closely follows the change. The shared rules in
-// ../../judging weigh the losses, and this file excuses those that a deployment explains. window.rules.ts defines the
-// other terms.
+// Decides whether an app's processes have ended because of a published change. ../../judging/loss-comparison.rules.ts
+// weighs the losses, as it does for rollouts, and this file excuses those that a deployment explains.
+//
+// - A loss is a process that ends without a goodbye (`hasLeft`), or is silent: it has not reported for 30 s. The loss
+//   is sudden if it closely follows the change. A live process is connected and reports.
+// - A window is the time in which a project's apps are watched after changes (./window.rules.ts).
+// - A restart is a start by which an app first uses a change of a config that it reads only at startup. The processes
+//   that have started since then get the synthetic group `restartedGroup` (./restarts.rules.ts).
+// - A symptom is evidence of a failure, with the changes that may have caused it (./app-context.rules.ts).
+//
+// An `AppContext` and an `AppView` describe the same app. The view has the form that the rules in ../../judging take,
+// which call the window a trial (./app-view.rules.ts). Times are epoch milliseconds on the leader's clock.
 import { judgeExits } from '../../judging/exits.rules';
 import { restartedGroup } from '../../judging/groups.rules';
 import { judgeLosses } from '../../judging/loss-comparison.rules';
@@ -35,14 +43,15 @@ export const holdersOf = ({ processes }: AppView): readonly ObservedProcess[] =>
 function findPossiblyReadChanges({ changes, readChanges, processes }: AppContext): readonly NotedChange[] {
   const read = new Set(readChanges);
   const mayBeRead = (change: NotedChange): boolean => {
-    const isFollowed = processes.some((process) => followsAny(process, change.keys));
-    return isFollowed && !processes.some((process) => hasReportedOn(process, change));
+    const isWatched = processes.some((process) => followsAny(process, change.keys));
+    return isWatched && !processes.some((process) => hasReportedOn(process, change));
   };
   return changes.filter((change) => read.has(change) || mayBeRead(change));
 }
 
 /** Returns whether the process has run with the change for long enough that its report would show a read. */
 function hasReportedOn({ report, startedAt }: WatchedProcess, change: NotedChange): boolean {
+  // `report.change` is the log index of the newest change that the process was asked to report on.
   if (!report || report.change < change.index) return false;
   return report.at - Math.max(change.at, startedAt) >= minReadingMs;
 }
@@ -53,12 +62,14 @@ function toSymptom(
   context: AppContext,
   view: AppView,
 ): Omit<Symptom, 'isConclusive'> {
+  // `client` is the ID of a process. It finds the context's records of the ended processes.
   const clients = new Set(ended.map(({ client }) => client));
   const processes = context.processes.filter(({ client }) => clients.has(client));
   const onsetAt = Math.min(...processes.map((process) => workedUntil(process, context.window)));
   const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
+  // Counts the instances after the change, and the ended ones among them.
   const after = { all: instancesOf([...ended, ...live]).length, bad: instancesOf(ended).length };
-  // A restart is a suspect only if restarted processes have ended.
+  // A restart is a possible cause only if restarted processes have ended.
   const restarts = ended.some(({ group }) => group === restartedGroup) ? context.restarts : [];
   const changes = withRestartChanges(findPossiblyReadChanges(context), restarts);
   return { failure: { signal, onsetAt, after, mayBeSigterm: processes.some(mayBeSigterm) || undefined }, changes };
@@ -67,7 +78,10 @@ function toSymptom(
 const isLossOf = ({ instance, at }: Loss, process: ObservedProcess): boolean =>
   instance === process.instance && at === heardAtOf(process);
 
-/** Returns the processes of the latest series of losses. A stray loss long before must not date the failure. */
+/**
+ * Takes losses oldest first, and returns the processes of the latest series, which begins after a pause of over
+ * `replacementMs`. A stray loss long before must not become the start of the failure.
+ */
 export function findLatestLost(view: AppView, losses: readonly Loss[]): readonly ObservedProcess[] {
   const start = losses.findLastIndex(({ at }, position) => {
     const previous = losses[position - 1];
@@ -90,7 +104,7 @@ export function findMissing(view: AppView): readonly ObservedProcess[] {
   });
 }
 
-/** Returns whether most instances were lost within one report of each other, or none is left. */
+/** Returns whether most instances were lost within one report interval of each other, or none is left. */
 function isMassLoss(view: AppView, losses: readonly Loss[]): boolean {
   const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
   // A replaced instance is left out, because its successor is among the live ones.
@@ -108,7 +122,8 @@ function withoutChangeTimes(view: AppView): AppView {
 
 /**
  * A second deployment without goodbyes ends the processes that a restart has started, and that is no crash loop yet. So
- * the losses of that first generation count only if they are sudden or stay unreplaced. Later losses always count.
+ * the losses of the first generation, which started before any restarted process was lost, count only if they are
+ * sudden or stay unreplaced. This excuses no later generation.
  */
 function excuseFirstRestarted(view: AppView, losses: readonly Loss[]): readonly Loss[] {
   const firstLoss = losses.find(({ group }) => group === restartedGroup);
@@ -130,11 +145,11 @@ function excuseFirstRestarted(view: AppView, losses: readonly Loss[]): readonly 
  * if most instances are lost together. Other losses count if they repeat, or stay unreplaced.
  */
 function weighLosses(view: AppView): { losses: readonly Loss[]; findings: readonly Finding[] } {
-  const timedLosses = findLosses(view);
-  if (timedLosses.length === 0) return { losses: [], findings: [] };
-  const untimedView = withoutChangeTimes(view);
-  const losses = excuseFirstRestarted(view, isMassLoss(view, timedLosses) ? timedLosses : findLosses(untimedView));
-  return { losses, findings: judgeLosses(untimedView, losses) };
+  const actualLosses = findLosses(view);
+  if (actualLosses.length === 0) return { losses: [], findings: [] };
+  const backdatedView = withoutChangeTimes(view);
+  const losses = excuseFirstRestarted(view, isMassLoss(view, actualLosses) ? actualLosses : findLosses(backdatedView));
+  return { losses, findings: judgeLosses(backdatedView, losses) };
 }
 
 /** Returns at most one symptom: lost processes, or else missing ones, or else the clean exit of all. */

@@ -12,17 +12,19 @@ import { appsOf } from '../rule/progress.rules';
 
 export interface CheckHistory {
   readonly name: string;
-  /** The latest query, with `$holders` expanded. */
+  /** The latest query, in which the placeholder `$holders` is replaced with a pattern of instance names. */
   readonly sentQuery: string;
   readonly results: readonly (CheckResult & { readonly stage: number })[];
 }
 
 type StageResult = CheckHistory['results'][number];
 
-/** The checks of one run of a rollout. A restarted rollout has a new `attempt`. */
+/** The checks of one attempt, which is one run of a rollout. A halted rollout that starts again has a new `attempt`. */
 interface CheckState {
   readonly attempt: number;
+  /** When the next queries are due, in epoch milliseconds (`consensus.now`). Initially 0, so they run immediately. */
   dueAt: number;
+  /** One for each check, in the rollout's order. */
   histories: readonly CheckHistory[];
 }
 
@@ -32,9 +34,12 @@ const maxResults = 60;
 const maxResponseBytes = 4 * 1024 ** 2;
 
 /**
- * Runs the checks of rollouts: Prometheus queries that users define, and whose results must stay within limits. The
- * leader's `RolloutConductor` calls `retain` and `runIfDue` in each pass. The results stay in its memory, so a new
- * leader starts over. Any node calls `requireGood` before it starts a rollout.
+ * Runs the checks of rollouts: Prometheus queries that users define. A result is `good` if it is within the check's
+ * limits, `bad` if it is not, and `unknown` if the query fails (see ../rule/check-results.rules.ts).
+ *
+ * The leader's `RolloutConductor` calls `retain` and `runIfDue` each time it evaluates the running rollouts. The
+ * results stay in the leader's memory, so a new leader starts over. Any node calls `requireGood` before it starts a
+ * rollout.
  */
 @Injectable()
 export class RolloutChecks {
@@ -48,7 +53,7 @@ export class RolloutChecks {
     >,
   ) {}
 
-  /** Rejects unless every check is good for these instances, which finds typos and running incidents. */
+  /** Rejects unless every check is good for these instances, which reveals a typo in a query or an ongoing incident. */
   async requireGood(checks: readonly Check[], instances: readonly string[]): Promise<void> {
     await Promise.all(
       checks.map(async (check) => {
@@ -72,6 +77,7 @@ export class RolloutChecks {
     this.#stateByRollout.set(requestId, state);
     if (this.consensus.now < state.dueAt) return;
     state.dueAt = this.consensus.now + intervalMs;
+    // `picked` has the holders that the rollout has chosen by name. The log does not name any others.
     const holders = appsOf(rollout).flatMap(({ picked }) => picked.map(({ instance }) => instance));
     const queries = checks.map(async (check, position): Promise<CheckHistory> => {
       const sentQuery = expandQuery(check.query, holders);
@@ -124,7 +130,7 @@ export class RolloutChecks {
   }
 }
 
-/** The bad results of the current stage count until it ends, however old they are. */
+/** Keeps the newest results, and all bad ones of the current stage, because those count toward a halt until it ends. */
 function dropOldResults(results: readonly StageResult[], stage: number): readonly StageResult[] {
   const firstRecentIndex = results.length - maxResults;
   return results.filter(

@@ -9,9 +9,14 @@ import type { Ledger } from '../rule/ledger.rules';
 import { progressOf } from '../rule/progress.rules';
 
 /**
- * Keeps the ledger of each running rollout in the leader's memory. A ledger has one scorecard for each app, group and
- * signal, which tracks how far the instances with the change fall short of the required work. `RolloutConductor` calls
- * `retain` and `step` in each pass. An attempt is one run of a rollout, identified by the log index of its start.
+ * Keeps the ledger of each running rollout in the leader's memory. `RolloutConductor` calls `retain` and `step` each
+ * time it evaluates the running rollouts.
+ *
+ * - A ledger has one scorecard for each signal of each app, and of each group of its instances, such as a zone
+ *   (../rule/ledger.rules.ts).
+ * - A scorecard tracks how much more the instances with the change fail than the signal allows. An episode is a period
+ *   in which they have such excess failures (../../judging/scorecard.rules.ts).
+ * - An attempt is one run of a rollout, identified by the log index of its start.
  */
 @Injectable()
 export class RolloutLedgers {
@@ -21,7 +26,10 @@ export class RolloutLedgers {
 
   constructor(private readonly consensus: ConsensusService) {}
 
-  /** Adds the latest reports if a report interval has passed, and returns the current scorecards. */
+  /**
+   * Adds the instances' latest health reports (`evidence`) to the ledger, at most once per report interval, which is
+   * normally 5 s. Returns the current scorecards.
+   */
   step(rollout: Rollout, evidence: Evidence): readonly Scorecard[] {
     const progress = progressOf(rollout);
     const previous = this.#byAttempt.get(rollout.attempt) ?? openLedger(progress, evidence.now);
@@ -30,7 +38,7 @@ export class RolloutLedgers {
     return ledger.scorecards;
   }
 
-  /** Omits the scorecards of groups, such as zones, that have no episode of failures. They cannot affect a verdict. */
+  /** Returns the scorecards of whole apps, and of groups that have an episode. The others cannot affect a verdict. */
   scorecardsOf({ attempt }: Pick<Rollout, 'attempt'>): readonly Scorecard[] {
     const scorecards = this.#byAttempt.get(attempt)?.scorecards ?? [];
     return scorecards.filter(({ group, episode }) => group === wholeApp || episode !== undefined);

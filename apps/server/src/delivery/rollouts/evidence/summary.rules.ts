@@ -1,5 +1,5 @@
-// Reduces the evidence that the leader records during a rollout to a summary, which the API returns and the history
-// stores. The stored format must stay backward compatible.
+// Reduces the evidence that the leader records during a rollout (recording.rules.ts) to a summary. The API returns it,
+// and it is stored through the log after the rollout has ended, so its format must stay backward compatible.
 import type { Count } from '../../instances/counters.rules';
 import type { Row } from './findings.rules';
 import type { Recording } from './recording.rules';
@@ -10,7 +10,7 @@ import type { Point } from './series.rules';
 
 /** The counts of one signal in one app: `with` the change, `without` it, and `before` the rollout. */
 export interface SummaryRow extends Row {
-  /** The points of the row's plot. */
+  /** The points of a chart that shows the signal over time. See series.rules.ts. */
   readonly series?: readonly Point[] | undefined;
 }
 
@@ -27,7 +27,7 @@ const maxSeries = 10;
 /** Leaves room for the rest of the log entry within 64 KB. */
 const maxStoredBytes = 63_000;
 
-/** The counts of 0.5.0 clients are estimated from rates, so they have fractions. */
+/** Clients of release 0.5.0 report no running totals, so their counts are estimates, and have fractions. */
 const round = ({ all, bad }: Count): Count => ({ all: Math.round(all), bad: Math.round(bad) });
 
 export const summarize = ({ rows, recoveryWatch }: Recording): EvidenceSummary => ({
@@ -41,13 +41,16 @@ export const summarize = ({ rows, recoveryWatch }: Recording): EvidenceSummary =
   recovery: recoveryWatch?.recovery ?? null,
 });
 
-/** Call this before storing a summary. A recovery that is still being watched becomes `unknown`. */
+/**
+ * Call this before storing a summary. A stored one is not updated, so a recovery that is not proven or refuted yet gets
+ * the state `unknown` (see recovery.rules.ts).
+ */
 export const finalize = ({ rows, recovery }: EvidenceSummary): EvidenceSummary => ({
   rows,
   recovery: recovery && endRecovery(recovery),
 });
 
-/** Drops the least important rows until the text fits in a log entry, where it is escaped once more. */
+/** Drops the least important rows until the JSON fits in a log entry, which escapes it again as a string. */
 export function serializeSummary(summary: EvidenceSummary): string {
   const text = JSON.stringify(summary);
   const fits = Buffer.byteLength(JSON.stringify(text)) <= maxStoredBytes;

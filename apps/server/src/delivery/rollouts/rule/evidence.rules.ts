@@ -1,4 +1,5 @@
-// Describes the observations on which the leader judges a rollout. Times are in milliseconds.
+// Describes the observations on which the leader judges a rollout. Times are epoch milliseconds on the leader's clock
+// (`ConsensusService.now`).
 // Holders are the processes that have the change, and controls are those that are compared with them.
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView } from '../../judging/trial.rules';
@@ -11,7 +12,10 @@ import type { AppProgress, Progress } from './progress.rules';
 export interface StageTurns {
   /** The instances that are restarting with the change. */
   readonly restarting: readonly string[];
-  /** Set if the restarts have stopped at an instance. `isFailure` means that it reported a failure with the change. */
+  /**
+   * Set if one instance blocks further restarts. `cause` says why, as a phrase that follows its name in a message.
+   * `isFailure` means that it reported a failure with the change.
+   */
   readonly stop?: { readonly instance: string; readonly cause: string; readonly isFailure: boolean } | undefined;
   /** When an instance last finished its restart with the change. */
   readonly lastFinishedAt?: number | undefined;
@@ -21,7 +25,7 @@ export interface Evidence {
   readonly now: number;
   /** The holders, the controls, and the processes that started during the rollout. */
   readonly processes: readonly ObservedProcess[];
-  /** Why reports may be missing, or null if they are complete. */
+  /** A sentence that says why reports may be missing, such as an unreachable node. Null if they are complete. */
   readonly gap: string | null;
   /** When the current leader took over, unless it has led since the start of the rollout. */
   readonly leaderChangedAt?: number | undefined;
@@ -33,8 +37,12 @@ export interface Evidence {
 
 /** One app of a rollout at one point in time. */
 export interface RolloutAppView extends AppView {
-  /** The same object as `trial`, which is the part of it that the rules in ../../judging need. */
+  /**
+   * The rollout's state in the log (see progress.rules.ts). The inherited field `trial` is the same object, under the
+   * narrower type that the rules in ../../judging need (see trial.rules.ts there).
+   */
   readonly rollout: Progress;
+  /** This app's entry in `rollout.apps`. */
   readonly app: AppProgress;
   readonly turns?: StageTurns | undefined;
 }

@@ -6,8 +6,12 @@
 // - live: a holder or control that is connected and reports. A holder must also still have the change.
 // - healthy: connected, and its last report has that status.
 // - pending: a holder that read a changed config only at startup, and so needs a restart to use it.
-// - a reader: a healthy holder that has read the change. `canVouch` decides whether that is enough for its app.
-// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
+// - a reader: a healthy holder that has read the change. It can vouch for its app unless it needs a restart for every
+//   changed config, or may be a cron job. See `canVouch` in restarts.rules.ts.
+//
+// A `RolloutAppView` has the stored progress of one app (progress.rules.ts), and its processes (evidence.rules.ts). To
+// pick an instance is to make it a holder. `scaleToStage` shortens a period if the stage lasts under ten minutes. Times
+// are epoch milliseconds on the leader's clock.
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
@@ -39,18 +43,27 @@ import { describeOpenTurns } from './turns.rules';
 /** The reason why a stage has not passed. */
 export interface Obstacle {
   readonly cause:
+    // A user has paused the rollout.
     | 'pause'
     // Reports may be missing.
     | 'gap'
     // There is evidence against the change, but it is not conclusive yet.
     | 'finding'
+    // No running instance has the change.
     | 'no-holder'
+    // The stage has not run for its full time.
     | 'time'
+    // Holders are restarting, or have not proved healthy.
     | 'health'
+    // No holder has read the change.
     | 'no-reader'
+    // The user must restart pending holders.
     | 'restart'
+    // The rollout has `requireWork`, and the holders have handled too few requests or jobs.
     | 'no-work'
+    // A Prometheus check has too few good results.
     | 'check';
+  /** The explanation for the user. */
   readonly waitingFor: string;
   /** When the rollout halts if nothing changes, if that is known. */
   readonly haltsAt?: number | undefined;
@@ -58,7 +71,7 @@ export interface Obstacle {
 
 /** One app's progress and processes, with the evidence against the change. */
 export interface JudgedApp extends RolloutAppView {
-  /** Each scorecard tracks the recent failures of one signal. */
+  /** Each scorecard tracks the work and the recent failures of one signal. See ledger.rules.ts. */
   readonly scorecards: readonly StageScorecard[];
   /** The evidence against the change, such as a crash, that is not yet enough to halt the rollout. */
   readonly findings: readonly Finding[];
@@ -77,8 +90,8 @@ export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evid
   if (possibleHarm) return possibleHarm;
   if (now >= rollout.stageEndsAt) return findMissingEvidence(rollout, apps, evidence);
   const timeObstacle = { cause: 'time', waitingFor: 'The stage has not run for its full time yet.' } as const;
-  // A restarted holder needs a whole stage of its own, so the user is asked for the restart before the stage's end, as
-  // soon as the holders have had `firstReadMs` to read the change.
+  // A restarted holder must then be healthy for the length of a stage. To save time, the user is asked for the restart
+  // before the stage's end, as soon as the holders have had `firstReadMs` to read the change.
   const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
   const hasHadTimeToRead = now - stageStartedAt >= scaleToStage(firstReadMs, rollout);
   const restart = hasHadTimeToRead ? findMissingRestart(rollout, apps) : undefined;
@@ -97,8 +110,8 @@ function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
     const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
     return { cause: 'finding', waitingFor, haltsAt: finding.conclusiveAt };
   }
-  const openTurns = apps.map(describeOpenTurns).find((text) => text !== undefined);
-  if (openTurns) return { cause: 'health', waitingFor: openTurns };
+  const unfinishedRestarts = apps.map(describeOpenTurns).find((text) => text !== undefined);
+  if (unfinishedRestarts) return { cause: 'health', waitingFor: unfinishedRestarts };
   const appWithoutHolder = apps.find(mustWaitForHolder)?.app;
   if (!appWithoutHolder) return undefined;
   const waitingFor = `Every instance of ${appWithoutHolder.app} that had the change is gone. If the change is the cause, halt the rollout.`;
@@ -124,6 +137,7 @@ function mustWaitForHolder({ rollout, app, processes, now }: RolloutAppView): bo
   return hasAppReadChange && rollout.percent < 100;
 }
 
+/** Returns the first proof that is still missing once the stage has run for its full time. */
 function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
   if (evidence.leaderChangedAt !== undefined && apps.some(needsMoreReports))
     return { cause: 'gap', waitingFor: 'The leader is new, and is collecting reports.' };
@@ -149,8 +163,8 @@ export const lacksReader = ({ ignore }: Progress, apps: readonly RolloutAppView[
   !ignore.includes('reads') && !apps.some((view) => findReaders(view).some((reader) => canVouch(reader, view)));
 
 /**
- * Returns an obstacle if the stage depends on pending holders. Normally, one reader in any app is enough. With
- * `requireWork`, each app that has pending holders needs a reader that has restarted.
+ * Returns an obstacle if the stage depends on pending holders. Normally, one reader in any app is enough. If the
+ * rollout requires successful work (`requireWork`), each app with pending holders needs a reader that has restarted.
  */
 function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]): Obstacle | undefined {
   if (!rollout.requireWork && !lacksReader(rollout, apps)) return undefined;

@@ -6,17 +6,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An entry of the watch stream's {@code candidates} event, as far as it concerns this instance. A
- * candidate is a new value that the rollout tries. Each instance has a <em>rank</em>, a hash of the
- * rollout's ID and the instance's name. A stage picks the instances whose rank is at most their
- * app's <em>cut</em>.
+ * A rollout in the watch stream's {@code candidates} event, as far as it concerns this instance. A
+ * candidate is a new value that the rollout tries. Holders get the candidates, and controls get
+ * none, but report their health for comparison.
  *
- * @param isPicked whether this instance tries the candidates, or reports without them as a control
- * @param reportMs the interval of reports. It is 0 if this instance reports only a rejection,
- *     because its rank is above the {@code reportCut}
+ * <p>Each instance has a <em>rank</em>, a hash of the rollout's ID and the instance's name. It
+ * takes part if its rank is at most its app's <em>cut</em>, or if the rollout has reached {@code
+ * everyone}. A null {@code cut} admits no rank, and a null {@code reportCut} lets all report.
+ *
+ * @param attempt identifies one run of the rollout. It changes if a halted rollout starts again
+ * @param isPicked whether this instance takes part. It is true for both holders and controls
+ * @param reportMs the interval of health reports. It is 0 if the rank is above the {@code
+ *     reportCut}, which limits the reports of a large app. The instance then reports only if it
+ *     rejects a candidate
  * @param isHalted whether the rollout was halted, so that this instance reports its recovery
  * @param periods is empty if the nodes want no work counted
- * @param candidates the JSON text of each candidate, by key
+ * @param candidates the JSON text of each candidate, by key. It is empty for a control
  */
 record Rollout(
     String id,
@@ -28,10 +33,10 @@ record Rollout(
     Map<String, String> candidates) {
 
   /**
-   * The lengths of time that the nodes want counted.
+   * The periods that determine which requests and jobs a health report counts.
    *
    * @param warmUpMs the time after the start of the process in which work is ignored
-   * @param beforeMs the length of the baseline, which ends at the change
+   * @param beforeMs the time before the change whose work is reported for comparison
    */
   record Periods(long warmUpMs, long beforeMs) {
     static Periods parse(Json json) {

@@ -21,17 +21,21 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.PropertySources;
 
 /**
- * A private copy of the application's environment, with other values of the configs. The starter
- * binds and validates a change here, without affecting the application.
+ * A private copy of the application's Spring {@code Environment}, in which the configs have other
+ * values. Our Spring Boot starter binds and validates a change here, without affecting the
+ * application. Each imported config is one {@link GuardianPropertySource}.
  */
 final class Sandbox implements AutoCloseable {
   private final ConfigurableApplicationContext application;
   private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
+
+  /** The throwaway context in which properties are bound. It is null until the first binding. */
   private GenericApplicationContext scratch;
 
-  /** Collects the names that are looked up during {@link #recording}. Otherwise it is null. */
+  /** Collects the property names that are looked up during {@link #recording}, or else is null. */
   private PropertyNames reader;
 
+  /** Copies the environment, but gives the configs the contents in {@code values}. */
   Sandbox(ConfigurableApplicationContext application, PropertyValues values) {
     this.application = application;
     environment.setConversionService(application.getEnvironment().getConversionService());
@@ -51,6 +55,10 @@ final class Sandbox implements AutoCloseable {
         : application.getEnvironment().getPropertySources();
   }
 
+  /**
+   * Appends the sources in their order of precedence. A placeholder configurer wraps the whole
+   * environment in one source, which is unwrapped here.
+   */
   private void copy(PropertySources sources, PropertyValues values) {
     MutablePropertySources copies = environment.getPropertySources();
     for (PropertySource<?> source : sources) {
@@ -65,6 +73,7 @@ final class Sandbox implements AutoCloseable {
     }
   }
 
+  /** Also records a missing property, because a later change may add it. */
   private void onRead(String name, boolean exists) {
     if (reader != null) {
       reader.add(name);
@@ -86,8 +95,8 @@ final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Whether a source with a higher precedence, such as a variable, hides the changed property, or
-   * Spring Boot has dropped its config because of the active profiles.
+   * Whether a source with a higher precedence, such as an environment variable, hides the changed
+   * property, or Spring Boot has dropped its config because of the active profiles.
    */
   boolean isHidden(PropertyChange change) {
     return isOutranked(change, (source, name) -> source.getConfigurationProperty(name) != null);
@@ -123,8 +132,8 @@ final class Sandbox implements AutoCloseable {
   }
 
   /**
-   * Tests the sources that precede the change's config. Also returns true if that config is not
-   * among the sources, because the active profiles exclude it.
+   * Returns whether {@code hides} is true for any source that precedes the change's config. Also
+   * returns true if that config is not among the sources, because the active profiles exclude it.
    */
   private boolean isOutranked(
       PropertyChange change,
