@@ -1,10 +1,13 @@
 package guardian
 
-// This file lists the configs whose new values wait for a restart, for the reports to the nodes.
+// This file provides the parts of the client's reports that concern restarts: the configs whose new values wait for
+// one, and the baseline, which is the work that the restarted process is compared with.
 //
-// A startup config is one that the service has read only in its first minute, and has no listener for. It is pending
-// while the text that was last read differs from the current one. Reports list the pending configs as unreadKeys.
-// usage.go records the reads, and does all the locking, so any goroutine may ask for these lists.
+// A startup config is one that the service has read only in its first minute (startupTime), and has no listener for. It
+// is pending while the text that was last read differs from the current one. Reports list the pending configs as
+// unreadKeys. usage.go records the reads, and does all the locking, so any goroutine may ask for these lists.
+//
+// A point in time is a Duration on the monotonic c.clock, which the meter uses too.
 
 import (
 	"context"
@@ -30,24 +33,26 @@ const (
 func (c *Client) watchPendingRestarts(ctx context.Context) {
 	// The startup is counted from now, because the service cannot read anything while Connect waits for a node.
 	c.startupEndsAt = c.clock.Now() + startupTime
-	// A config's read is recorded only once for each state (see state.go). An empty update at the end of the startup
-	// makes a new state, so that the next read is recorded as one after the startup.
+	// A state is a snapshot of the values (see state.go), and only the first read of a config in each one is recorded.
+	// An empty update at the end of the startup makes a new state, so that the next read is recorded as a later one.
 	stop := c.clock.AfterFunc(startupTime, func() { c.update(func(*state) {}) })
 	context.AfterFunc(ctx, stop)
 
 	clock.Every(ctx, c.clock, pendingCheckInterval, func() {
+		// c.applied sends the reports on which values this process has applied. See applied.go.
 		c.applied.checkUnreadKeys(c.overdueKeys(), c.clock.Now())
 	})
 }
 
-// overdueKeys returns all configs that have been pending for pendingDelay.
+// overdueKeys returns all configs that have been pending for at least pendingDelay.
 func (c *Client) overdueKeys() []string { return c.keysPendingFor(pendingDelay, c.usages.keys()) }
 
 // pendingKeysAmong returns those of the keys that are pending now.
 func (c *Client) pendingKeysAmong(keys []string) []string { return c.keysPendingFor(0, keys) }
 
-// keysPendingFor returns nothing for older nodes, which reject the list. It checks the keys even then, because the
-// first check starts a config's pending time.
+// keysPendingFor returns those of the keys that have been pending for at least minAge. It returns nothing for nodes of
+// older releases, which reject the list. It checks the keys even then, because a config's age is counted from the first
+// check that finds it pending.
 func (c *Client) keysPendingFor(minAge time.Duration, keys []string) []string {
 	s := c.state.Load()
 	now := c.clock.Now()
@@ -97,6 +102,7 @@ func limitKeys(keys []string) []string {
 
 // baseline counts this process's recent work. After a restart, the nodes compare the new process's work with it.
 func (c *Client) baseline() *signals.Counters {
+	// This is a sample of the running totals of the work, with its time in At.
 	now := c.meter.Now()
 	counters := c.meter.Count(max(c.startedAt+baselineWarmUp, now.At-baselineLength), now)
 	return &counters

@@ -3,8 +3,11 @@
 The cluster compares the work before the window opened with the work since then. The `recent` work, just before the
 window's latest change, shows whether the service was already failing.
 
-The watch thread, which follows a node's event stream, calls `offer` and `confirm`. A background job sends the reports.
-They need no lock, because a `Window` is immutable and is replaced as a whole.
+A node asks for reports by offering the window on its event stream. The thread that reads the stream calls `offer`, and
+`confirm` at each heartbeat. A background job sends the reports. They need no lock, because a `Window` is immutable and
+is replaced as a whole.
+
+Times are in seconds on the monotonic `Clock.now`. Only the protocol's fields that end in `Ms` are in milliseconds.
 """
 
 import math
@@ -28,6 +31,7 @@ class Window:
     # The changed configs.
     keys: list[str]
     report_interval: float
+    # Counts the work before the window opened, and since.
     comparison: Comparison
     recent: Counters
 
@@ -48,7 +52,11 @@ class ChangeHealth:
         self._job = Job("health", clock, self._report)
 
     def offer(self, offered: dict[str, Any] | None) -> None:
-        """Takes the `window` of a `health` event, which is None if the node wants no reports."""
+        """Takes the `window` of a `health` event, which is None if the node wants no reports.
+
+        Its `ageMs` is the time since the window opened, and that of its `change` the time since the latest change.
+        Its `counters` has the lengths of the periods to count.
+        """
         if offered is None:
             self._is_offered = False
             return
@@ -75,6 +83,7 @@ class ChangeHealth:
         self._job.stop()
 
     def send(self, deadline: float | None = None) -> None:
+        """Sends one report. A closing client sends a last one, and passes the time by which it must be done."""
         window = self._window
         # Without a heartbeat for this long, the process could have missed the end of the window.
         may_have_closed = self._clock.now() - self._confirmed_at >= MAX_UNCONFIRMED_TIME
@@ -84,6 +93,8 @@ class ChangeHealth:
             "window": window.id,
             "change": window.change_index,
             "uptimeMs": self._reporter.uptime_ms,
+            # Which changed configs the service uses, which of them wait for a restart, and which it read only at
+            # startup.
             "used": [key for key in window.keys if key in self._store.used_keys],
             **self._restarts.describe_pending(window.keys),
             **self._restarts.describe_startup(window.keys),
@@ -94,6 +105,7 @@ class ChangeHealth:
     def _start_comparison(self, offered: dict[str, Any], now: float) -> Comparison:
         periods_ms = offered["counters"]
         sample_at_opening = self._history.last_sample_until(now - offered["ageMs"] / 1000)
+        # The warm-up is the time just after the start, whose work is not typical and so is not counted.
         warm_up_ends_at = self._reporter.warm_up_started_at + periods_ms["warmUpMs"] / 1000
         return Comparison(self._history, sample_at_opening, warm_up_ends_at, periods_ms["beforeMs"] / 1000)
 

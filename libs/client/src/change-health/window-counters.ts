@@ -5,13 +5,19 @@ import type { Counters, SignalHistory } from '../signals/signal-history';
 
 /**
  * Counts the service's work for a window, which is the time after a published change in which the cluster watches the
- * app. The cluster compares the work `before` the window opened with the work `since` then. Both omit the warm-up, the
- * time just after the client's start. `recent` is the work just before the window's latest change, which shows whether
- * the service was already failing.
+ * app. A node describes the window in an event (`offered`), and gives its times as ages, so the clocks need not agree.
+ * - `before` and `since` are the work before and after the window opened, which the cluster compares. Both omit the
+ *   warm-up, the time just after the client's start.
+ * - `recent` is the work just before the window's latest change, even during the warm-up. It shows whether the service
+ *   was already failing.
+ *
+ * Each count is the difference between two samples of the running totals in `history`. Times are from the monotonic
+ * `Clock.now`.
  */
 export class WindowCounters {
   readonly #warmUpEndsAt: number;
   readonly #before: Counters;
+  /** Keeps growing, unlike the other two periods. */
   readonly #since: OpenPeriod;
   #recent: Counters;
 
@@ -29,6 +35,7 @@ export class WindowCounters {
     this.#recent = this.#countRecent(offered);
   }
 
+  /** Moves `recent` to the time before a later change in the same window. */
   onNewChange(offered: HealthWindow): void {
     this.#recent = this.#countRecent(offered);
   }

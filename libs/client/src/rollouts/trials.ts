@@ -1,12 +1,15 @@
 // Decides which candidates this instance uses. A candidate is a new value that a rollout tries on some instances.
 //
-// An offer is a rollout that has picked this instance, and a trial is the instance's part in it. A trial takes the
-// offer's candidates once the service's validators have passed them. It returns to the published values when it is:
+// An offer is a node's request to take part in a rollout. It has the JSON text of each candidate (`texts`), or none if
+// the instance is only a control. An attempt is one run of a rollout: starting it again after a halt begins a new one.
+// A trial is this instance's part in an attempt. It takes the candidates once the service's validators have passed
+// them. It returns to the published values when it is:
 //
 // - withdrawn: the node no longer offers it, because the rollout has finished or was halted
 // - rejected: a validator or listener has failed, or the service has rejected a candidate. This halts the rollout
 // - dropped: no node has confirmed the offer for too long
 //
+// `CandidateFeed` passes on the offers from the node's event stream, and trial-reporter.ts reports on each trial.
 // Everything runs on the service's event loop. Only validators can be asynchronous.
 import { ConfigValue } from '../common/config-value';
 import type { Candidate, LiveValues } from '../values/live-values';
@@ -14,16 +17,15 @@ import type { RolloutOffer, RolloutOffers } from './rollout-offer';
 
 export type Validator = (value: unknown) => unknown;
 
-/** This instance's part in one attempt of a rollout. */
 export interface Trial {
   offer: RolloutOffer;
   /** The candidates in use. Empty until they have passed validation, and after the trial has ended. */
   candidates: ReadonlyMap<string, Candidate>;
-  /** The log index of the published values when the candidates were taken. */
+  /** The log index of the values when the candidates were taken. The service confirms it with `reportApplied`. */
   index: number;
   /** Whether the service has read one of the candidates. */
   isRead: boolean;
-  /** Whether all candidates equal the published values. No listener is called, so there is nothing to read or confirm. */
+  /** Whether all candidates equal the published values. The service then has nothing new to read or confirm. */
   isUnchanged?: boolean;
   /** Set once the trial is rejected or dropped. The instance does not take this attempt again. */
   end?: { readonly status: 'rejected' | 'dropped'; readonly reason: string };
@@ -65,7 +67,8 @@ export class Trials {
   /** Replaces all offers. */
   offer({ index, offers }: RolloutOffers): void {
     if (offers.length === 0 && this.#offered.size === 0) return;
-    // This gives the candidates a later index than the previous change, so that `reportApplied` can tell them apart.
+    // A service can confirm the values that it has applied by their log index (`reportApplied`). The candidates need a
+    // later index than the previous change, or a confirmation of that change would count for them too.
     this.values.advanceTo(index);
     const previous = this.#offered;
     const changed: Trial[] = [];
@@ -97,7 +100,7 @@ export class Trials {
     return trial !== undefined;
   }
 
-  /** Drops every trial that has candidates. The others only provide counts for comparison, and keep reporting. */
+  /** Drops every trial that has candidates. A control's trial has none, and keeps reporting. */
   dropAll(reason: string): void {
     for (const trial of this.all) if (trial.offer.texts.size > 0) this.#end(trial, { status: 'dropped', reason });
     this.#apply();
@@ -144,6 +147,7 @@ export class Trials {
 
   #toCandidate(trial: Trial, key: string, text: string): Candidate {
     return {
+      // A candidate has no version of its own, so it gets that of the published value, if there is one.
       value: new ConfigValue(text, this.values.find(key)?.version ?? null),
       onRead: () => {
         if (trial.isRead) return;

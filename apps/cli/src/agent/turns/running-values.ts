@@ -6,12 +6,14 @@
 // A config is untried while its two values differ. It is uncertain if the agent cannot tell which value the service
 // has, for example after a failed reload. In both cases it is outdated, and needs a load.
 // A candidate is a value that a rollout is trying, and that has not been published.
+// `ServiceTurns` records the writes and loads. Times are from the agent's `performance.now()`.
 import type { TurnCandidate } from './turn-messages';
 
 /** The part of a config that the service gets at a load (see `selectDelivered`). */
 export interface DeliveredConfig {
   /** The content, or its environment variables. If two of these strings are equal, the service sees no difference. */
   readonly text: string;
+  /** The config's published version, even if the text is a candidate. Null if none is published. */
   readonly version: number | null;
   readonly candidate?: TurnCandidate | undefined;
 }
@@ -77,11 +79,15 @@ export class RunningValues {
     return !isSame(this.#running.get(key), this.#latest.get(key));
   }
 
-  /** Returns when the service began to run with a change that arrived at `changedAt`, or undefined if it has not. */
+  /**
+   * Returns when the service began to run with a change that the agent received at `changedAt`, or undefined if it has
+   * not.
+   */
   findTriedAt(key: string, changedAt: number): number | undefined {
     if (this.isUntried(key)) return undefined;
     const loadedAt = this.#loadedAt.get(key);
-    // This config is in no file or variable, so the service can read the change from the agent's port immediately.
+    // The config was never part of a load. The service can only read it from the agent's HTTP port, which serves a
+    // change immediately.
     if (loadedAt === undefined) return changedAt;
     // An earlier load cannot have included the change.
     return loadedAt >= changedAt ? loadedAt : undefined;
@@ -92,7 +98,10 @@ export class RunningValues {
     for (const key of keys) this.#unwrittenKeys.add(key);
   }
 
-  /** Records the values after a write. Returns whether they differ from those after the previous one. */
+  /**
+   * Records the values after a write, and the configs that it left unwritten. Returns whether the values differ from
+   * those after the previous write.
+   */
   recordWrite(configs: DeliveredConfigs, unwrittenKeys: ReadonlySet<string>): boolean {
     const previous = this.#latest;
     this.#unwrittenKeys = new Set(unwrittenKeys);
@@ -117,7 +126,7 @@ export class RunningValues {
     }
   }
 
-  /** Records that the service may run with a candidate that is no longer among the values. */
+  /** Records that the service may still run with an earlier candidate, as when the reload that replaces it fails. */
   markCandidateUncertain(): void {
     this.#mayRunUnknownCandidate = true;
   }

@@ -1,11 +1,11 @@
 // Sends an agent's requests about turns, and retries them. A turn is the cluster's permission to restart the service.
 //
 // - An ask requests a turn. A node holds it open for a while, and it is repeated until the turn is granted.
-// - A result ends the turn: the restart was healthy, has failed, or was skipped.
+// - A result reports that the restart was healthy or has failed. A `skipped` result gives the turn back unused.
 // - An ask is abandoned if it was canceled or failed before its response. A node may still grant it.
 //
 // Only one request is in flight at a time, and results go first: a result that arrived after a later ask would end the
-// turn that this ask was granted. Everything runs on the agent's event loop.
+// turn that this ask was granted. `TurnTaker` decides what to send. Everything runs on the agent's event loop.
 import { Backoff } from '@config-guardian/values';
 import type { Clock } from '../../../../../libs/client/src/connect';
 import type { TurnAsk, TurnCluster, TurnReply, TurnResult } from './turn-messages';
@@ -26,6 +26,7 @@ export class TurnOutbox {
   /** Whether an ask has been sent since the last result, so that the agent may hold a turn. */
   #hasAsked = false;
   #isAskInFlight = false;
+  /** Whether an ask has been abandoned since `withdraw` last gave back a turn. */
   #hasAbandonedAsk = false;
   /** Cancels the current request, or the delay before the next one. */
   #cancelCurrent = doNothing;
@@ -37,6 +38,7 @@ export class TurnOutbox {
     private readonly cluster: TurnCluster,
     private readonly clock: Clock,
     random: () => number,
+    /** Receives the reply to each ask, including errors and replies that grant no turn yet. */
     private readonly onReply: (reply: TurnReply) => void,
   ) {
     this.#backoff = new Backoff(minRetryMs, maxRetryMs, random);
@@ -93,12 +95,12 @@ export class TurnOutbox {
   }
 
   #sendResult(buildResult: () => TurnResult): void {
-    // An older cluster has no route for results, so the result is discarded.
+    // A cluster of a release without turns has no route for results, so the result is discarded.
     if (!this.cluster.acceptsTurns) return this.#finishResult();
     this.#cancelCurrent = this.cluster.report(buildResult(), (isDelivered) => {
       if (isDelivered) return this.#finishResult();
       this.#sendAfter(this.#backoff.next());
-      // The ask is stuck behind this result. Reporting it as failed lets `TurnTaker` react to the outage.
+      // The ask is stuck behind this result, so it gets an error reply, which lets `TurnTaker` react to the outage.
       if (this.#buildAsk) this.onReply({ status: 'error', reason: 'no node has accepted the previous result' });
     });
   }

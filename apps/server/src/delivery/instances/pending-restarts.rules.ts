@@ -1,5 +1,6 @@
-// Decides which instances wait for a restart. A process reports the configs that it read only at startup, and whose
-// value has changed since. An instance can have several processes, such as web workers and a cron job.
+// Decides which instances wait for a restart, for the list of a project's instances. A process reports the configs that
+// it read only at startup, and whose value has changed since. An instance can have several processes, such as web
+// workers and a cron job.
 import { groupBy } from '../../common/group-by';
 import type { SeenInstance } from './instance';
 import type { PendingRestartDto } from './instances.dto';
@@ -13,10 +14,11 @@ export interface ReportingProcess {
   readonly isLongRunning: boolean;
   /** True for an agent that restarts the instance's service, and so knows which values the service runs with. */
   readonly takesTurns?: boolean | undefined;
-  /** Undefined if it watches every config, or if that is not known. */
+  /** The configs that the process receives. Undefined if it receives all, or if that is not known. */
   readonly watched?: { has(key: string): boolean } | undefined;
 }
 
+/** A process in the list of instances. `presence` is the state of its connection: `lost` means that it broke off. */
 export type FollowingProcess = ReportingProcess & Pick<SeenInstance, 'app' | 'instance' | 'presence'>;
 
 type InstanceName = Pick<SeenInstance, 'app' | 'instance'>;
@@ -27,8 +29,9 @@ interface Instance extends InstanceName {
 }
 
 export interface PendingRestarts {
+  /** One entry for each app and config, with the number of instances that wait for a restart. */
   readonly restarts: readonly PendingRestartDto[];
-  /** Returns undefined for an instance that waits for no restart. */
+  /** Returns the pending configs of an instance, or undefined if it has none. */
   readonly unreadKeysOf: (name: InstanceName) => readonly string[] | undefined;
 }
 
@@ -59,7 +62,7 @@ export function pendingKeysOf(processes: readonly ReportingProcess[]): readonly 
   const reports = processes.map((process) => ({ ...process, unread: new Set(process.unreadKeys) }));
   const isPending = (key: string): boolean => {
     const watchers = reports.filter((process) => process.unread.has(key) || watches(process, key));
-    // One pending process is enough if it is the service itself, or the agent that restarts the service.
+    // One pending process is enough if it does the instance's work, or is the agent that restarts the service.
     const serving = watchers.filter(({ doesWork, takesTurns }) => doesWork || takesTurns);
     if (serving.some(({ unread }) => unread.has(key))) return true;
     // Otherwise, the config must be pending in all long-running processes. A short one, such as a cron job, may have

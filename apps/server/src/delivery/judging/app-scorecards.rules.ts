@@ -2,7 +2,8 @@
 // responses, in the whole app and in each group of its instances, such as a zone.
 //
 // A scorecard compares the holders (the processes that have the change) with the controls (those without it). Each side
-// has a debt: the seconds of work that it has recently lost. See scorecard.rules.ts.
+// has a debt, which measures how long and how badly it has failed: a total outage adds one each second, and good work
+// repays it. See scorecard.rules.ts.
 import type { Sample } from './debt.rules';
 import { groupsOf, isInScope, wholeApp } from './groups.rules';
 import { openScorecard, stepScorecard } from './scorecard.rules';
@@ -10,23 +11,30 @@ import type { Scorecard, ScorecardStep } from './scorecard.rules';
 import type { AppFacts } from './trial.rules';
 import { signalsIn } from './work.rules';
 
-/** The part of a step that is the same for all scorecards of an app. */
+/**
+ * The part of a step that is the same for all scorecards of an app. This file only passes it on, and `ScorecardStep`
+ * describes its fields.
+ */
 type AppStep = Omit<ScorecardStep, 'baseline' | 'holders' | 'controls'>;
 
-/** A sample is the work of one process in this step. Opens a scorecard for each new signal or group. */
+/**
+ * Returns the scorecards after one step, with a new one for each new signal or group. A sample is the work of one
+ * process in this step.
+ */
 export function stepAppScorecards(
   app: AppFacts,
   scorecards: readonly Scorecard[],
   allSamples: readonly Sample[],
   { now, seconds, isWidened, hasMissedStart, mayUseChange }: AppStep,
 ): readonly Scorecard[] {
-  // The outlier is the one instance of an app that was found to fail for its own reasons, so its work is not scored.
+  // The outlier is the one instance of an app that was found to fail for its own reasons (see outlier.rules.ts), so its
+  // work is not scored.
   const samples = allSamples.filter(({ instance }) => instance !== app.outlier);
   const signals = signalsIn(
     samples.map(({ work }) => work),
     scorecards.map(({ signal }) => signal),
   );
-  // The app's failure share and throughput before the rollout. They supplement each process's own earlier counts.
+  // The app's failure share and throughput before the change. They supplement each process's own earlier counts.
   const baseline = { earlierShares: app.earlierShares, earlierRates: app.earlierRates };
   const next: Scorecard[] = [];
   for (const group of groupsToTrack(samples, scorecards)) {

@@ -1,6 +1,7 @@
 // Defines the signals, and how much good work each of them requires. A signal is one measure of a process's work:
 // responses (5xx fail), refusals (3xx and 4xx), latency, outgoing calls, health probes, stalls (the seconds in which
 // the process was blocked) and outcomes (the results of jobs, which a program records under names of its choice).
+// Each signal counts events: responses, calls, jobs or, for probes and stalls, seconds.
 //
 // A signal scores the work of the processes with a change (holders), or of those without it (controls), against their
 // behavior before the change (the baseline). debt.rules.ts adds up the shortfalls over time.
@@ -24,7 +25,10 @@ export const isFailureSignal = (signal: string): boolean => signal !== 'refusals
 export interface SignalBaseline {
   /** `bad / all`: the share of events that failed or, for latency, the mean time in milliseconds. */
   readonly badPerEvent: number;
-  /** The good events per second of one process. Undefined if there were too few events to tell. */
+  /**
+   * The good events per second of one process. Undefined if there were too few events, in which case refusals and
+   * latency are not scored.
+   */
   readonly goodRate: number | undefined;
 }
 
@@ -34,7 +38,7 @@ export interface Work extends Count {
   readonly seconds: number;
 }
 
-/** Both fields are numbers of events, or milliseconds for latency. */
+/** How some work compares with its signal's requirement. Both fields are events, or milliseconds for latency. */
 export interface Score {
   /** How much worse the work was than the signal allows. Negative if it was better. */
   readonly shortfall: number;
@@ -59,7 +63,7 @@ function requireGoodEvents({ all, bad }: Count, requiredCount: number): Score {
 
 /** The baseline's failure share may grow by this factor. */
 const toleratedFactor = 1.5;
-/** If the baseline predicts 100 requests that are not refused, 25 are enough. */
+/** A request is accepted if it is not refused. If the baseline predicts 100 accepted requests, 25 are enough. */
 const minAcceptedShare = 0.25;
 /** If a response took 10 ms before, it may now take 3 * 10 ms + 20 ms. */
 const toleratedSlowdown = 3;
@@ -76,14 +80,13 @@ const requireShare =
     return requireGoodEvents(work, work.all * requiredShare);
   };
 
-/**
- * Requires `minAcceptedShare` of the accepted requests that the baseline predicts. Refusals are 3xx and 4xx responses.
- */
+/** Requires `minAcceptedShare` of the accepted requests that the baseline predicts. `bad` counts the refusals. */
 function scoreRefusals({ all, bad, seconds }: Work, { badPerEvent: refusedShare, goodRate }: SignalBaseline): Score {
   if (goodRate === undefined) return nothingRequired;
   const expectedByShare = all * Math.max(0, 1 - refusedShare);
   const expectedByRate = goodRate * seconds;
-  // A vulnerability scanner's 404s raise `all`, and so `expectedByShare`, although no good response is missing.
+  // The lower prediction applies. A vulnerability scanner's 404s raise `expectedByShare`, and a drop in traffic leaves
+  // `expectedByRate` too high, although in neither case has a good request been refused.
   const expected = Math.min(expectedByShare, expectedByRate);
   return requireGoodEvents({ all, bad }, expected * minAcceptedShare);
 }
@@ -113,7 +116,10 @@ const formatNumber = (number: number): string => Math.round(number).toLocaleStri
 const formatFailures = ({ all, bad }: Count): string => `${formatNumber(bad)} of ${formatNumber(all)}`;
 const formatMeanTime = ({ all, bad: totalMs }: Count): string => `${formatNumber(totalMs / Math.max(1, all))} ms`;
 
-/** Returns a clause such as "3 of 400 responses failed with the change, 9 of 5,000 without". */
+/**
+ * Returns a clause such as "3 of 400 responses failed with the change, 9 of 5,000 without". The counts are those of the
+ * holders (`with`), of the controls (`without`), and from `before` the change.
+ */
 export function describeCounts(
   signal: string,
   counts: Readonly<Record<'with' | 'without' | 'before', Count>>,

@@ -1,17 +1,22 @@
-// The inputs and the result that all rules of this folder share. Times are in milliseconds.
+// The inputs and the result that all rules of this folder share. Durations are in milliseconds, and points in time are
+// on the cluster's clock (`consensus.now`, milliseconds since the epoch).
 //
-// A trial is the time in which the effects of a change on running processes are judged: a rollout, or the watch that
-// follows a publication. It compares the holders, which are the processes that have the change, with the controls,
-// which do not. A signal is one measure of their work, such as failed responses or latency.
+// A trial is the time in which the effects of a change on running processes are judged: a rollout, or the ten minutes
+// after a publication. It compares the holders, which are the processes that have the change, with the controls, which
+// do not. A signal is one measure of their work, such as failed responses or latency. It counts events, such as
+// responses. The leader evaluates the rules repeatedly, as the processes report their work.
 import type { ObservedProcess } from './process.rules';
 
 export interface Trial {
   readonly startedAt: number;
   /** How long the holders must work with the change in each stage. The trial of a published change has one stage. */
   readonly stageMs: number;
-  /** The kinds of signals whose failures do not count. */
+  /** The kinds of signals whose failures do not count, such as `latency`. See `SignalKind` in signals.rules.ts. */
   readonly ignore: readonly string[];
-  /** Set if the change is already published, and so has no controls. failures.rules.ts then uses shorter waits. */
+  /**
+   * Set if the change is already published. There are then no controls to rule out another cause of a failure, and
+   * failures.rules.ts blames the change as quickly as if they had.
+   */
   readonly isPublished?: true;
 }
 
@@ -30,7 +35,7 @@ export interface AppFacts extends AppBaseline {
   readonly app: string;
   /** The number of instances that could take part at the start of the stage. */
   readonly size?: number;
-  /** The crashes of young processes per hour of process time, in the ten minutes before the trial. */
+  /** The crashes per hour of process time in the ten minutes before the trial, of processes under ten minutes old. */
   readonly earlierLossRate?: number;
   /** Whether its processes kept ending before the trial, as those of a cron job or a crash loop do. */
   readonly isShortLived?: boolean;
@@ -57,7 +62,7 @@ export interface Finding {
   readonly conclusiveAt?: number | undefined;
 }
 
-/** The periods in these rules are chosen for a stage of this length. */
+/** The waits and other periods in this folder's rules are chosen for a stage of this length. */
 const fullStageMs = 600_000;
 /** At this scale, a period of a minute still covers one report interval of 5 s. */
 const minScale = 1 / 12;

@@ -1,5 +1,7 @@
 // Combines several sets of counters. Each set has the counts of all signals over some time, usually in one process:
 //   { seconds: 5, counts: { responses: { all: 100, bad: 2 }, 'outcomes:send-mail': { all: 3, bad: 0 } } }
+// `all` counts events, and `bad` the failed ones. An outcome is a kind of job that a service counts under a name of its
+// choice, here `send-mail`. signals.rules.ts defines the signals.
 import { builtInSignals, maxOutcomes } from '../instances/counters.rules';
 import type { Counters } from '../instances/counters.rules';
 import { isResponsesOrOutcomes, kindOf } from './signals.rules';
@@ -26,13 +28,13 @@ export function countSuccesses(counterSets: readonly Counters[]): number {
     .filter(isResponsesOrOutcomes)
     .map((signal) => sumWork(signal, counterSets));
   const unfailedCount = totals.reduce((sum, { all, bad }) => sum + all - bad, 0);
-  // A refusal (3xx or 4xx) is not a failed response, so `unfailedCount` still includes it.
+  // A refusal (3xx or 4xx) is bad only in the signal `refusals`, so `unfailedCount` still includes it.
   return Math.max(0, unfailedCount - sumWork('refusals', counterSets).bad);
 }
 
 /**
- * Lists the signals that are already tracked or appear in the counters. Services name their own outcomes, so those are
- * capped. Tracked ones come first, so that a new name never displaces them.
+ * Lists the signals that appear in the counters, and those that the caller already tracks. The number of outcomes is
+ * capped, because services can name any number. Tracked ones come first, so that a new name never displaces them.
  */
 export function signalsIn(counterSets: readonly Counters[], tracked: readonly string[] = []): readonly string[] {
   const signals = new Set(tracked);

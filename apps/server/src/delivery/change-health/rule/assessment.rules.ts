@@ -1,5 +1,10 @@
-// Decides the health of one app after one change, from the windows that cover the change's watch: the ten minutes after
-// its publication, or after the restart that first used it. window.rules.ts defines the other terms.
+// Decides the health of one app after one change.
+// - The change's watch is the ten minutes after its publication, or after the restart that first used it. A `Watch` has
+//   the change's log `index` and configs (`keys`), and lasts from `at` to `until`. See change-watch.rules.ts.
+// - A window is the stored record of how a project's apps worked in some period. One or more cover the watch.
+// - A failure is proven harm, and its suspects are the log indexes of the changes that may have caused it. A suspicion
+//   (`suspectedSince`) is evidence that is not yet enough for a failure.
+// window.rules.ts describes the fields of windows and failures. Times are on the cluster's clock, `consensus.now`.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { minSampleSize } from '../../judging/baseline.rules';
@@ -26,6 +31,7 @@ export type HealthState = (typeof healthStates)[number];
 
 export interface Assessment {
   readonly state: HealthState;
+  /** Why the app has not shown the change to be harmless. */
   readonly reason?: Doubt['reason'] | undefined;
   readonly message: string;
   /** For how long the app has worked well with the change. */
@@ -33,7 +39,7 @@ export interface Assessment {
   readonly failure?: Failure;
   /** Set if the app was failing before the change, and recovered after it. */
   readonly endedFailure?: true | undefined;
-  /** Set if little or no work is to be expected, so that the result counts only if there is no other. */
+  /** Set if the app is expected to be idle. Such apps decide the change's health only if there are no others. */
   readonly isOptional?: boolean;
 }
 
@@ -45,18 +51,23 @@ const busyRate = 0.2;
 
 type UndecidedState = Extract<HealthState, 'watching' | 'unknown'>;
 
+/** A watch is running until its ten minutes are over, or its window closes. */
 export const undecidedStateOf = ({ isRunning }: Watch): UndecidedState => (isRunning ? 'watching' : 'unknown');
 
 export const cannotTell = (state: UndecidedState, doubt: Doubt): Assessment => ({ state, ...doubt, healthyMs: 0 });
 
-/** Returns the history of each app that uses the change, or may have crashed on it. */
+/**
+ * Returns the history of each app that reads a changed config, has failed with the change as a suspect, or may have
+ * crashed on it before it could report (`unreported`).
+ */
 export function historiesOf(watch: Watch): ReadonlyMap<string, AppHistory> {
   const { index, windows } = watch;
   const affected = windows.flatMap((window) => {
-    const readers = watchedKeysOf(window, watch).flatMap((watched) => watched.readers);
+    // A window refers to an app by its position in `apps`.
+    const readerPositions = watchedKeysOf(window, watch).flatMap((watched) => watched.readers);
     return window.apps.filter(
       ({ failures, unreported }, position) =>
-        readers.includes(position) ||
+        readerPositions.includes(position) ||
         unreported?.includes(index) ||
         failures.some(({ suspects }) => suspects.includes(index)),
     );
@@ -83,21 +94,22 @@ export function assessApp(history: AppHistory, watch: Watch): Assessment {
 
   const work = assessWork(history, watch);
   const suspectedSince = history.at(-1)?.suspectedSince;
-  const isSuspected = suspectedSince !== undefined && suspectedSince <= until;
+  const hasSuspicion = suspectedSince !== undefined && suspectedSince <= until;
   const hasFailedLater = failures.some(({ onsetAt }) => at <= onsetAt && onsetAt <= until);
   const prior = failures.findLast((known) => wasFailingAt(known, at));
   if (prior) {
     // The work counts as healthy only if the earlier failure is over, and no other has followed or is suspected.
-    const worksWell = !isOngoing(prior) && !isSuspected && !hasFailedLater;
+    const worksWell = !isOngoing(prior) && !hasSuspicion && !hasFailedLater;
     return { ...assessPriorFailure(app, prior, index, work), healthyMs: worksWell ? work.healthyMs : 0 };
   }
 
+  // A change is a less likely cause of a failure if the app worked well after it, until a later change.
   const lessLikelyFor = failures.findLast(({ lessLikely }) => lessLikely?.includes(index));
   if (lessLikelyFor) return { ...inconclusive('unknown', describeLessLikely(app)), failure: lessLikelyFor };
   if (hasFailedLater)
     return inconclusive(undecidedStateOf(watch), `${app} began to fail later, but this change is not a suspect.`);
-  if (isSuspected) {
-    // A suspicion can still get its verdict after the ten minutes.
+  if (hasSuspicion) {
+    // A suspicion can still get its verdict after the ten minutes, for as long as the watch is open.
     const state = watch.isOpen ? 'watching' : 'unknown';
     return inconclusive(state, `${app} shows signs of a failure, but too few for a verdict.`);
   }
@@ -147,13 +159,14 @@ function findWaitingKeys(app: string, watch: Watch): readonly string[] {
 
 /** Decides whether the app has done enough good work with the change, regardless of its failures. */
 function assessWork(history: AppHistory, watch: Watch): Assessment {
+  // `before` and `earlierRates` describe the app's work before the first window.
   const [{ app, before, earlierRates }] = history;
   const { isRunning, keys, at, until } = watch;
   const periods = history.flatMap(({ work }) => work);
   const { count, healthyMs } = sumCountedWork(periods, keys, { from: at, to: until });
   const waitingKeys = findWaitingKeys(app, watch);
-  // A process can report a little work before it is asked about the change, and so before it reports that the config is
-  // pending. Such a short or small amount of work does not show that the app has tried the change.
+  // A process can report a little work before a node has told it which configs have changed, and so before it reports
+  // one as pending. Work of up to three report intervals (`maxLiveAgeMs`) does not show that it has tried the change.
   const hasHardlyWorked = count < minSampleSize || healthyMs <= maxLiveAgeMs;
   if (waitingKeys.length > 0 && hasHardlyWorked) {
     const message = `${app} read ${listNames(waitingKeys)} only at startup, and has not tried this change. Restart it.`;

@@ -1,17 +1,19 @@
-// Keeps the recent changes of one project in memory, within fixed limits. Every node does so, so that a change adds
-// nothing to the log. Clients are offered the keys of these changes, and report which of them they use. window.rules.ts
-// defines the other terms.
+// Keeps the recent published changes of one project in memory, within fixed limits, so that a failure can be traced to
+// one of them. Every node does so, which saves writing a record of each change to the log.
+// A window is the period after changes in which the project's apps are observed. Its offer is the event that asks the
+// clients to report, and lists the changed keys, so that they can say which ones they use. window.rules.ts describes
+// the fields of a window. Times are on the cluster's clock, `consensus.now`.
 import { maxOvertimeMs, watchMs } from './window.rules';
 import type { HealthWindow, NotedChange } from './window.rules';
 
-/** An older change can no longer become a suspect. */
+/** An older change can no longer be blamed: its ten minutes are over, and so is the wait for a late verdict. */
 export const changeMemoryMs = watchMs + maxOvertimeMs;
 export const maxNotedChanges = 2_000;
 export const maxOfferedKeys = 200;
-/** A report repeats the keys up to three times, and must fit into the 32 KiB that its route accepts. */
+/** A report can list a key three times (as used, pending and read at startup), and must fit into 32 KiB. */
 export const maxOfferedKeyBytes = 8 * 1024;
 
-/** Returns whether clients are asked about only some of a change's keys. */
+/** Returns whether a change has more keys than an offer holds, so that clients are asked about only some of them. */
 export const exceedsOffer = (keys: readonly string[]): boolean =>
   keys.length > maxOfferedKeys || keys.reduce((bytes, key) => bytes + key.length, 0) > maxOfferedKeyBytes;
 
@@ -21,7 +23,7 @@ export class NotedChanges {
 
   /** Changes must arrive in the order of the log, one for each index. */
   note({ index, at, keys }: NotedChange): void {
-    // One more key than an offer holds shows that the change exceeds it.
+    // The other keys are not needed: one more than an offer holds is enough for `exceedsOffer`.
     this.#changes.push({ index, at, keys: keys.slice(0, maxOfferedKeys + 1) });
     if (this.#changes.length > maxNotedChanges) this.#changes = thinOut(this.#changes);
   }
@@ -46,7 +48,10 @@ function thinOut(changes: readonly NotedChange[]): NotedChange[] {
   return [...retained, ...changes.slice(older.length)];
 }
 
-/** Returns the changes of a window, oldest first. The logged one is included even if this node has forgotten it. */
+/**
+ * Returns the changes of a window, oldest first: those from the log index `watchesFrom` on. The window itself stores
+ * `lastChange`, so that one is included even if this node has forgotten it.
+ */
 export function changesOf(window: HealthWindow, noted: readonly NotedChange[]): readonly NotedChange[] {
   const { lastChange, watchesFrom } = window;
   const earlier = noted.filter(({ index }) => index >= watchesFrom && index < lastChange.index);

@@ -39,6 +39,7 @@ interface OpenAttempt extends AttemptId {
 
 interface ClosedAttempt {
   readonly summary: EvidenceSummary;
+  /** On the cluster's clock, `consensus.now`. */
   readonly closedAt: number;
 }
 
@@ -46,13 +47,15 @@ const summaryMethod = 'rollouts/evidence';
 const handoverMethod = 'rollouts/evidence-handover';
 const handoverIntervalMs = 5_000;
 const leaderTimeoutMs = 2_000;
-/** Each node ends the recovery window by its own clock. */
+/** Each node ends the recovery window by its own clock, so another node may do so this much earlier. */
 const clockSkewMs = 2_000;
 
 /**
- * Records the evidence that users see for a rollout: the counts with and without the change, and the recovery.
- * 1. While the rollout is active, `record` adds the instances' reports to an open attempt in the leader's memory.
- * 2. After a halt, the attempt stays open for up to `recoveryMs`, to record whether the former holders work again.
+ * Records the evidence that users see for a rollout: the counts with and without the change, and the recovery. Its
+ * input is surveys. A survey, whose type is `Evidence`, has the latest health reports from all nodes.
+ * 1. While the rollout is active, `record` adds each survey to an open attempt in the leader's memory.
+ * 2. After a halt, the attempt stays open for up to `recoveryMs` (the recovery window), to record whether the former
+ *    holders work again.
  * 3. When the attempt is over, it is closed, which writes its summary to the log.
  *
  * The leader regularly copies the open attempts to the other nodes (the handover). A control forgets its counts when it
@@ -61,12 +64,14 @@ const clockSkewMs = 2_000;
 @Injectable()
 export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   readonly name = 'record rollout evidence';
+  /** Both maps are keyed by `attempt`. */
   #openAttempts = new Map<number, OpenAttempt>();
   /**
-   * Closed attempts are kept briefly, because a lagging follower may still ask for their summaries. An attempt also
-   * closes early if its instances recover, and `#openHaltedAttempts` must then not open it again.
+   * Closed attempts are kept briefly, because a node that has not yet applied the stored summary may ask for it. An
+   * attempt also closes early if its instances recover, and `#openHaltedAttempts` must then not open it again.
    */
   readonly #closedAttempts = new Map<number, ClosedAttempt>();
+  /** Its time, from `performance.now()`, and the number of attempts that it copied. */
   #lastHandover = { at: -Infinity, count: 0 };
   #isInPass = false;
 
@@ -88,10 +93,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     });
   }
 
-  /**
-   * The leader calls this twice a second. It does not await the work, since an unreachable node would delay other
-   * tasks.
-   */
+  /** The leader calls this twice a second. The work is not awaited, or an unreachable node would delay other tasks. */
   async perform(): Promise<void> {
     if (this.#isInPass) return;
     this.#isInPass = true;
@@ -100,7 +102,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
       .finally(() => (this.#isInPass = false));
   }
 
-  /** Adds the latest health reports from all nodes (a survey), with the halting rule's current state for each signal. */
+  /** Adds a survey. The scorecards have the halting rule's current state for each app and signal. */
   record(rollout: Rollout, survey: Evidence, scorecards: readonly Scorecard[]): void {
     const open = this.#getOrOpen(rollout);
     open.recording = recordStep(open.recording, progressOf(rollout), survey, scorecards);
@@ -140,6 +142,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     return open;
   }
 
+  /** A pass is one run of this task over all attempts. Passes never overlap. */
   async #runPass(): Promise<void> {
     const { now } = this.consensus;
     this.#evictClosedAttempts(now);
@@ -180,12 +183,14 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   async #surveyRecovery(open: OpenAttempt, rollout: Rollout): Promise<void> {
     const { state } = this.consensus;
     const survey = await this.surveyor.survey(rollout);
-    // A survey at the end of the window is discarded: a node may have stopped tracking instances, which would look gone.
+    // A survey at the end of the window is discarded: a node may already have stopped tracking its instances, which
+    // would then count as never having reconnected.
     const isWindowEnding = !isInRecoveryWindow(state, rollout, this.consensus.now + clockSkewMs);
     const hasChangedDuringSurvey = this.consensus.state.of(rollouts).get(open.requestId) !== rollout;
     if (isWindowEnding || hasChangedDuringSurvey) return;
     const progress = progressOf(rollout);
     open.recording = recordRecovery(open.recording, progress, survey);
+    // It closes early once the former holders have recovered, and two more reports have had time to show a relapse.
     if (hasSettled(open.recording, progress)) await this.#close(open);
   }
 
@@ -205,7 +210,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     const isDue = at - this.#lastHandover.at >= handoverIntervalMs;
     if (!this.#clusterSupportsEvidence || !hasNews || !isDue) return;
     this.#lastHandover = { at, count };
-    // The plots are too large to copy, so a new leader keeps the totals but starts the plots again.
+    // The samples behind the plots are too large to copy, so a new leader keeps the totals but starts the plots again.
     const copies = Array.from(this.#openAttempts.values(), (open) => ({
       ...open,
       recording: withLastSamplesOnly(open.recording),
@@ -214,6 +219,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   }
 }
 
+/** Each row has the counts of one signal in one app. See ../evidence/summary.rules.ts. */
 function isWorthStoring({ rows, recovery }: EvidenceSummary): boolean {
   if (rows.length > 0) return true;
   if (recovery === null) return false;

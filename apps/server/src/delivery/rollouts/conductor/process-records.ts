@@ -1,5 +1,8 @@
 // Records what one node knows about the processes in a rollout. A holder has the rollout's new values (its candidates),
-// and a control does not. Both report their health. Times are from `ProcessRegistry.now`.
+// and a control does not. Both report their health. ../../judging/process.rules.ts defines all roles.
+// A `KnownProcess` is the entry of a process in this node's `ProcessRegistry`, and a `Follower` is its event stream. A
+// process is lost if it crashes or hangs. All times, including those in reports, are on the node's monotonic clock,
+// `ProcessRegistry.now`.
 import { permitsAny } from '../../../access/projects/api-key-grant';
 import type { InstanceIdentity } from '../../instances/instance';
 import type { Follower, KnownProcess, ProcessRegistry } from '../../instances/process-registry';
@@ -33,7 +36,7 @@ export function toProcess(process: KnownProcess, now: number): Process {
 }
 
 interface ProcessRecord {
-  /** A rollout remembers a loss for longer than the registry does. */
+  /** This reference keeps the entry of an ended process after the registry has forgotten it. */
   process: KnownProcess;
   role: Role;
   roleSince: number;
@@ -42,11 +45,11 @@ interface ProcessRecord {
   report: HealthReport | null;
 }
 
-/** Bounds the memory. It exceeds the number of reporting instances, because each can have several processes. */
+/** Bounds the memory. It allows for several processes in each of the `maxReporters` instances that report. */
 const maxRecords = 8 * maxReporters;
-/** Processes that do not report may fill only this part of the records. */
+/** A newcomer is a process that connects during the rollout. Unless it reports, it is added only below this size. */
 const maxRecordsForNewcomers = maxRecords / 4;
-/** Without this limit, recycled workers would leave no room for their successors. */
+/** Servers such as gunicorn keep replacing their workers. Without this limit, the old ones would fill the records. */
 const maxCleanExits = maxReporters;
 
 /**
@@ -54,21 +57,25 @@ const maxCleanExits = maxReporters;
  * stream opens, a report arrives or the rollout changes.
  */
 export class ProcessRecords {
+  /** Returns an instance's role in the current stage. */
   roleOf: RoleLookup = () => 'none';
+  /** A fingerprint of the roles, as of the last `updateRoles`. */
   #selection: RolloutPart['selection'] | undefined;
   readonly #createdAt: number;
   readonly #records = new Map<string, ProcessRecord>();
 
   constructor(
     private readonly registry: ProcessRegistry,
+    /** The log index at which this run started. */
     readonly attempt: number,
+    /** The configs that the rollout changes. */
     readonly keys: readonly string[],
     readonly isHalted: boolean,
   ) {
     this.#createdAt = registry.now;
   }
 
-  /** Returns whether roles may have changed, in which case every stream must be attached again. */
+  /** Returns whether roles may have changed, in which case the caller must call `attach` again for every stream. */
   updateRoles({ selection, roleOf }: RolloutPart): boolean {
     const previous = this.#selection;
     this.#selection = selection;
@@ -90,7 +97,7 @@ export class ProcessRecords {
     if (this.#hasLeft(process)) this.#assign(process, this.roleOf(process));
   }
 
-  /** Ignores a report for a role that the instance does not have. After a rejection of the change, it ignores all. */
+  /** Ignores a report for a role that the instance does not have, and any report after the process's rejection. */
   recordReport(process: KnownProcess, report: HealthReport): void {
     if (this.roleOf(process) !== report.role) return;
     const record = this.#assign(process, report.role);
@@ -150,7 +157,8 @@ function findObsolete(processes: readonly ObservedProcess[], now: number): Reado
   const ended = processes.filter(({ isConnected }) => !isConnected);
   const expired = ended.filter(({ lastSeenAt }) => now - lastSeenAt > lossMemoryMs);
   const cleanExits = ended.filter(({ hasLeft }) => hasLeft).sort((a, b) => b.lastSeenAt - a.lastSeenAt);
-  // A pool's first holder is kept, because the later workers inherit their age from it.
+  // A pool is the workers of one supervisor. Its first holder is kept, because it shows how long the pool has had the
+  // change. See ../../judging/pools.rules.ts.
   const firstHolders = findFirstHolders(ended);
   return new Set([...expired, ...cleanExits.slice(maxCleanExits)].filter((process) => !firstHolders.has(process)));
 }

@@ -1,5 +1,8 @@
-// Records the time series of one app and signal. A sample holds running totals, and a point describes the period between
-// two samples. Dropping a sample therefore merges two periods, which loses detail but no failure.
+// Records the time series of one app and signal, such as failed responses, for the plots of a rollout. A sample holds
+// running totals, and a point describes the period between two samples. Dropping a sample therefore merges two periods,
+// which loses detail but no failure. recording.rules.ts takes the samples.
+// In a `Count`, `all` is the number of events, and `bad` that of the failed ones or, for latency, their total time in
+// milliseconds.
 import type { Count } from '../../instances/counters.rules';
 
 export interface Sample {
@@ -10,22 +13,25 @@ export interface Sample {
   readonly without: Count;
 }
 
-/** The bad shares, or the mean latencies, since the previous point. A tuple keeps the stored evidence small. */
+/** The shares of failed events, or the mean latencies, since the previous point. A tuple takes less space to store. */
 export type Point = readonly [seconds: number, withChange: number | null, without: number | null];
 
 const maxSamples = 120;
 /** The newest samples keep their detail, because they show a halt and the recovery. */
 const detailedSamples = 40;
-/** The time between two samples, in report intervals. The minimum is below 1 to allow for jitter. */
+/**
+ * The time between two samples, in report intervals: the minimum applies if the holders have reported new work, and the
+ * maximum if not. The minimum is below 1, so that a slightly early report still gets its sample.
+ */
 const minIntervals = 0.8;
 const maxIntervals = 2;
 
-/** Adds the sample if the holders have reported since the last one, or have had enough time to. */
-export function addIfDue(samples: readonly Sample[], sample: Sample, reportSeconds: number): readonly Sample[] {
+/** Adds the sample if enough time has passed since the last one. `intervalSeconds` is the time between two reports. */
+export function addIfDue(samples: readonly Sample[], sample: Sample, intervalSeconds: number): readonly Sample[] {
   const last = samples.at(-1);
   if (!last) return [sample];
   const hasNewWork = sample.with.all > last.with.all;
-  const dueSeconds = reportSeconds * (hasNewWork ? minIntervals : maxIntervals);
+  const dueSeconds = intervalSeconds * (hasNewWork ? minIntervals : maxIntervals);
   if (sample.seconds - last.seconds < dueSeconds) return samples;
   const retained = samples.length < maxSamples ? samples : mergeShortestPeriods(samples);
   return [...retained, sample];
@@ -38,7 +44,10 @@ export function endAt(samples: readonly Sample[], sample: Sample): readonly Samp
   return [...retained, sample];
 }
 
-/** Drops the older sample whose neighbors are closest in time, which keeps a rollout of any length evenly covered. */
+/**
+ * Drops the sample whose neighbors are closest in time, which keeps a rollout of any length evenly covered. The newest
+ * samples (`detailedSamples`) are exempt.
+ */
 function mergeShortestPeriods(samples: readonly Sample[]): readonly Sample[] {
   const lastDroppableIndex = samples.length - detailedSamples;
   const gaps = samples.map((_, index) => (index <= lastDroppableIndex ? gapIfDropped(samples, index) : Infinity));

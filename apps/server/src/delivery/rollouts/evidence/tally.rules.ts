@@ -1,8 +1,9 @@
 // Adds up the counters that the processes of a rollout report, into the totals that users see for each app. Holders
 // work with the change, and controls without it. A holder is pending if it read a changed config only at startup.
+// ../../judging/process.rules.ts defines the states of a process. Times are on the cluster's clock, `consensus.now`.
 //
-// The tally is plain JSON, so that a leader can hand it over. The halting rule keeps its own counts, in
-// ledger.rules.ts.
+// These totals (the tally) are plain JSON, so that the leader can copy them to the nodes that may succeed it. They are
+// only for display: the rule that halts a rollout keeps its own counts, in ../rule/ledger.rules.ts.
 import { countersOf, isLegacyReport, noCounters, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { scoreSamples } from '../../judging/debt.rules';
@@ -25,6 +26,7 @@ interface ProcessTally {
 }
 
 export interface Tally {
+  /** When it was last updated. */
   readonly at: number;
   readonly apps: readonly AppTally[];
   /** The totals that were already added, by side and process. Reports are cumulative, so these are subtracted. */
@@ -68,7 +70,10 @@ interface Delta {
 
 interface CountOptions {
   readonly isHalted?: boolean;
-  /** The scorecards whose holders the halting rule suspects. */
+  /**
+   * The signals in which an app's holders are doing badly enough to delay the rollout. A scorecard is the halting
+   * rule's state for one app and signal.
+   */
   readonly suspicious?: readonly Scorecard[];
 }
 
@@ -98,17 +103,21 @@ export function countWork(
 
 const sideOf = ({ role }: ObservedProcess): Side => (role === 'holder' ? 'with' : 'without');
 
-/** A pending holder that reports no read may still use a part of the change, so its good work counts for neither side. */
+/**
+ * A pending holder that has not reported reading the change may or may not use a part of it, so its work belongs to
+ * neither side for certain.
+ */
 const isOfUnknownSide = ({ process, side }: Delta): boolean =>
   side === 'with' && isPending(process) && !hasReadChange(process);
 
-/** Returns whether the work falls short in a signal for which the halting rule suspects the app's holders. */
+/** Returns whether the work is worse than required (has a shortfall) in a signal that is suspicious for its app. */
 function addsToSuspicion(
   { process, increase }: Delta,
   { apps }: Pick<Progress, 'apps'>,
   suspicious: readonly Scorecard[],
 ): boolean {
   const sample = { before: countersOf(reportOf(process))?.before ?? noCounters, work: increase };
+  // The app's progress includes how well it worked before the rollout, which sets the requirement.
   const baseline = apps.find(({ app }) => app === process.app) ?? {};
   return suspicious.some(
     ({ app, signal }) => app === process.app && scoreSamples(signal, [sample], baseline).shortfall > 0,
@@ -117,7 +126,7 @@ function addsToSuspicion(
 
 function findDelta(previous: Tally, process: ObservedProcess, side: Side, now: number): Delta | undefined {
   const report = reportOf(process);
-  // A holder that has dropped the candidate no longer works with the change.
+  // A holder that has dropped the candidate, because it reached no node, no longer works with the change.
   if (!report || !countersOf(report) || hasDropped(process)) return undefined;
   // The last rate of a process that has gone must not be extrapolated any further.
   if (isLegacyReport(report) && !isLive(process, now)) return undefined;
@@ -126,7 +135,10 @@ function findDelta(previous: Tally, process: ObservedProcess, side: Side, now: n
   return { process, side, increase: workInStep(report, previousTotal, extrapolatedSeconds) };
 }
 
-/** Every report repeats the process's counters from before the rollout, so only its first report adds them. */
+/**
+ * Every report repeats the process's counters from before it joined the rollout, so only its first report adds them. A
+ * process that joined late is skipped, because the change may already have affected those counters.
+ */
 function findNewBaseline(
   previous: Tally,
   process: ObservedProcess,

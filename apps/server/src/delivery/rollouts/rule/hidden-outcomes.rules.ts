@@ -1,7 +1,8 @@
-// An outcome is a kind of job whose results a program counts under a name of its choice, such as `send-mail`.
-// A rollout of a shared config also runs in other projects (consumers), and its owner must not see their outcomes'
-// names. So the rules know such an outcome by a hash of its name. The owner could test guesses of the name against that
-// hash, so users see only a number: "job 2".
+// An outcome is a kind of job whose results a program counts under a name of its choice, such as `send-mail`. Its
+// signal is then called `outcomes:send-mail`.
+// A rollout of a shared config also runs in other projects (consumers). The project that owns the config must not see
+// the names of their outcomes, so the rollout replaces each with a hash: `outcomes:#1a2b3c`. The owner could test
+// guesses of the name against that hash, so users see only a number: `outcomes:job 2`.
 import { hash } from 'node:crypto';
 import { outcomePrefix } from '../../instances/counters.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
@@ -15,11 +16,15 @@ const hiddenSignalPattern = new RegExp(`^${outcomePrefix}#[0-9a-f]{6}$`);
 
 const isHidden = (signal: string): boolean => hiddenSignalPattern.test(signal);
 
-/** Returns the list to store for the app. New outcomes are appended, so that the known ones keep their numbers. */
+/**
+ * Returns the app's next `hiddenOutcomes`: its hashed signals, whose positions are the numbers that users see. Newly
+ * reported ones are appended, so that the known ones keep their numbers.
+ */
 export function listHiddenOutcomes(
   { hiddenOutcomes = [] }: AppProgress,
   processes: readonly ObservedProcess[],
 ): AppProgress['hiddenOutcomes'] {
+  // `since` has the counts of each signal since the process joined the rollout.
   const counters = processes.flatMap(({ report }) => report?.counters?.since ?? []);
   const hidden = signalsIn(counters, hiddenOutcomes).filter(isHidden);
   return hidden.length > 0 ? hidden : undefined;

@@ -1,6 +1,11 @@
 // Decides at the start of each stage which instances of each app are holders (they get the change), and which are
-// controls (they are compared with the holders). The result is a list of picked instances and three cuts, which are
-// thresholds for an instance's rank, a hash of its name. cuts.rules.ts derives each instance's role from them.
+// controls (they are compared with the holders). Each instance has a rank, a hash of its name. For each app, this sets:
+// - `picked`: the instances that are holders by name, whatever their rank
+// - `cut`: the rank up to which the other instances, including those that start later, are holders too
+// - `reportCut`: the rank up to which those holders report their health, or null if all do
+// - `controlCut`: the rank from which instances are controls
+// An app has joined the rollout once it has a `cut`. cuts.rules.ts derives each instance's role from these fields.
+// Times are on the cluster's clock, `consensus.now`.
 import { groupBy } from '../../../common/group-by';
 import { interleave } from '../../../common/interleave';
 import { findConsumerOf } from '../../instances/consumers.rules';
@@ -43,6 +48,7 @@ export interface CutInput extends Audience {
 interface RankedInstance {
   readonly instance: string;
   readonly group: string;
+  /** Whether its process started less than ten minutes ago. */
   readonly isYoung: boolean;
   readonly rank: number;
 }
@@ -53,11 +59,12 @@ export function cutStage(previous: readonly AppProgress[], input: CutInput): rea
   const rankedOf = ({ app }: AppProgress): readonly RankedInstance[] => sortByRank(participants.get(app) ?? [], input);
   const apps = listApps(previous, participants, input);
   const joining = chooseApps(apps, rankedOf, input.percent);
+  // The most holders per app that report their health. Picks are stored by name in the log, so it caps them too.
   const reporterLimit = reporterLimitOf(apps);
   return apps.map((app) => (joining.includes(app) ? cutApp(app, rankedOf(app), reporterLimit, input) : app));
 }
 
-/** Returns the known apps and the new ones, with their current sizes. */
+/** Returns the known apps and the new ones, each with its current number of participants as its `size`. */
 function listApps(
   previous: readonly AppProgress[],
   participants: ReadonlyMap<string, readonly Process[]>,
@@ -65,7 +72,8 @@ function listApps(
 ): readonly AppProgress[] {
   const known = new Map(previous.map((app) => [app.app, app]));
   const bystanders = groupBy(input.bystanders, ({ app }) => app);
-  // Ended processes show what is normal for an app only before the rollout. Later, the change may have ended them.
+  // Ended processes show how often an app normally crashes or exits, but only before the rollout. Later, the change may
+  // have ended them.
   const isFirstStage = previous.length === 0;
   const ended = groupBy(isFirstStage ? input.ended : [], ({ app }) => app);
   // The projects alternate, so that one with many apps leaves room for the others below `maxApps`.
@@ -114,7 +122,7 @@ const sortByRank = (processes: readonly Process[], { rolloutId, now }: CutInput)
 const byPreference = (a: RankedInstance, b: RankedInstance): number =>
   Number(a.isYoung) - Number(b.isYoung) || a.rank - b.rank;
 
-/** Picks the holders of one app, and sets its cuts. At most `reporterLimit` holders are picked, and report. */
+/** Picks the holders of one app, and sets its cuts. `ranked` is its instances, the lowest rank first. */
 function cutApp(
   app: AppProgress,
   ranked: readonly RankedInstance[],
@@ -122,7 +130,7 @@ function cutApp(
   { percent, now }: CutInput,
 ): AppProgress {
   const holderCount = holderCountAt(ranked.length, percent);
-  // The log cannot name every holder of a large app, so ranks alone decide there, and only a sample reports.
+  // If there are too many holders to pick them all, ranks alone decide, and only the lowest ones are picked and report.
   const isSampled = holderCount > reporterLimit;
   const preferred = isSampled ? ranked : ranked.toSorted(byPreference);
   const earlierNames = new Set(app.picked.map(({ instance }) => instance));

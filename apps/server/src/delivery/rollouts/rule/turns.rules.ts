@@ -1,10 +1,12 @@
 // Tells a rollout how far the restarts of an app have come, if the app restarts in turns.
 //
 // An agent that `takesTurns` restarts its service to apply a change, but only when the cluster grants it a turn, so
-// that the instances do not all restart together (see ../../turns). Until then it is a pending holder: it has received
-// the change, but its service still runs with the old values, and the stage waits for it. If a restart fails or hangs,
-// its turn gets a `stop`, and no further instance restarts.
-// In this file, a holder is a process that has the change, and not, as in ../../turns, the instance that has a turn.
+// that the instances do not all restart together. Until then it is a pending holder: it has received the change, but
+// its service still runs with the old values, and the stage waits for it. Its reports list those configs as
+// `unreadKeys`. If a restart fails or hangs, its turn gets a `stop`, and no further instance restarts.
+//
+// ../../turns/rule/turn.rules.ts defines turns, and ../../judging/process.rules.ts the fields of a process. As in the
+// latter, a holder here is a process that has the change. Times are on the cluster's clock, `consensus.now`.
 import { listNames } from '../../../common/problems/list-names';
 import { instanceKeyOf, instancesOf, isCurrentHolder, isPending, nameOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
@@ -13,12 +15,15 @@ import { hasReportedFailure } from '../../turns/rule/turn.rules';
 import type { AppTurns, Change, Turn } from '../../turns/rule/turn.rules';
 import type { RolloutAppView, StageTurns } from './evidence.rules';
 
-/** `attempt` is the log index at which the rollout started. It identifies the rollout's change in a turn. */
+/**
+ * Extracts the progress of one rollout from an app's turns. `attempt` is the log index at which the rollout started. A
+ * turn lists the changes that it restarts for, and a rollout's change has the attempt as its `index`.
+ */
 export function toStageTurns({ turns, round }: AppTurns, attempt: number): StageTurns {
   const isRolloutChange = ({ index, rollout }: Change): boolean => rollout !== undefined && index === attempt;
   const rolloutTurns = turns.filter(({ changes }) => changes.some(isRolloutChange));
-  // `round.proven` has the values with which a turn has ended healthy. Turns for other changes must not extend the
-  // rollout's timeout, which runs from `lastFinishedAt`.
+  // `round` sums up the app's finished turns, and `proven` has the changes with which one has ended healthy. Turns for
+  // other changes must not extend the rollout's timeout, which runs from `lastFinishedAt`.
   const hasFinishedTurn = round.proven.some(isRolloutChange);
   return {
     restarting: instancesOf(rolloutTurns.filter((turn) => !isStopped(turn))),
@@ -31,8 +36,8 @@ const isStopped = ({ stop }: Turn): boolean => stop !== undefined;
 
 function findStop(rolloutTurns: readonly Turn[], allTurns: readonly Turn[]): StageTurns['stop'] {
   const failed = rolloutTurns.find(hasReportedFailure);
-  // A stopped turn of another change blocks the rollout's restarts too, so it is reported. But once the rollout has a
-  // turn, which it can get as a possible fix for that failure, only its own turns matter.
+  // A stopped turn of another change blocks the rollout's restarts too, so it is reported. But the rollout's change may
+  // fix that failure, and can therefore still get a turn. From then on, only its own turns matter.
   const relevantTurns = rolloutTurns.length > 0 ? rolloutTurns : allTurns;
   const stopped = failed ?? relevantTurns.find(isStopped);
   if (!stopped?.stop) return undefined;
@@ -53,7 +58,8 @@ export function withPendingServices(
   const agentsByInstance = new Map(agents.map((agent) => [instanceKeyOf(agent), agent]));
   return processes.map((process) => {
     const agent = agentsByInstance.get(instanceKeyOf(process));
-    // The service is any other process of the agent's instance. The agent's report applies to it only in the same role.
+    // The service is any other process of the agent's instance. Their roles differ if, for example, the service exited
+    // while the instance was still a control. The agent's report then describes a different time than the service's.
     const isServiceOfAgent = agent !== undefined && !process.takesTurns && process.role === agent.role;
     if (!isServiceOfAgent || !process.report) return process;
     // A service that started before its agent received the change, and has exited, never used the change. It stays
@@ -72,7 +78,7 @@ export function describeFailedTurn({ app, turns }: RolloutAppView): string | und
   return `${nameOf({ app: app.app, instance })} ${cause} when it restarted with the change.`;
 }
 
-/** Returns what a stage waits for while the app's holders restart in turns. */
+/** Returns what a stage waits for while the app's holders, which users know as picked instances, restart in turns. */
 export function describeOpenTurns({ app, processes, turns, now }: RolloutAppView): string | undefined {
   const restarting = turns?.restarting ?? [];
   const pending = processes.filter(

@@ -1,6 +1,8 @@
-// Writes the caveats of a finished rollout: what it has not shown to be safe. The API and webhooks both return them.
-// The input is the stored progress of each app, whose fields progress.rules.ts describes. A consumer is another project
-// that links the changed configs, and whose apps took part too.
+// Writes the caveats of a finished rollout: what it has not shown to be safe. The API and webhooks return them as
+// `untried`. The API also has `untested`, a single warning that no app was seen to work with the change.
+// The input is the stored progress of each app, whose fields progress.rules.ts describes. An app's `picked` instances
+// are the holders that the rollout chose by name. A consumer is another project that links the changed configs, and
+// whose apps took part too.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
@@ -44,6 +46,7 @@ const hasTooLittleData = (app: AppProgress, signal: ExpectedSignal): boolean =>
 const instanceNamesIn = ({ app }: AppProgress, instances: readonly string[]): readonly string[] =>
   instances.map((instance) => nameOf({ app, instance }));
 
+/** Lists the holders that crashed or went silent. */
 function listLost(app: AppProgress): readonly string[] {
   const lost = app.picked.filter(({ lostAt }) => lostAt !== undefined);
   return instanceNamesIn(app, instancesOf(lost));
@@ -59,8 +62,9 @@ function listUnhealthy(app: AppProgress): readonly string[] {
 /** Lists the app if it never read the change, and otherwise the instances that need a restart to read it. */
 function listUnread(app: AppProgress): readonly string[] {
   if (app.isRead) return instanceNamesIn(app, app.pendingHolders ?? []);
-  // An app that could not try the change, because it had neither instances nor holders, gets no caveat here. Nor does
-  // an app of release 0.4.0, which recorded neither `size` nor `isRead`.
+  // An unread app gets the caveat if it had instances at the start of the stage (`size`), or got holders later.
+  // Otherwise, it had no chance to read the change. Release 0.4.0 recorded neither `size` nor `isRead`, so its apps get
+  // none.
   const hadInstances = (app.size ?? 0) > 0;
   const hadUnreadHolders = app.isRead === false && app.picked.length > 0;
   return hadInstances || hadUnreadHolders ? [app.app] : [];
@@ -84,6 +88,8 @@ const caveatRules: Record<(typeof appCodes)[number], CaveatRule> = {
   unread: { label: 'Never read the change', namesIn: listUnread },
   // An app that never read the change gets `unread` instead.
   'short-lived': forApps('Restarted too often to compare', (app) => app.isRead && app.isShortLived),
+  // Bystanders are instances that cannot receive a candidate, such as those with an old SDK. Only their number is
+  // known.
   bystanders: {
     label: 'Could not take part',
     namesIn: ({ app, bystanders }) => (bystanders ? [`${bystanders} of ${app}`] : []),
@@ -116,8 +122,8 @@ function describeAgentsWithoutMetrics(apps: readonly AppProgress[]): readonly Un
 }
 
 /**
- * Names the consumers that did too little work with the change. A stage can pass on the work of a single app, even with
- * `requireWork`, so passing does not show that every consumer has tried the change.
+ * Names the consumers that did too little work with the change. Even if the rollout requires work (`requireWork`), that
+ * of a single app lets a stage pass, so passing does not show that every consumer has tried the change.
  */
 function describeIdleConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
   const appsByConsumer = groupBy(apps, ({ app }) => findConsumerOf(consumers, app));
@@ -147,7 +153,8 @@ const describeApps = (apps: readonly AppProgress[]): readonly Untried[] =>
     const { label, namesIn } = caveatRules[code];
     const affected = apps.filter((app) => namesIn(app).length > 0);
     if (affected.length === 0) return [];
-    const needsAdvice = code === 'lost' && affected.some(({ picked }) => picked.some((it) => it.mayBeSigterm));
+    // A process that SIGTERM has killed looks like one that crashed. The advice says how to prevent that.
+    const needsAdvice = code === 'lost' && affected.some(({ picked }) => picked.some((pick) => pick.mayBeSigterm));
     const sentence = `${label}: ${listNames(affected.flatMap(namesIn))}.`;
     const message = needsAdvice ? `${sentence} ${goodbyeAdvice}` : sentence;
     return { code, apps: affected.map(({ app }) => app), message };
@@ -158,13 +165,13 @@ export function describeUntested(
   apps: readonly AppProgress[],
   { requireWork, reason }: Pick<Rollout, 'requireWork' | 'reason'>,
 ): string | null {
-  // With `requireWork`, a stage passes only after work with the change. That proves nothing if the rollout was finished
-  // early, which is the only case with a `reason`, or if no app took part.
+  // With `requireWork`, a stage passes only after work with the change. That proves nothing if no app took part, or if
+  // the rollout was finished early. A finished rollout has a `reason` only in the latter case.
   const hasPassedAllStages = reason === null;
   if (requireWork && hasPassedAllStages && apps.length > 0) return null;
   const pendingApps = apps.filter(({ pendingHolders }) => pendingHolders !== undefined).map(({ app }) => app);
   if (pendingApps.length > 0) return `Instances of ${listNames(pendingApps)} will use the change only after a restart.`;
-  // Earlier releases did not record the work, so their rollouts are not called untested.
+  // Releases before 0.8.0 did not record `hasWorked`, so their rollouts are not called untested.
   const mayHaveWorked = apps.some((app) => app.hasWorked === undefined || hasWorkedWithChange(app));
   return mayHaveWorked ? null : `No app was seen to complete ${minWorkCount} requests or jobs with the change.`;
 }

@@ -1,6 +1,12 @@
-// Ends or stops turns by the results that instances report after each start of their service. turn.rules.ts defines the
-// terms. The reporter need not be the holder: a holder that exits in order to restart is replaced by a new process,
-// possibly under a new instance name. So each result must first be matched with a turn.
+// Updates an app's turns (permissions to restart) with the results that instances report after each start of their
+// service. A healthy start ends a turn, which removes it. A failed start stops it: it stays, and blocks other restarts.
+//
+// Here, a holder is the process that has a turn, and a client is one process of an instance. A result need not come
+// from the holder: a holder that exits in order to restart is replaced by a new process, possibly under a new instance
+// name. So each result must first be matched with a turn.
+//
+// turn.rules.ts describes the fields of a `Turn`, and of the `Round`, which sums up the finished turns. All times are
+// on the cluster's clock, `consensus.now`. `startedAt` is derived from the uptime that the service reports.
 import { hasReportedFailure, haveSameChanges, includesChange, isSameClient } from './turn.rules';
 import { replaceTurn, withoutTurn } from './turn.rules';
 import type { AppTurns, Client, ClientName, CurrentValues, RestartFailure, Turn, Values } from './turn.rules';
@@ -15,6 +21,7 @@ export interface Start extends Client {
 export type Result = Start &
   ({ readonly result: 'healthy' | 'skipped' } | { readonly result: 'failed'; readonly failure: RestartFailure });
 
+// These bound the two lists of a round, which is stored in the log.
 const maxProven = 100;
 const maxFinishers = 50;
 
@@ -37,7 +44,7 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
 const hasValuesOf = ({ values }: Start, { changes }: Turn, current: CurrentValues): boolean =>
   changes.every((change) => includesChange(values, change) || !current.isCurrent(change));
 
-/** The start of another program in the same app is no evidence about the turn, so the commands must match too. */
+/** `command` identifies the program. The start of another program in the same app is no evidence about the turn. */
 const hasStartedSinceGrant = (start: Start, turn: Turn): boolean =>
   start.command === turn.command && start.startedAt >= turn.grantedAt;
 
@@ -75,6 +82,7 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
     const isDone = isSameClient(own, start) || hasValuesOf(start, own, current);
     return isDone ? finish(app, own, start, now) : noteReturnWithoutValues(app, own, start);
   }
+  // `finishers` are the clients whose starts have already ended a turn. One start must not end a second one.
   const isRepeatedReport = app.round.finishers.includes(start.client);
   if (isRepeatedReport) return app;
 
@@ -88,7 +96,7 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
   return recordStartWithoutTurn(app, start, current, now);
 }
 
-/** Ends the turn, and records its values as proven. */
+/** Ends the turn, and records the values that the service started with as proven: known to give a healthy start. */
 function finish(app: AppTurns, turn: Turn, { values, client }: Start, now: number): AppTurns {
   const { changes, finishedCount, proven, finishers } = app.round;
   const tried = turn.changes.filter((change) => includesChange(values, change));
@@ -111,7 +119,7 @@ function noteReturnWithoutValues(app: AppTurns, turn: Turn, { client }: Start): 
 
 /**
  * A healthy start without a turn, such as that of a new pod, shows that the values work. It ends the stopped turns for
- * those values, and may have replaced the holders of the others.
+ * those values. The other turns for them only note that it may have replaced their holder (`hasSuccessor`).
  */
 function recordStartWithoutTurn(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   let next = app;
@@ -151,6 +159,7 @@ function recordFailed(
     ...turn,
     changes,
     returnedClient: undefined,
+    // `isAnnounced` is kept, so that webhooks are not notified of the same stopped turn again.
     stop: { ...failure, at: now, isAnnounced: turn.stop?.isAnnounced },
   });
 }

@@ -8,9 +8,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Keeps ten minutes of the {@link Meter}'s running totals, because the nodes compare the work after
- * a change with the work before it. The work in a period is the difference between two samples. The
- * timer thread adds one each second, and the watcher and the reporters read them.
+ * Keeps ten minutes of samples of the service's work, because the nodes compare the work after a
+ * change with the work before it. A {@link Sample} has the running totals of the {@link Meter},
+ * which counts requests and jobs, so the work in a period is the difference between two samples.
+ *
+ * <p>The timer thread adds one each second. The threads that read the event stream and send the
+ * reports read them. Times are from the monotonic {@link Clock#nowMs}.
  */
 final class History {
   private static final long SAMPLE_INTERVAL_MS = 1000;
@@ -30,7 +33,10 @@ final class History {
     samples.add(meter.sample());
   }
 
-  /** Runs several times a second, as the meter requires, but stores only one sample a second. */
+  /**
+   * Must run several times a second, because the meter takes a long pause between calls for a stall
+   * of the process. It stores only one sample a second.
+   */
   synchronized void tick(long nowMs) {
     meter.countTime();
     if (nowMs - samples.getLast().atMs() < SAMPLE_INTERVAL_MS) {
@@ -54,7 +60,9 @@ final class History {
         .reduce(samples.getFirst(), (earlier, later) -> later);
   }
 
-  /** Returns the work from a time up to a sample. It is empty if no sample lies between them. */
+  /**
+   * Returns the work from a time up to a sample. All counts are 0 if no sample lies between them.
+   */
   Json count(long fromMs, Sample last) {
     return last.since(firstBetween(fromMs, last).orElse(last));
   }
@@ -65,7 +73,8 @@ final class History {
    * outlasts the history.
    */
   Supplier<Json> countFrom(Sample atChange, long warmAtMs) {
-    // After a change during the warm-up, the count is empty until a sample follows the warm-up.
+    // The count starts at the change or, if that was during the warm-up, at the first sample after
+    // the warm-up. Until that sample exists, each call looks for it, and counts nothing.
     AtomicReference<Optional<Sample>> first =
         new AtomicReference<>(Optional.of(atChange).filter(sample -> sample.atMs() >= warmAtMs));
     return () -> {

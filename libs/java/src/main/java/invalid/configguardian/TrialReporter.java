@@ -8,13 +8,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Sends the health reports of one {@link Trial}, for as long as the nodes offer its rollout. A
- * report is sent when the phase changes, when the candidates are first used, and at the rollout's
- * interval. If that interval is 0, this instance reports only a rejection.
+ * Sends the health reports of one {@link Trial}, which is this instance's part in a rollout. It
+ * does so while the rollout is <em>offered</em>, that is, while the node's event stream lists it
+ * for this instance. A report is sent when the {@link Trial.Phase} changes, when the service first
+ * reads a candidate, and at the rollout's interval. In a large app, only a sample of the instances
+ * report regularly. The others get an interval of 0, and report only a rejection.
  *
- * <p>The watcher thread resumes and pauses the reporter, the timer thread marks a report as due,
- * and a background thread sends it. The monitor guards the fields that are neither final nor
- * volatile.
+ * <p>The watcher thread, which reads the stream, resumes and pauses the reporter. The timer thread
+ * marks a report as due, and a background thread sends it. The monitor guards the fields that are
+ * neither final nor volatile.
  */
 final class TrialReporter {
   private static final long RETRY_DELAY_MS = 1000;
@@ -23,6 +25,8 @@ final class TrialReporter {
   record Counters(Json before, Supplier<Json> since) {}
 
   final Trial trial;
+
+  /** Empty if the nodes want no work counted. */
   final Optional<Counters> counters;
 
   private final Session session;
@@ -43,7 +47,7 @@ final class TrialReporter {
     this.rollout = rollout;
     this.counters = counters;
     trial = new Trial(rollout.id(), rollout.attempt(), this::reportIfNeeded, session.log);
-    // The task is retried until no report is needed, or a node has accepted it.
+    // The task succeeds if no report is needed or a node accepts it. Otherwise, it is retried.
     task =
         new CoalescedTask(
             session.background, session.clock, RETRY_DELAY_MS, () -> !claimReport() || send());
@@ -94,7 +98,7 @@ final class TrialReporter {
       if (accepted.isEmpty()) {
         isDue = true;
       } else if (!wasReported(Trial.Phase.REJECTED) && !wasReported(Trial.Phase.DROPPED)) {
-        // A final status is never replaced, because an older report may be accepted after it.
+        // These two phases are final. They stay recorded even if an older report is accepted later.
         lastAcceptedReport = accepted.get();
       }
     }
@@ -152,7 +156,8 @@ final class TrialReporter {
     // A halted rollout no longer lists its candidates, so any config may matter.
     Set<String> keys =
         rollout.isHalted() ? session.store.usages.usedKeys() : rollout.candidates().keySet();
-    // A minimum age of 0 lists every config that is pending now.
+    // The unread keys are the pending configs, whose new values the service uses only after a
+    // restart. A minimum age of 0 includes those that have only just become pending.
     Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
     counters.ifPresent(
         work ->
