@@ -1,7 +1,7 @@
 """The running totals of this process's good and bad work, by which the cluster judges a change.
 
-A signal is a measure that the SDK takes itself, such as `responses` or `calls`. An outcome is work that the service
-records under a name, such as a job. A refusal is a redirect or a client error. Durations are in seconds.
+A signal is a measure that the SDK takes itself, such as `responses` or outgoing `calls`. An outcome is work that the
+service records under a name, such as a job. A refusal is a redirect or a client error. Durations are in seconds.
 """
 
 import threading
@@ -14,13 +14,15 @@ MAX_LATENCY = 10
 MAX_OUTCOMES = 10
 MAX_OUTCOME_NAME_LENGTH = 64
 
-# The work of one period, as reports describe it.
+# The work of one period, in the JSON format of the reports that are sent to the cluster.
 Counters = dict[str, object]
-# The good and the bad amount of each signal.
+# The good and the bad amount of each signal or outcome, by name.
 Totals = dict[str, tuple[float, float]]
 
 
 class Sample(NamedTuple):
+    """A copy of the totals at the time `at`, which is from the monotonic `Clock.now`."""
+
     at: float
     signals: Totals
     outcomes: Totals
@@ -29,11 +31,16 @@ class Sample(NamedTuple):
 
     @property
     def is_measured(self) -> bool:
+        """Whether anything has been counted so far."""
         return bool(self.signals or self.outcomes)
 
 
 class Counts:
-    """Any thread may write while it holds `lock`. `sample` takes no lock, so a SIGTERM handler cannot deadlock."""
+    """Any thread may write while it holds `lock`.
+
+    `sample` takes no lock, because the last reports need it when a SIGTERM handler closes the client. The interrupted
+    thread may hold the lock, so waiting for it could deadlock.
+    """
 
     def __init__(self) -> None:
         self.lock = threading.RLock()
@@ -46,6 +53,7 @@ class Counts:
         return Sample(now, self._signals.copy(), self._outcomes.copy(), self._latency)
 
     def add_signal(self, name: str, is_bad: bool, amount: float = 1) -> None:
+        """`amount` is a number of events, or of seconds for the signals that count time (see _signals.py)."""
         with self.lock:
             _add(self._signals, name, is_bad, amount)
 

@@ -3,7 +3,8 @@
 The work in a period is the difference between two samples. Reports omit the warm-up, the time just after the process's
 start, in which a service is often slow or failing.
 
-The timer thread appends the samples. Other threads search a copy, so there is no lock.
+The SDK's timer thread appends the samples. Other threads search a copy, so there is no lock. All times and lengths are
+in seconds, and times are from the monotonic `Clock.now`.
 """
 
 from collections import deque
@@ -26,6 +27,7 @@ class History:
         return self._samples[-1].at
 
     def sample(self) -> Sample:
+        """Returns the current totals, without saving them."""
         return self._counts.sample(self._clock.now())
 
     def save_sample(self) -> None:
@@ -68,8 +70,8 @@ class Comparison:
         self._first_since = split if split.at >= warm_up_ends_at else None
 
     def describe(self, **other_periods: Counters) -> dict[str, object]:
-        """Returns the `counters` field of a report, unless nothing is measured."""
-        # The sample is kept here, because the history drops it after ten minutes.
+        """Returns a report's `counters` field, if any work is measured. `other_periods` are added to it as they are."""
+        # The sample is kept here, because the history drops it after eleven minutes.
         self._first_since = self._first_since or self._history.first_sample_from(self._warm_up_ends_at)
         now = self._history.sample()
         if not now.is_measured:

@@ -1,9 +1,11 @@
-"""A trial is this process's part in one attempt of a rollout, which tries new values: the candidates.
+"""A trial is this process's part in one attempt (run) of a rollout, which tries new values: the candidates.
 
-A trial is `Starting` until the listeners have run with the candidates, and is then `Healthy`. From either state it can
-become `Ended`, which is final: it has rejected the candidates, or has dropped them after losing contact with the nodes.
+A trial is `Starting` until the service's change listeners have run with the candidates, and is then `Healthy`. From
+either state it can become `Ended`, which is final: the process has rejected the candidates, or has dropped them after
+losing contact with the nodes.
 
-`Rollouts` changes a trial with the store's lock held. Only `TrialReports` writes `next_report_at` and `delivered`.
+_rollouts.py changes a trial while it holds the lock of the config store. Only _trial_reports.py, which reports the
+trial to the cluster, writes `next_report_at` and `delivered`. Times are in seconds, from the monotonic `Clock.now`.
 """
 
 from dataclasses import dataclass
@@ -34,11 +36,13 @@ class Summary(NamedTuple):
     """The part of a report that is sent immediately when it changes, instead of at the next interval."""
 
     status: str
+    # Whether the service has read a candidate, or listens to one.
     is_used: bool
 
 
 @dataclass
 class Trial:
+    # The role that the rollout gives this process, and its candidates. A control has none. See _offers.py.
     offer: Offer
     state: Starting | Healthy | Ended
     next_report_at: float
@@ -56,5 +60,6 @@ class Trial:
         # A final status is reported only once.
         if isinstance(self.state, Ended) and self.delivered and self.delivered.status == self.state.status:
             return False
-        # A process that does not report regularly still reports a rejection, because that halts the rollout.
+        # In a large fleet, only some processes (the reporters) report regularly. The others still report a rejection,
+        # because that halts the rollout.
         return self.offer.is_reporter or self.state.status == "rejected"

@@ -7,10 +7,10 @@ import type { WindowReports } from '../change-health/window-reports';
 /**
  * Handles the `health` events of the watch stream. An event has two purposes:
  *
- * - It offers a window, if one is open: the time after a published change in which this instance reports its work.
- * - It shows what the node accepts. Older nodes reject a report that has an unknown field, so the client sends
- *   `failures` (configs that it could not apply) only after an event, and `unreadKeys` (configs that wait for a
- *   restart) only if the event allows them.
+ * - It may offer a window, which asks this instance to report its work for a while after a published change.
+ * - It shows what the node accepts in the reports of applied values, because older nodes reject an unknown field. The
+ *   client sends `failures` (configs that it could not apply) only after an event, and `unreadKeys` (configs that wait
+ *   for a restart) only if the event allows them. It also shows whether the node gives turns.
  */
 export class HealthFeed {
   #hasStreamSentHealth = false;
@@ -23,7 +23,7 @@ export class HealthFeed {
     private readonly turns: TurnRoutes | undefined,
   ) {}
 
-  /** The headers to send with the watch request. */
+  /** The headers of the watch request, which ask for `health` events and announce that this client takes turns. */
   get headers(): Readonly<Record<string, string>> {
     return { 'X-Config-Health': '1', ...(this.turns && { 'X-Config-Turns': '1' }) };
   }
@@ -41,12 +41,13 @@ export class HealthFeed {
     this.windows.offer(event.window ?? undefined);
     if (this.#hasStreamSentHealth) return;
     this.#hasStreamSentHealth = true;
-    // This is the stream's first event. Its node may have missed the earlier reports, so both lists are sent again.
+    // This is the stream's first event. Its node may have missed the earlier reports, so any `failures` and
+    // `unreadKeys` are sent again.
     this.applied.enableFailures();
     if (this.restarts.hasUnreadKeys) this.applied.scheduleReport();
   }
 
-  /** A heartbeat shows that the stream, and so the last offer of a window, was current `ageMs` ago. */
+  /** Handles a heartbeat, which shows that the stream was up to date `ageMs` ago. So was its last offer of a window. */
   onHeartbeat(ageMs: number): void {
     if (this.#hasStreamSentHealth) return this.windows.confirm(ageMs);
     // A node sends `health` before its first heartbeat. This one has not, so it is too old for all of these features.

@@ -1,10 +1,16 @@
+// Finds the HTTP status by which incoming-requests.ts counts a request to the service as good, refused (3xx and 4xx) or
+// failed (5xx). If the status that was sent is missing or misleading, as after a timeout or in gRPC, it substitutes an
+// equivalent one. The caller is the program that sent the request.
 import type { ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { Server, Socket } from 'node:net';
 
 interface Http1Exchange {
   readonly protocol: 'http1';
-  /** Another library may publish a message without a response. That must not crash the service. */
+  /**
+   * Undefined if another library has published an incomplete message on Node's diagnostics channel. That must not crash
+   * the service.
+   */
   readonly response: ServerResponse | undefined;
   readonly socket: Socket;
   readonly server: Server | undefined;
@@ -37,13 +43,14 @@ const grpcUnitsMs: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000,
  */
 const minShareOfTimeout = 0.8;
 
+/** The header has a number and a unit, such as `100m`. Returns Infinity if it is missing or invalid. */
 export function parseGrpcTimeoutMs(headers: IncomingHttpHeaders): number {
   const [, amount, unit = ''] = /^(\d+)(\w)$/.exec(String(headers['grpc-timeout'])) ?? [];
   const unitMs = grpcUnitsMs[unit];
   return unitMs === undefined ? Infinity : Number(amount) * unitMs;
 }
 
-/** Returns the HTTP status that was sent, or its equivalent. */
+/** Returns the HTTP status that was sent, or its equivalent. `elapsedMs` is the time since the request arrived. */
 export function statusOf(exchange: Exchange, elapsedMs: number): number {
   return exchange.protocol === 'http1' ? http1StatusOf(exchange) : http2StatusOf(exchange, elapsedMs);
 }
@@ -57,7 +64,10 @@ function http1StatusOf(exchange: Http1Exchange): number {
   return isMalformedRequest(socket.errored) ? 400 : unansweredStatus;
 }
 
-/** `headersSent` is true after `writeHead`, although Node keeps the headers until the first write. */
+/**
+ * `headersSent` is true after `writeHead`, although Node keeps the headers until the first write. Only the private
+ * `_headerSent` shows that write. If a response lacks that field, `headersSent` decides alone.
+ */
 function hasWrittenHeaders(response: ServerResponse): boolean {
   const { _headerSent: isFlushed = true } = response as { readonly _headerSent?: boolean };
   return response.headersSent && (isFlushed || response.writableEnded);
@@ -94,5 +104,6 @@ function http2StatusOf({ response, timeoutMs }: Http2Exchange, elapsedMs: number
   const grpcStatus = Number(sentGrpcStatus ?? 0);
   // Status 0 is gRPC's OK, and also stands for a response that is not gRPC.
   if (grpcStatus === 0) return Number(sentHeaders?.[':status']);
+  // Any other gRPC error is the caller's, such as NOT_FOUND, and so counts like a 4xx response.
   return grpcServerErrors.has(grpcStatus) ? 500 : 400;
 }

@@ -6,7 +6,11 @@ import type { TurnAsk, TurnCluster, TurnReply, TurnResult, TurnValues } from './
 /** A node sends a heartbeat every ten seconds. The other five allow for a late one. */
 const maxConnectedAgeMs = 15_000;
 
-/** Sends the requests about turns (permissions to restart) through the SDK client of the agent's first project. */
+/**
+ * Sends the requests about turns (permissions to restart) to the cluster. An agent may watch several projects, but only
+ * the first gives turns, so the requests use that project's SDK client. turn-messages.ts describes the methods and the
+ * messages.
+ */
 export class ConnectedCluster implements TurnCluster {
   /** A hash of the command line, by which the nodes recognize the instances that run the same program. */
   readonly #commandHash: string;
@@ -25,6 +29,7 @@ export class ConnectedCluster implements TurnCluster {
     return this.getClient()?.turns.isAccepted ?? true;
   }
 
+  /** `ageMs` is the time since a node last confirmed that the values are current. */
   get isConnected(): boolean {
     const client = this.getClient();
     return client !== undefined && client.values.ageMs <= maxConnectedAgeMs;
@@ -40,6 +45,7 @@ export class ConnectedCluster implements TurnCluster {
     return runCancelable((signal) => this.getClient()?.turns.report(this.#toFields(result), signal), onDone);
   }
 
+  /** Builds the body of a request. `candidates` is optional in the protocol, and is omitted if there are none. */
   #toFields({ candidates, ...fields }: TurnValues): object {
     return { command: this.#commandHash, ...fields, ...(candidates.length > 0 && { candidates }) };
   }

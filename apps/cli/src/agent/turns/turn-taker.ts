@@ -1,11 +1,14 @@
 // Decides when the agent restarts or reloads its service after a change, and whether the service takes traffic.
 //
-// - A turn is the cluster's permission to restart. It gives only a few at a time, so that the app stays available.
+// - A turn is the cluster's permission to restart. It gives only a few at a time, so that the app stays available. An
+//   ask is the request for one. See turn-messages.ts.
 // - To drain is to report "not ready" for a while before a restart, so that the load balancer stops sending requests.
 // - A candidate is a value that a rollout is trying. To drop one is to restart without it after it has been withdrawn.
+// - A probe is one health check of the service by the agent.
 //
-// A serving instance asks for a turn, drains, restarts, and reports the result. One that is down restarts immediately,
-// because it cannot make its app less available. All methods are synchronous and run on the agent's event loop.
+// With turns, a serving instance asks for one, drains, restarts, and reports the result. One that is down restarts
+// immediately, because it cannot make its app less available. Without turns, either waits for a random delay.
+// All methods are synchronous and run on the agent's event loop. Times are from the monotonic `clock.now()`.
 import type { Clock } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
 import { formatSeconds } from '../delays';
@@ -47,7 +50,7 @@ type Phase =
   | 'asking'
   /** Without turns, the agent waits for a random delay, so that the instances do not all restart together. */
   | 'spreading'
-  /** The wait is over, and the restart follows when the drain ends. */
+  /** The turn has been granted or the delay has passed, and the restart follows when the drain ends. */
   | 'granted'
   /** The restart or reload is running. */
   | 'restarting';
@@ -66,8 +69,8 @@ interface Start {
 const unknownValues: TurnValues = { index: 0, candidates: [] };
 
 /**
- * In an outage, a candidate is dropped after a random delay of up to this many times the last start's duration. About
- * a tenth of the instances that drop it are then down at the same time.
+ * While no node responds, a candidate is dropped after a random delay of up to this many times the last start's
+ * duration. About a tenth of the instances that drop it are then down at the same time.
  */
 const dropSpreadFactor = 10;
 
@@ -81,6 +84,7 @@ export class TurnTaker {
   /** The configs that the latest ask named. */
   #askedKeys: readonly string[] = [];
   #lastStart: Start | undefined;
+  /** The time from the last successful start to its first good probe. */
   #lastStartDurationMs = 0;
   /** Whether the delay before dropping a candidate without a turn has passed. */
   #isDropOverdue = false;
@@ -103,7 +107,10 @@ export class TurnTaker {
     return this.#health === 'serving' && !this.#isPortClosed && !isLeaving;
   }
 
-  /** The configs for which the service waits to restart, or has restarted without an outcome so far. */
+  /**
+   * The configs that the agent reports as pending, which the protocol calls unread. The service waits for a turn to use
+   * them, or has restarted with them and has neither failed nor become healthy yet.
+   */
   get unreadKeys(): readonly string[] {
     if (!this.#takesTurns) return [];
     const startKeys = this.#lastStart?.outcome === 'unknown' ? this.#lastStart.keys : [];
@@ -137,7 +144,9 @@ export class TurnTaker {
     this.#setHealth('down');
   }
 
-  /** Records the values of a service that may have been serving since before the agent started. */
+  /**
+   * Replaces `onStarted` if the agent finds its files up to date, so that the service may be serving with them already.
+   */
   onFound(values: TurnValues): void {
     this.#recordStart(values, []);
   }
@@ -164,7 +173,7 @@ export class TurnTaker {
     if (hasNotStarted || this.#failedProbes >= maxFailedProbes) this.#setHealth('down');
   }
 
-  /** Only a failure before the first good probe counts against the values. */
+  /** Records that the service has failed. Only a failure before its first good probe counts against the values. */
   onFailure(failure: TurnFailure): void {
     const start = this.#lastStart;
     if (this.#isStopped || start?.outcome !== 'unknown') return;
@@ -180,6 +189,7 @@ export class TurnTaker {
     if (wasWaiting) this.#giveBackTurn();
   }
 
+  /** Calls back once no result is left to send to the cluster, so that the agent can exit. */
   whenDelivered(onDelivered: () => void): void {
     this.#outbox.whenDelivered(onDelivered);
   }
@@ -239,9 +249,9 @@ export class TurnTaker {
     if (reply.status === 'granted') this.#grant({ drains: reply.drain });
   }
 
-  /** In an outage, the service restarts only to drop a withdrawn candidate, which may be harmful. */
+  /** While no node responds, the service restarts only to drop a withdrawn candidate, which may be harmful. */
   #onAskFailed(reason: string): void {
-    // The failed ask has shown that the cluster is too old, so the restart is decided again without turns.
+    // If the failed ask has shown that the cluster is too old for turns, the restart is decided again without them.
     if (!this.#takesTurns) return this.requestRestart();
     this.deps.log.warnIfNew('turns', [`Cannot ask for a turn, so the service keeps running: ${reason}`]);
     if (!this.deps.describeRestart().dropsCandidate) return;
@@ -301,6 +311,7 @@ export class TurnTaker {
     this.#cancelDrain = undefined;
     this.#cancelSpread?.();
     this.#resetDropDelay();
+    // An empty list clears the last warning, so that it is logged again if it recurs.
     this.deps.log.warnIfNew('turns', []);
   }
 

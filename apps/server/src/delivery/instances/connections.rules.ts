@@ -1,11 +1,13 @@
 // Summarizes which instances are connected to a project, and when its API keys were last used. Each node knows only its
 // own clients, so these functions combine the views of all nodes.
+// Times are in milliseconds since the epoch.
 import type { SeenInstance } from './instance';
 
 /** One node's view of a project's clients. Sent between nodes. */
 export interface NodeConnections {
+  /** One entry for each process. `client` is an ID that distinguishes the processes of one instance. */
   readonly instances: readonly (readonly [app: string, instance: string, client: string])[];
-  /** 0 if the node has not seen the API key. */
+  /** When the node last saw an API key of the project, or 0 if it has seen none. */
   readonly apiKeyUsedAtMs: number;
 }
 
@@ -18,7 +20,10 @@ export interface ApiKeyUse {
 const maxListedApps = 10;
 const recentUseMs = 60 * 60_000;
 
-/** Lost instances and those with a rotated key receive no updates, so they do not count as connected. */
+/**
+ * Only instances that stream or poll count as connected. The others receive no updates: they have disconnected without
+ * a goodbye, or their API key was rotated.
+ */
 export const toNodeConnections = (seen: readonly SeenInstance[], apiKeyUsedAtMs: number): NodeConnections => ({
   instances: seen
     .filter(({ presence }) => presence === 'streaming' || presence === 'polling')
@@ -26,7 +31,10 @@ export const toNodeConnections = (seen: readonly SeenInstance[], apiKeyUsedAtMs:
   apiKeyUsedAtMs,
 });
 
-/** Combines the views of all nodes. Behind a load balancer, several nodes may know the same instance. */
+/**
+ * Combines the views of all nodes. Behind a load balancer, several nodes may know the same process. `instanceCount`
+ * counts each process once, even if several share an instance name.
+ */
 export function mergeConnections(views: readonly NodeConnections[]) {
   const instances = views.flatMap((view) => view.instances);
   const apps = [...new Set(instances.map(([app]) => app))].sort();

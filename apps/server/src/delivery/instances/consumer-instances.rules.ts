@@ -5,12 +5,20 @@ import { qualifyApp } from './consumers.rules';
 import type { Consumer } from './consumers.rules';
 import type { InstanceDto, InstancesDto } from './instances.dto';
 
-/** Replaces every reason that a consumer's instance gives. */
+/** Replaces the free text with which a consumer's instance describes a problem. */
 export const withheldFromOwner = "See the instance's log. A consumer's reason is not shown here.";
 
+/**
+ * `items` are the instances. The other fields are about apps: those that need a restart to use a config
+ * (`pendingRestarts`), that are restarting in turns (`restarts`), and whose work goes well (`workingApps`).
+ * instances.dto.ts describes every field.
+ */
 export type ConsumerInstances = Required<Pick<InstancesDto, 'items' | 'pendingRestarts' | 'restarts' | 'workingApps'>>;
 
-/** `list` has the consumer's instances that watch its linked configs (`keys`). Other configs and apps are left out. */
+/**
+ * `list` has the consumer's instances that watch its linked configs (`keys`). The result leaves out the consumer's
+ * other configs, and the working apps that have no instance in the list. Each entry names the consumer.
+ */
 export function toOwnerView(consumer: Consumer, list: ConsumerInstances): ConsumerInstances {
   const { projectId, name, keys } = consumer;
   const apps = new Set(list.items.map(({ app }) => app));
@@ -19,9 +27,9 @@ export function toOwnerView(consumer: Consumer, list: ConsumerInstances): Consum
     pendingRestarts: list.pendingRestarts
       .filter(({ key }) => keys.includes(key))
       .map((restart) => ({ ...restart, projectId, consumer: name })),
-    restarts: list.restarts.map((restarts) => ({
-      ...restarts,
-      keys: restarts.keys.filter((key) => keys.includes(key)),
+    restarts: list.restarts.map((appRestarts) => ({
+      ...appRestarts,
+      keys: appRestarts.keys.filter((key) => keys.includes(key)),
       projectId,
       consumer: name,
     })),
@@ -29,6 +37,7 @@ export function toOwnerView(consumer: Consumer, list: ConsumerInstances): Consum
   };
 }
 
+/** Copies only the fields that the owner may see, so that a new field is hidden by default. */
 function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): InstanceDto {
   const { app, instance, node, connectedSince, appliedIndex, lost, refused, problem, takesTurns, handlesSigterm } =
     item;

@@ -1,8 +1,12 @@
-// A debt measures how long and how badly some processes have failed, in seconds of lost work. It is a leaky bucket.
-// In each step (one report interval), the good work that they achieved is compared with the amount that the signal
-// requires. A shortfall adds to the debt, by one each second if all work fails, and a surplus repays it.
-// DESIGN.md has the reason for every constant.
-// Holders are the processes that have the change, and controls are those that are compared with them.
+// A debt measures how long and how badly some processes have failed, in seconds of lost work. It is a leaky bucket. In
+// each step (one report interval), their good work is compared with the amount that a signal requires. A shortfall adds
+// to the debt, by one each second if all work fails, and a surplus repays it.
+//
+// signals.rules.ts defines the signals, such as responses, and what each requires given the baseline, which is its
+// level before the change. Its `Score` has the missing work (`shortfall`) and the shortfall of a total outage
+// (`scale`).
+// Holders are the processes that have the change, and controls are those that are compared with them. DESIGN.md in this
+// folder has the reason for every constant.
 import { addCounts, noCount } from '../instances/counters.rules';
 import type { Count, Counters } from '../instances/counters.rules';
 import { baselineOf } from './baseline.rules';
@@ -23,6 +27,7 @@ const idleDecayPerSecond = 0.05;
 /** The contribution of one process to a step. */
 export interface Sample {
   readonly instance: string;
+  /** A label such as a zone. See groups.rules.ts. */
   readonly group: string;
   readonly isHolder: boolean;
   /** Whether a holder needs a restart to use the whole change. It may already use a part of it. */
@@ -42,7 +47,7 @@ export interface Rating extends Score {
 /** The running state of the holders or the controls. */
 export interface Balance {
   readonly debt: number;
-  /** The counts that this leader has seen. */
+  /** The sum of all steps. It is kept in the leader's memory, so it starts from zero after a leader change. */
   readonly total: Count;
 }
 

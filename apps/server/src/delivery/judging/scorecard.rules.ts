@@ -1,10 +1,12 @@
-// A scorecard tracks one signal, such as failed responses, in one app or group. It is updated in steps, one for each
-// report interval. Holders are the processes that have the change, and controls are those that are compared with them.
-// A holder is pending if it read a changed config only at startup, and so needs a restart to use the whole change.
+// A scorecard tracks one signal, such as failed responses, in one app or in a group of its instances, such as a zone.
+// The leader keeps it in memory, and updates it in steps, one for each report interval. Holders are the processes that
+// have the change, and controls are those that are compared with them. A holder is pending if it read a changed config
+// only at startup, and so needs a restart to use the whole change. Points in time are in milliseconds since the epoch.
 //
-// The holders and the controls each have a balance: their total counts, and a debt in seconds of lost work. Each step
-// gives them a rating, which compares the good work that they achieved with what the signal requires. A shortfall adds
-// to the debt, and a surplus or idle time repays it. For example, a total outage adds 5 in each step of 5 s:
+// The holders and the controls each have a balance: their total counts, and a debt in seconds of lost work (see
+// debt.rules.ts). Each step gives them a rating, which compares their good work with what the signal requires, given
+// the baseline from before the change (see signals.rules.ts). A shortfall adds to the debt, and a surplus or idle time
+// repays it. For example, a total outage adds 5 in each step of 5 s:
 // - after one step, the debt is 5 (`suspiciousDebt`), and the change cannot be called harmless;
 // - after four, it is 20 (`failingDebt`), and failures.rules.ts starts the wait after which it blames the change.
 import { addCounts, noCount } from '../instances/counters.rules';
@@ -24,14 +26,14 @@ import type { AppBaseline } from './trial.rules';
 
 export interface Scorecard {
   readonly app: string;
-  /** The label of some instances, such as a zone, or `wholeApp`. */
+  /** The label of the group, or `wholeApp`. See groups.rules.ts. */
   readonly group: string;
   readonly signal: string;
   readonly holders: Balance;
   readonly controls: Balance;
   /** The holders' counts from before they took the change. */
   readonly before: Count;
-  /** How long the holders have worked without debt since the last stage that added holders. */
+  /** How long the holders have worked without debt since the last step that had `isWidened`. */
   readonly cleanSeconds: number;
   /** The part of `cleanSeconds` with work by a holder that is not pending, and so uses the whole change. */
   readonly wholeChangeSeconds: number;
@@ -47,7 +49,10 @@ export type SuspiciousScorecard = Scorecard & { readonly episode: Episode };
 
 /** A period in which the holders have a debt. */
 export interface Episode {
-  /** An early onset points to the change as the cause. `inherited` means that it began under an earlier leader. */
+  /**
+   * An `early` onset, soon after the holders got the change, points to the change as the cause, and so shortens the
+   * wait. `inherited` means that the episode began under an earlier leader.
+   */
   readonly onset: 'early' | 'later' | 'inherited';
   /** The counts during the episode, with the change (holders) and without it (controls). */
   readonly with: Count;
@@ -72,8 +77,9 @@ export interface Suspect {
 
 export interface ScorecardStep {
   readonly now: number;
+  /** The length of the step. */
   readonly seconds: number;
-  /** Whether more instances have just received the change, or the app has received another change. */
+  /** Whether a new stage has just added holders or, outside a rollout, another change has just been published. */
   readonly isWidened: boolean;
   /** Whether an earlier leader watched the beginning of this stage. */
   readonly hasMissedStart: boolean;
@@ -154,6 +160,7 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   return { ...next, episode: stepEpisode(episode, next, { holderRating, controlRating }, step) };
 }
 
+/** Returns whether a holder that is not pending had any event of the signal in this step. */
 const hasWorkWithWholeChange = (signal: string, { holders }: ScorecardStep): boolean =>
   holders.some(({ isPending, work }) => !isPending && work.counts[signal]?.all);
 
@@ -206,6 +213,7 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
   if (debt >= failingDebt) return failingSince ?? now;
   // The debt also falls while the holders are idle, as between two bursts of failures. So a drop below `failingDebt` is
   // not enough for a recovery: the holders must do good work, or have repaid most of the debt.
+  // `scale` is zero if the signal required nothing, as when the holders were idle.
   const hasMetRequirement = rating.scale > 0 && rating.shortfall <= 0;
   const hasRecovered = hasMetRequirement || debt < suspiciousDebt;
   return hasRecovered ? undefined : failingSince;

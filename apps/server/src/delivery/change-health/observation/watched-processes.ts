@@ -1,3 +1,10 @@
+// Records what this node knows about the processes whose health is judged after a published change.
+// - A follower is a process's watch stream, and follows the configs that it watches.
+//   ../../instances/process-registry.ts defines it, and the `presence` of a process.
+// - A reporter is a process that is asked to report its work. See ../rule/window.rules.ts.
+// - A pool is the worker processes of one supervisor, such as gunicorn.
+// - `unreadKeys` are the configs that are pending in a process, which needs a restart to use them.
+// Times are in milliseconds, on this node's monotonic `ProcessRegistry.now`.
 import { Injectable } from '@nestjs/common';
 import type { InstanceIdentity } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
@@ -14,20 +21,21 @@ export interface HealthStream extends Pick<Follower, 'grant' | 'openedAt'> {
   readonly follower: Follower;
   /** Whether its process needs a restart to use a changed config. */
   readonly isPending: boolean;
-  /** When it was asked to report, or null if it is not a reporter. `WindowOffers` sets this. */
+  /** When it got one of the limited places as a reporter, or null if it has none. `WindowOffers` sets this. */
   placedAt: number | null;
 }
 
+/** The most processes without an open stream that `list` returns. */
 const maxEnded = 1_000;
 /**
- * A pool such as gunicorn replaces (recycles) its workers regularly. They are omitted after this time, or they would
- * push the crashed processes out of the `maxEnded` that are listed.
+ * A pool replaces (recycles) its workers regularly. They are omitted after this time, or they would push the crashed
+ * processes out of the `maxEnded` that are listed.
  */
 const recycledWorkerMemoryMs = 60_000;
 
 /**
- * Keeps the health reports that this node receives after a change, and joins them with the registry's processes. It
- * runs on every node, and `WindowSurvey` calls `list` whenever the leader asks. Times are from `ProcessRegistry.now`.
+ * Keeps the health reports that this node receives, and joins them with the registry's processes. It runs on every
+ * node, and `WindowSurvey` calls `list` whenever the leader asks.
  */
 @Injectable()
 export class WatchedProcesses {
@@ -43,12 +51,19 @@ export class WatchedProcesses {
     this.#streams.set(stream.follower, stream);
   }
 
+  /**
+   * Records a report of work. `uptimeMs` tells when the process started. Without it, its first contact counts as its
+   * start.
+   */
   recordCounters(projectId: string, identity: InstanceIdentity, report: Omit<WindowReport, 'at'>, uptimeMs = 0): void {
     const at = this.registry.now;
     this.#reports.set(this.registry.noteContact(projectId, identity, at - uptimeMs), { ...report, at });
   }
 
-  /** Returns whether a process has followed one of the configs at or after that time. */
+  /**
+   * Returns whether a process that can report has followed one of the configs at any time from `since` on. A pool's
+   * worker counts for a while after its end, because its successor may still be starting.
+   */
   isFollowed(projectId: string, keys: readonly string[], since: number): boolean {
     return this.registry.list(projectId).some((process) => {
       const { presence, lastSeenAt } = process;
@@ -92,6 +107,7 @@ export class WatchedProcesses {
       failures: process.failures,
       unreadKeys: process.unreadKeys,
       baseline: process.baseline,
+      // The changed configs that it follows, or null if it follows the whole project.
       keys: follower?.keys === null ? null : changedKeys.filter((key) => follower?.keys?.has(key)),
       streamedAt: follower?.openedAt ?? null,
       placedAt,
@@ -101,7 +117,10 @@ export class WatchedProcesses {
   }
 }
 
-/** Workers that were recycled long ago still matter if they show that their instance waited for a restart. */
+/**
+ * Returns the workers that were recycled long ago, but show that their instance needed a restart. They are still
+ * listed, because ../rule/restarts.rules.ts recognizes a restart by the pending processes that preceded it.
+ */
 function findEarlierPendingWorkers(
   all: readonly KnownProcess[],
   ended: readonly KnownProcess[],

@@ -1,3 +1,10 @@
+// Collects what all nodes know about the processes that use recently published configs. A follower of a config is a
+// process that watches it. A window is the time after a change in which the leader judges a project's apps. See
+// ../rule/window.rules.ts.
+//
+// Times are in milliseconds, on two clocks. Queries and results use the leader's `consensus.now`, which counts from the
+// epoch. Each node records its processes on its own monotonic `registry.now`. A query includes the leader's `now`, so
+// that times can be converted.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
@@ -29,7 +36,10 @@ interface FollowersQuery {
 
 interface ProcessesQuery extends Pick<Scope, 'projectId' | 'keys'> {
   readonly now: number;
-  /** Asks for exactly these processes instead of the subset that `sampleProcesses` selects. */
+  /**
+   * Asks for exactly these processes. Otherwise, a node sends a subset (`sampleProcesses`), which keeps its response
+   * small.
+   */
   readonly processKeys?: readonly string[];
 }
 
@@ -40,15 +50,15 @@ const followersMethod = 'change-health/followers';
 const processesMethod = 'change-health/processes';
 
 /**
- * Collects what all nodes know about the processes that follow changed configs, which means that they watch them. Every
- * node responds. The leader's `WindowConductor` calls `findFollowing` to decide whether a change needs to be observed,
- * and then `collect` every five seconds while it is.
+ * Every node responds to the queries. The leader's `WindowConductor` calls `findFollowing` to decide whether a change
+ * needs a window, and then `collect` every five seconds while one is open.
  */
 @Injectable()
 export class WindowSurvey implements OnModuleInit {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly network: PeerNetwork,
+    /** Used only to query the nodes, and for this node's status. No rollout is involved. */
     private readonly nodes: RolloutSurvey,
     private readonly windows: LoggedWindows,
     private readonly changes: RecentChanges,
@@ -62,7 +72,10 @@ export class WindowSurvey implements OnModuleInit {
     this.network.on(processesMethod, (body) => this.#localProcesses(body as ProcessesQuery));
   }
 
-  /** Returns for each scope whether an instance that can report follows it, with at most one request to each node. */
+  /**
+   * Returns for each scope whether a process that can report its work has followed it at any time since the change. It
+   * sends at most one request to each node.
+   */
   async findFollowing(scopes: readonly Scope[]): Promise<readonly Following[]> {
     const query = { scopes, now: this.consensus.now };
     const own = this.#localFollowing(query);
@@ -76,17 +89,18 @@ export class WindowSurvey implements OnModuleInit {
   }
 
   /**
-   * Returns the processes that follow a recently changed config, or one of the `unreadKeys` that wait for a restart.
+   * Returns the processes that follow a recently changed config, or one of `unreadKeys`: the configs that some process
+   * uses only after a restart. `hasGap` in the result means that reports may be missing.
    */
   async collect(projectId: string, unreadKeys: readonly string[]): Promise<WindowEvidence> {
     const { now } = this.consensus;
     const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...unreadKeys])], now };
-    const sample = await this.#askForProcesses(query);
-    const processes = mergeProcessViews(sample.views);
-    const hasGap = sample.hasGap || this.#hasJustTakenOver(projectId);
+    const subset = await this.#askForProcesses(query);
+    const processes = mergeProcessViews(subset.views);
+    const hasGap = subset.hasGap || this.#hasJustTakenOver(projectId);
     const failedRestarts = findFailedRestarts(loadProjectTurns(this.consensus.state, projectId));
     const missing = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
-    if (sample.isComplete || missing.length === 0) return { now, processes, failedRestarts, hasGap };
+    if (subset.isComplete || missing.length === 0) return { now, processes, failedRestarts, hasGap };
 
     // A process that seems to have ended may have moved to a node whose subset left it out.
     const rest = await this.#askForProcesses({
@@ -94,13 +108,14 @@ export class WindowSurvey implements OnModuleInit {
       now: this.consensus.now,
       processKeys: missing.map(processKeyOf),
     });
-    const merged = mergeProcessViews([...sample.views, ...rest.views]);
+    const merged = mergeProcessViews([...subset.views, ...rest.views]);
     return { now, processes: merged, failedRestarts, hasGap: hasGap || rest.hasGap };
   }
 
   /** After a leader change, clients may still be moving to other nodes, so their reports can be missing. */
   #hasJustTakenOver(projectId: string): boolean {
     const window = this.windows.openIn(projectId);
+    // How long this node has been the leader. If it no longer is, it counts as new.
     const leadershipMs = this.nodes.leadershipMs() ?? 0;
     if (!window || leadershipMs >= newLeaderMs) return false;
     const leaderSince = this.consensus.now - leadershipMs;
@@ -108,28 +123,34 @@ export class WindowSurvey implements OnModuleInit {
     return window.startedAt < leaderSince;
   }
 
+  /** A view is one node's record of one process. `isComplete` means that no node left a process out. */
   async #askForProcesses(query: ProcessesQuery) {
     const { nodes, unreachable, starting } = await this.nodes.askAll(processesMethod, query, () =>
       this.#localProcesses(query),
     );
     return {
+      // `clock` is the responding node's `registry.now`, so the shift converts its times to the leader's clock.
       views: nodes.flatMap(({ clock, views }) => views.map((view) => shiftView(view, query.now - clock))),
       isComplete: nodes.every(({ isComplete }) => isComplete),
       hasGap: unreachable.length > 0 || starting.length > 0,
     };
   }
 
-  #localFollowing({ scopes, now }: FollowersQuery): readonly Following[] {
-    const offsetMs = this.registry.now - now;
+  #localFollowing({ scopes, now: leaderNow }: FollowersQuery): readonly Following[] {
+    const toRegistryClockMs = this.registry.now - leaderNow;
     return scopes.map(({ projectId, keys, at }) => {
-      if (this.processes.isFollowed(projectId, keys, at + offsetMs - clockToleranceMs)) return 'followed';
+      // A process counts if it has followed the configs at any time since the change, even if it has ended. The
+      // tolerance allows for the error in converting between the clocks.
+      if (this.processes.isFollowed(projectId, keys, at + toRegistryClockMs - clockToleranceMs)) return 'followed';
       return this.nodes.statusFor(projectId).isStarting ? 'uncertain' : 'unfollowed';
     });
   }
 
-  #localProcesses({ projectId, keys, now, processKeys }: ProcessesQuery) {
+  #localProcesses({ projectId, keys, now: leaderNow, processKeys }: ProcessesQuery) {
     const clock = this.registry.now;
-    this.offers.setLeaderClock(now);
+    // As a side effect, the query tells this node the leader's time. `WindowOffers` needs it to tell clients how long
+    // ago a change was.
+    this.offers.setLeaderClock(leaderNow);
     const all = this.processes.list(projectId, keys);
     const requested = new Set(processKeys);
     const views = processKeys ? all.filter((view) => requested.has(processKeyOf(view))) : sampleProcesses(all);

@@ -1,10 +1,13 @@
-// Decides whether a failing app works again. Any of its instances can prove that, since the failed ones may have been
-// replaced. window.rules.ts defines the terms, and app-view.rules.ts builds the `AppView`, whose holders are the app's
-// reporters. The proof depends on the kind of failure:
-// - After failed work, the signal needs a streak: enough good work without a relapse (see
-//   ../../judging/streak.rules.ts).
+// Decides whether an app that failed after a published change works again. Any of its instances can prove that, since
+// the failed ones may have been replaced. The proof depends on the kind of failure (see failure-kinds.rules.ts):
+// - After failed work, the signal needs a streak: enough good work without a relapse. See
+//   ../../judging/streak.rules.ts.
 // - After crashes or exits, a process must stay up.
 // - After a value could not be applied, the processes must stop reporting that failure.
+//
+// window.rules.ts defines `Failure` and the terms: window, step, reporter, suspect and restart. app-context.rules.ts
+// defines `AppContext`. An `AppView` is the same app in the terms of a rollout, so its holders are the app's reporters.
+// Times are in milliseconds since the epoch.
 import { noCounters } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { baselineOf } from '../../judging/baseline.rules';
@@ -60,28 +63,28 @@ function stepStreak(
   previous: AppStreak | undefined,
   failure: Failure,
   { app, now }: AppView,
-  { samples, until }: StepWork,
+  { samples, until: newestReportAt }: StepWork,
 ): AppStreak | undefined {
-  const { signal, group, after } = failure;
+  const { signal, group, after: countsInFailure } = failure;
   const ofGroup = samplesIn(samples, group);
   // If the failed group has no reports, as when its instances were replaced, the whole app's work counts.
   const counters = (ofGroup.length > 0 ? ofGroup : samples).map(({ work }) => work);
   const { all, bad, seconds } = sumWork(signal, [previous?.total ?? noCounters, ...counters]);
   // A failure without suspects may have begun before the window, so that the baseline includes and excuses it. The app
-  // must then also fail at most half as often as the threshold for "already failing". Refusals and latency are exempt,
-  // because they are normal at some level.
+  // must then also stay at or below half of `priorFailureShare`, from which a signal counts as failing before a change.
+  // Refusals and latency are exempt, because they are normal at some level.
   const failsOften = isFailureSignal(signal) && bad > (all * priorFailureShare) / 2;
   const isStillFailing = !isBlamed(failure) && failsOften;
   if (all === 0 || isStillFailing) return undefined;
 
   const total = { seconds, counts: { [signal]: { all, bad } } };
   // The failure's counts determine how many good events are enough. `noWork` leaves only the app's baseline.
-  const harm = { signal, withChange: after, isHarmed: true, baseline: baselineOf(signal, noWork, app) };
+  const harm = { signal, withChange: countsInFailure, isHarmed: true, baseline: baselineOf(signal, noWork, app) };
   // `total` is the whole streak, so it is scored from the beginning in each step.
   const streak = extendStreak(newStreak, total, { app, signals: [harm], now });
   if (streak.failedReports > 0) return undefined;
-  const since = previous?.since ?? until;
-  return { since, total, isProven: streak.isProven && until - since >= minStreakMs };
+  const since = previous?.since ?? newestReportAt;
+  return { since, total, isProven: streak.isProven && newestReportAt - since >= minStreakMs };
 }
 
 /** Returns the time of the recovery from crashes or exits, or undefined if no process has stayed up for long enough. */
@@ -93,7 +96,8 @@ function findRecoveryFromCrashes({ readChanges, now }: AppContext, view: AppView
   const lastLostAt = Math.max(...lost.map(heardAtOf));
   // `roleSince` is when a process started or got the change, whichever is later.
   const longestLifeMs = Math.max(...lost.map((process) => heardAtOf(process) - process.roleSince));
-  // A process must last twice as long as the lost ones did: at least until a hang would show, and at most one watch.
+  // A process must last twice as long as the lost ones did. The minimum is the time after which a hang would show, and
+  // the maximum the ten minutes for which a change is watched.
   const requiredMs = Math.min(watchMs, Math.max(silentAfterMs, 2 * longestLifeMs));
   // A process that survived the crashes may never have been affected, so its uptime counts only from the next change. A
   // lost process can have run for one interval after its last report, so a change in that time may be the cause.
@@ -106,7 +110,9 @@ function findRecoveryFromCrashes({ readChanges, now }: AppContext, view: AppView
   return isStable ? now - reportMs : undefined;
 }
 
-/** A process that has only just started may not have tried its values yet. */
+/**
+ * Returns the connected processes that have run for one report interval. A newer one may not have tried its values yet.
+ */
 const selectEstablished = (processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] =>
   processes.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
 
@@ -114,8 +120,9 @@ const selectEstablished = (processes: readonly WatchedProcess[], now: number): r
 function isApplied(failure: Failure, context: AppContext): boolean {
   const running = runningOf(context);
   const established = selectEstablished(running, context.now);
-  // After an agent restarts, it reports a failed config only once its health check times out. Until then, only
-  // `hasProblem` shows that its service is not healthy.
+  // A service failure is a crash or a failed reload that an agent reports. After the agent restarts, it names the
+  // failed config only once its health check times out. Until then, only `hasProblem` shows that its service is not
+  // healthy.
   const working = isServiceFailure(failure) ? established.filter(({ hasProblem }) => !hasProblem) : established;
   // An agent cannot tell which config broke its service, so the same kind of failure counts for any config.
   const remaining = failureReportsOf(running, context).filter(
@@ -144,13 +151,14 @@ function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, pro
 
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
   if (hasOnlyPendingSurvivors(failure, context)) return undefined;
+  // Only a failure to apply a config has a `key`.
   if (failure.key !== undefined) return isApplied(failure, context) ? context.now : undefined;
   if (hasEndedProcesses(failure)) return findRecoveryFromCrashes(context, view);
   const streak = streaks.get(failure.signal);
   return streak?.isProven ? streak.since : undefined;
 }
 
-/** Returns the same app if none of its failures has ended. */
+/** Returns the app with the recoveries that are now proven. It is the same object if there are none. */
 export function withRecoveries(context: AppContext, view: AppView, streaks: Streaks): WatchedApp {
   const { app, now } = context;
   const failures = app.failures.map((failure) => {
@@ -158,7 +166,7 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
     if (recoveredAt === undefined) return failure;
     const recovered = { ...failure, recoveredAt };
     const changes = withRestartChanges(context.readChanges, context.restarts);
-    // This change may be the fix. A suspect is not, although a restart can list it again during the failure.
+    // This change may be the fix. A suspect cannot be, but may appear in `changes` again at the time of a restart.
     const lastChangeDuringFailure = changes.findLast(
       ({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index),
     );
@@ -169,7 +177,8 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   const goodWork = justEnded.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
   // This is the time from `findRecoveryFromCrashes`. Later losses count towards a new failure.
   const lossesClearedAt = justEnded.some(hasEndedProcesses) ? now - reportMs : app.lossesClearedAt;
-  // A proven streak has enough events already, so it needs no further minimum to correct the baseline.
+  // The baseline may include the failure, so the good work lowers it. A proven streak has enough events for that, and
+  // needs no further minimum.
   const minCount = 1;
   return { ...lowerBaseline(app, goodWork, minCount), failures, clearedAt: now, lossesClearedAt };
 }

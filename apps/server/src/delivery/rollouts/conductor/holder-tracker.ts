@@ -1,5 +1,12 @@
-// Tracks which processes on this node take part in which rollouts. A follower is an open watch stream. A holder is an
-// instance that gets a rollout's new values (its candidates). An attempt is one run of a rollout.
+// Tracks which processes on this node take part in which rollouts.
+// - A follower is a watch stream. See ../../instances/process-registry.ts.
+// - A holder is an instance that gets a rollout's new values (its candidates). ../../judging/process.rules.ts defines
+//   this role and the others.
+// - An attempt is one run of a rollout. Later attempts have higher numbers.
+// - A part is a rollout as it applies to one project: its own, or a consumer of its shared configs. See
+//   rollout-parts.ts.
+// - The records of an attempt have the role and the latest report of each process. See process-records.ts.
+// - A service has never worked if it reports a problem, and has applied no values since it started.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { configDeleted, copyDetached } from '../../../content/configs/config.events';
@@ -26,7 +33,7 @@ import type { RolloutPart } from './rollout-parts';
 
 /** The streams on one node, by how they relate to some configs. */
 export interface Followers {
-  /** The processes that can take part, including young ones that have ended recently. */
+  /** The processes that can take part, and short-lived ones that have ended recently. */
   readonly processes: readonly Process[];
   /** Instances that follow the configs but cannot use candidates. */
   readonly bystanders: readonly InstanceName[];
@@ -46,7 +53,7 @@ interface Participation {
   readonly skippedAttempts: number[];
 }
 
-/** Editing or withdrawing a halted rollout ends its recovery, but emits no event. */
+/** How often a recovery is checked. Editing or withdrawing the halted rollout ends it, but emits no event. */
 const recoveryCheckMs = 1_000;
 
 /** `projectId` is the project of the streams, which may be a consumer. */
@@ -54,7 +61,8 @@ type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;
 
 /**
  * Runs on every node. It reacts to new streams, to reports and to changes of rollouts, and sends each stream its
- * candidates. `RolloutSurvey` collects what it has recorded. Times are from `ProcessRegistry.now`.
+ * candidates through `CandidateFrames`. `RolloutSurvey` collects what it has recorded. Recorded times are on this
+ * node's monotonic `ProcessRegistry.now`. Only the times in the log are compared with `consensus.now`.
  */
 @Injectable()
 export class HolderTracker implements OnModuleInit, OnModuleDestroy {
@@ -85,10 +93,12 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       if (report.isLeaving) this.#recordGoodbye(report);
     });
     this.events.on(rolloutChanged, ({ payload }) => this.#refreshWithConsumers(payload.projectId));
+    // A consumer leaves a rollout when it loses a link, which either deletes or detaches its copy.
     this.events.on(configDeleted, ({ payload: { config } }) => {
       if (isCopy(config)) this.#refresh(config.projectId);
     });
     this.events.on(copyDetached, ({ payload }) => this.#refresh(payload.projectId));
+    // The whole state has been loaded, as from a snapshot, without events for the individual changes.
     this.events.onReplaced(() => {
       for (const projectId of new Set([...this.registry.projectIds, ...this.#recordsByProject.keys()]))
         this.#refresh(projectId);
@@ -99,7 +109,10 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     for (const timer of this.#recoveryTimers.values()) clearTimeout(timer);
   }
 
-  /** Returns the last time at which the stream held a candidate, or null if it never has. */
+  /**
+   * Returns the last time at which the stream held a candidate, or null if it never has. If it still holds one, that is
+   * the `lastSeenAt` of its process.
+   */
   heldCandidateAt(follower: Follower, lastSeenAt: number): number | null {
     const holding = this.#participations.get(follower)?.holding;
     if (!holding || holding.state === 'never-held') return null;
@@ -138,7 +151,10 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     return this.#recordsIn(projectId).flatMap((records) => (records.attempt === attempt ? records.list() : []));
   }
 
-  /** Records a health report for one attempt. The project's other rollouts note that the process uses this change. */
+  /**
+   * Records a health report for one attempt. If the process is a holder that has read the change, the project's other
+   * rollouts note that, because this change could explain its crash.
+   */
   record({ projectId, attempt }: Attempt, identity: InstanceIdentity, report: HealthReport, startedAt: number): void {
     const process = this.registry.noteContact(projectId, identity, startedAt);
     for (const records of this.#recordsIn(projectId))
@@ -146,7 +162,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       else if (report.role === 'holder' && report.isUsed) records.noteOtherChange(identity);
   }
 
-  /** Every node records the goodbye of a reporter, in case the node with its stream fails. */
+  /** Every node records the goodbye of a holder or control that reports, in case the node with its stream fails. */
   #recordGoodbye(report: AppliedReport): void {
     for (const records of this.#recordsIn(report.projectId))
       if (reportsHealth(records.roleOf(report))) records.recordGoodbye(this.registry.noteGoodbye(report));
@@ -164,7 +180,10 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       );
   }
 
-  /** Young processes that have ended show how an app fared before a rollout. */
+  /**
+   * Returns the processes that ran for less than `youthMs`, and ended less than that long ago. They show whether
+   * crashes and exits were normal for an app before a rollout.
+   */
   #recentlyEndedIn(projectId: string, keys: readonly string[]): readonly KnownProcess[] {
     return this.registry.list(projectId).filter(({ presence, follower, startedAt, lastSeenAt }) => {
       if (presence === 'streaming' || !follower || !follows(follower, keys)) return false;
@@ -174,6 +193,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     });
   }
 
+  /** False if the stream skips this attempt, or has no participation because it does not support rollouts. */
   #takesPart(follower: Follower, { attempt }: ProcessRecords): boolean {
     return this.#participations.get(follower)?.skippedAttempts.includes(attempt) === false;
   }
@@ -188,6 +208,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     }
     this.#assignRoles(follower, process, this.#recordsIn(projectId));
     return () => {
+      // The cached events are no longer needed once the project's last stream has closed.
       if (!this.registry.hasStreams(projectId)) this.frames.forget(projectId);
     };
   }
@@ -231,7 +252,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   ): void {
     for (const [follower] of this.#streamsIn(projectId)) {
       if (!this.instances.hasNeverWorked(projectId, follower)) continue;
-      // If the problem was reported after the pick, the rollout expects this holder's reports.
+      // If the rollout had already chosen (picked) the instance as a holder, it expects its reports.
       const picked = apps.find(({ app }) => app === qualifyApp(consumerName, follower.app))?.picked ?? [];
       if (!picked.some(({ instance }) => instance === follower.instance))
         this.#participations.get(follower)?.skippedAttempts.push(attempt);

@@ -1,6 +1,9 @@
 // Decides whether the former holders, the instances that had a rollout's change, work again after its halt. The leader
 // calls `watchRecovery` with each new set of reports. Only good work counts, such as successful responses or jobs. An
 // instance that is merely connected, or gets no traffic, proves no recovery.
+//
+// A streak is the good work of a process since the halt or its last relapse. See ../../judging/streak.rules.ts. A
+// signal is one measure of work, such as responses. Times are in milliseconds since the epoch.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
@@ -43,9 +46,9 @@ export interface RecoveryWatch {
 
 /** `gap` is set if reports may be missing, as when a node is unreachable. */
 interface Observations extends Pick<Evidence, 'now' | 'processes' | 'gap'> {
-  /** The counts that each process has reported so far. */
+  /** The counts that each process has reported so far. `after` has those since the halt. See tally.rules.ts. */
   readonly tally: Tally;
-  /** The counts of each app and signal at the time of the halt. */
+  /** The counts of each app and signal at the time of the halt. findings.rules.ts labels those that were harmed. */
   readonly rows: readonly Row<Work>[];
 }
 
@@ -57,10 +60,11 @@ export const newWatch: RecoveryWatch = {
   streaks: {},
 };
 
+/** Limits each list of instance names in a `Recovery`. */
 const maxNames = 50;
 /** The first report may include requests that began before the halt. */
 const toleratedFailedReports = 1;
-/** A process in a crash loop can work well briefly. */
+/** A process in a crash loop can work well briefly. A rollout with short stages scales this time down. */
 const minUptimeAfterCrashMs = 30_000;
 
 /** `lostAt` marks a process that crashed or went silent, whereas `leftAt` marks a clean shutdown. */
@@ -105,13 +109,19 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
  */
 const keepsCandidate = ({ processes }: FormerHolder): boolean => processes.some(isPending);
 
-/** An app that never read the change has nothing to recover from. A holder can fail without reporting a read, though. */
+/**
+ * An app that never read the change has nothing to recover from. A holder can fail without reporting a read, though.
+ * `isRead` is undefined if that is unknown, as for a rollout of release 0.4.0.
+ */
 function mayBeAffected({ app, isRead, picked: holders }: AppProgress, rows: readonly Row[]): boolean {
   const isKnownUnread = isRead === false;
   return !isKnownUnread || holders.some(hasRejectedOrCrashed) || rows.some((row) => row.app === app && isHarmed(row));
 }
 
-/** An instance that was replaced or has shut down counts too, because it looks the same between two restarts. */
+/**
+ * `picked` names the holders that report, which in a large app are a sample. One that was replaced or has shut down
+ * counts too, because an instance in a crash loop looks the same between two restarts.
+ */
 function formerHoldersOf(
   app: AppProgress,
   processesByInstance: ReadonlyMap<string, readonly ObservedProcess[]>,
@@ -192,8 +202,9 @@ export const endRecovery = (recovery: Recovery): Recovery =>
 const restartAdvice = 'Restart any that read the value only at startup, or that keep removed map entries (Spring).';
 
 /**
- * An instance that worked well with the change would also work well if it kept it, so that case gets a caveat. Once the
- * result is final, no reports arrive, so the message makes no claim about the present.
+ * Returns the message for users. `wasHarmSeen` is false if the holders worked well with the change too. They would then
+ * also work well if they had kept it, so the message adds advice. Once the result is final, no reports arrive, so the
+ * message makes no claim about the present.
  */
 export function describeRecovery(
   { state, seconds, failing, gone, needRestart = [] }: Recovery,

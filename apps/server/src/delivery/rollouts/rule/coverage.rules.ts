@@ -1,9 +1,11 @@
-// Finds out what a rollout could and could not measure in an app. A finished rollout lists the gaps as caveats.
+// Finds out what a rollout could and could not measure in an app. A finished rollout shows the gaps to users as
+// caveats.
 //
-// Holders are the processes that have the change. A signal is one measure of their work, such as responses, or stalls
-// (the seconds in which a process was blocked). A scorecard has the running statistics of one signal, and the baseline
-// is that signal's level before the change.
-// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
+// A signal is one measure of the holders' work, such as responses, stalls (the seconds in which a process was blocked)
+// or outcomes (the results of jobs). See ../../judging/signals.rules.ts. A scorecard has the running statistics of one
+// signal, for the whole app or for a group of its instances, such as a zone. The baseline is that signal's level before
+// the change.
+// A `RolloutAppView` has the stored progress of one app (`app`, see progress.rules.ts), and its processes.
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
@@ -20,16 +22,19 @@ import type { AppProgress, ExpectedSignal, Progress } from './progress.rules';
 const expectedSignals: readonly ExpectedSignal[] = ['responses', 'stalls'];
 /** The data that counts as enough: responses, and seconds that were watched for stalls. */
 export const minCounts: Readonly<Record<ExpectedSignal, number>> = { responses: 200, stalls: 60 };
-/** With fewer successful requests or jobs than this, an app has not tried a change. */
+/** The successful requests or jobs that the holders need before the app counts as having worked with a change. */
 export const minWorkCount = 20;
-/** If this share failed before the rollout, the rule tolerates so many failures that passing shows little. */
+/** If this share failed before the rollout, a stage tolerates so many failures that passing it shows little. */
 const failingShare = 0.5;
 
 export const describeUnusableMetrics = (apps: readonly string[]): string =>
   `The --metrics page of ${listNames(apps)} has no request metric that the agent can use, so it counts no failed requests. ` +
   "Check the URL and the agent's log, or name a counter with --outcome.";
 
-/** A signal is measured once the holders have counted `minCounts` events with the change. It then stays measured. */
+/**
+ * Returns the updated fields of the app's progress. A signal is measured once the holders have reached its `minCounts`
+ * with the change. It then stays measured.
+ */
 export function findMeasured({
   app,
   processes,
@@ -62,7 +67,7 @@ export function findBlindSpots(
   { rollout, app }: Pick<RolloutAppView, 'rollout' | 'app'>,
   scorecards: readonly Scorecard[],
 ): Pick<AppProgress, 'hasStoppedWorking' | 'wasFailingBefore' | 'lacksBaseline'> {
-  // An app that never read the change gets a caveat for that instead.
+  // If no holder has read a changed config, the app gets a caveat for that instead.
   if (!app.isRead) return {};
   const appWide = scorecards.filter(({ group }) => group === wholeApp);
   // The flags are stored as JSON for each app, so false ones are omitted.
@@ -75,9 +80,9 @@ export function findBlindSpots(
 
 /** Returns whether the holders have had no requests or jobs for half a stage, although the baseline predicts some. */
 function hasLostTraffic({ signal, idleSeconds }: Scorecard, app: AppProgress, { stageMs }: Progress): boolean {
-  const eventsPerInstanceSecond = app.earlierRates?.[signal] ?? 0;
+  const baselineEventsPerInstanceSecond = app.earlierRates?.[signal] ?? 0;
   // A caveat describes the last stage. By then every instance is a holder, so `app.size` is the number of holders.
-  const expectedCount = idleSeconds * eventsPerInstanceSecond * (app.size ?? 1);
+  const expectedCount = idleSeconds * baselineEventsPerInstanceSecond * (app.size ?? 1);
   // A pause is normal in a quiet app, so it must be long, and the baseline must predict enough events for it.
   const isIdleForLong = idleSeconds * 1_000 >= stageMs / 2;
   return isResponsesOrOutcomes(signal) && isIdleForLong && expectedCount >= minSampleSize;
@@ -93,6 +98,7 @@ function lacksBaseline({ signal, before, holders }: Scorecard, appBaseline: AppB
   return signal === 'refusals' && hasTraffic && !hasBaseline(signal, before, appBaseline);
 }
 
+/** Returns whether at least `failingShare` of the signal's events failed before the change. */
 function wasFailing({ signal, before }: Scorecard, appBaseline: AppBaseline): boolean {
   if (!isFailureSignal(signal)) return false;
   // The duration affects only the baseline's throughput, which is not needed here.

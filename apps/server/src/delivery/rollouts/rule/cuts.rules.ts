@@ -8,6 +8,9 @@
 //
 // An unjudged holder has the change, but does not report its health. Instances can also be picked by name, and are then
 // holders whatever their rank. stage-picks.rules.ts sets the cuts and the picks.
+//
+// An app joins the rollout when it gets its first cut. Until then, it waits for the last stage, as an app with one
+// instance normally does. A reporter is a holder that reports its health.
 import { hash } from 'node:crypto';
 import type { InstanceName, Role } from '../../judging/process.rules';
 import type { AppProgress, Progress } from './progress.rules';
@@ -16,13 +19,16 @@ export const minRank = 0;
 export const maxRank = 2 ** 48 - 1;
 /** With this cut, only the picked instances are holders. */
 export const belowAllRanks = -1;
-/** Apps beyond this number get the change in the last stage, and only their rejections count. */
+/** Apps beyond this number get the change in the last stage, and halt it only if they cannot apply the change. */
 export const maxApps = 200;
 const maxReportersPerApp = 200;
-/** Bounds the names in the log if there are many apps. */
+/** The limit for all apps together. Reporters are picked by name, so it bounds the number of names in the log. */
 export const maxReporters = 2_000;
 
-/** Returns how many holders of each app report their health. The limit for controls is half of that. */
+/**
+ * Returns the most reporters that each app may have, which is also the most instances that a stage picks in it. The
+ * limit for controls is half of that.
+ */
 export const reporterLimitOf = (apps: readonly AppProgress[]): number =>
   Math.min(maxReportersPerApp, Math.floor(maxReporters / apps.length));
 
@@ -81,8 +87,9 @@ function isControl(rank: number, { controlCut, reportCut, picked }: AppProgress,
 }
 
 /**
- * Returns a string that changes whenever the role of an instance may have changed. `cut` and `reportCut` select other
- * instances only when a stage starts, so the stage's number stands for them.
+ * Returns a fingerprint that changes whenever the role of an instance may have changed, so that a node knows when to
+ * assign the roles again. `cut` and `reportCut` select other instances only when a stage starts, so the stage's number
+ * stands for them.
  */
 export function selectionOf({ stage, apps }: Progress): string {
   const selections = apps.map(({ controlCut, picked }) => [controlCut, picked.map(({ instance }) => instance)]);

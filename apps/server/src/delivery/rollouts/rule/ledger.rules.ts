@@ -1,13 +1,16 @@
-// Turns the health reports of a rollout into the scorecards that the halting rule judges. There is one scorecard for
-// each signal of each app, and of each group in an app, such as a zone. In it, the holders (the processes that have the
-// change) and the controls (those without it) each have a debt: the seconds of work that they have lost. It rises while
-// they fail, and falls while they work well.
+// Turns the health reports of a rollout into scorecards, from which verdict.rules.ts decides whether it halts. There is
+// one scorecard for each signal (a measure such as failed responses) of each app, and of each group in an app, such as
+// a zone. In it, the holders and the controls each have a debt: the seconds of work that they have lost. It rises while
+// they fail, and falls while they work well. See ../../judging/scorecard.rules.ts.
 //
 // Once per report interval, a step takes a sample of each process (its work since the previous step), and adds the
 // samples to the scorecards. The ledger is in the leader's memory, so a step writes no log entry.
 //
 // A failure that begins right after a stage adds holders is probably caused by the change, so it halts after a shorter
 // wait. The scorecards therefore also need to know when a stage begins.
+//
+// ../../judging/process.rules.ts defines the states of a process, such as live. Times are in milliseconds since the
+// epoch.
 import { groupBy } from '../../../common/group-by';
 import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
@@ -49,7 +52,9 @@ interface ReportPair {
   readonly current: HealthReport | undefined;
 }
 
-/** Starts with the failures that are in the log, so that a change of leader loses no halt. */
+/**
+ * Starts with the ongoing failures that the rollout has stored in the log, so that a new leader still halts for them.
+ */
 export const openLedger = ({ stage, apps }: Progress, now: number): Ledger => ({
   steppedAt: now,
   stage,
@@ -84,15 +89,16 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
   const scorecards = appReports.flatMap(({ app, pairs }) => {
     const samples = pairs.flatMap((pair) => toSample(pair, seconds, evidence) ?? []);
     // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
-    // app with one instance gains no further holder, so its period runs from the pick.
+    // app with one instance gains no further holder, so its period runs from when that instance got the change.
     const isWidened = isNewStage && app.size !== 1;
+    // Whether any holder has read a changed config, now or earlier.
     const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
     // A pending holder may use a part of the change without reporting a read, as the Spring starter of 0.8.0 does.
     const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
     const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
     const previous = scorecardsByApp.get(app.app) ?? [];
-    // `requireWork` needs work with the change in this stage. The first step of a stage still has work from the stage
-    // before, and an app that has not read the change works without it, so neither counts.
+    // A rollout with `requireWork` needs work with the change in each stage. The first step of a stage still has work
+    // from the stage before, and an app that has not read the change works without it, so neither counts.
     const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
     return stepAppScorecards(app, previous, samples, step).map((scorecard) => ({ ...scorecard, stageWorkCount }));
   });

@@ -1,8 +1,10 @@
-// The state of a rollout in the log. Times are in milliseconds since the epoch.
+// The state of a rollout, as it is stored in the cluster's log. Times are in milliseconds since the epoch.
 //
 // A rollout gives a change to a growing share of each app's instances, stage by stage. Holders are the instances that
-// have the change, and controls are those that are compared with them. An instance is a holder if it is picked by name,
-// or if its rank (a hash of its name) is low enough. A signal is one measure of their work, such as failed responses.
+// have the change, and controls are those that are compared with them. An instance is a holder if it is picked, which
+// means listed by name, or if its rank (a hash of its name) is at most a threshold called the cut. See cuts.rules.ts.
+// A signal is one measure of the instances' work, such as failed responses. A group is the instances that share a
+// label, such as a zone. ../../judging/trial.rules.ts has the inherited fields, which change health uses too.
 import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import type { Check, IgnorableSignal, Stage } from '../../../content/write-gate/stages.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
@@ -16,7 +18,7 @@ export const comparingRollouts = { since: 5 } as const satisfies VersionChain;
 export interface PickedInstance {
   readonly instance: string;
   readonly pickedAt: number;
-  /** When it first crashed or went silent. */
+  /** When it was first lost, which means that it crashed or stopped reporting. */
   readonly lostAt?: number | undefined;
   /** Set if a new process has replaced the lost one. */
   readonly isReplaced?: true | undefined;
@@ -33,16 +35,25 @@ export type ExpectedSignal = 'responses' | 'stalls';
 
 /** The state of one app. Release 0.4.0 wrote none of the optional fields except `raisedInStage`. */
 export interface AppProgress extends AppFacts {
-  /** Instances up to this rank are holders. Null while the app waits for the last stage. */
+  /**
+   * Instances up to this rank are holders. Null until the app joins the rollout by getting holders. An app with one
+   * instance normally joins only in the last stage.
+   */
   readonly cut: number | null;
-  /** Holders above this rank report only rejections, unless they are picked. Null if all holders report. */
+  /**
+   * Holders above this rank report only that they could not apply the change, unless they are picked. Null if all
+   * holders report their health.
+   */
   readonly reportCut: number | null;
   /** Instances from this rank up are controls, unless they are holders. */
   readonly controlCut?: number;
   readonly picked: readonly PickedInstance[];
   /** The number of instances that could not take part at the start of the stage, such as those with an old SDK. */
   readonly bystanders?: number;
-  /** The last stage in which a long-running instance was picked because no holder was left. See successors.rules.ts. */
+  /**
+   * The last stage in which a long-running instance was picked because no holder was left. That is allowed once in a
+   * stage. See successors.rules.ts.
+   */
   readonly raisedInStage?: number | undefined;
   /** The holders that need a restart to use the change. Undefined if there are none. */
   readonly pendingHolders?: readonly string[] | undefined;
@@ -59,12 +70,13 @@ export interface AppProgress extends AppFacts {
   /** Set if a holder's agent has a `--metrics` page without a usable request metric. */
   readonly hasUnusableMetrics?: true | undefined;
   /**
-   * The signals whose names are hidden, in the order in which users see them numbered. See hidden-outcomes.rules.ts.
+   * The signals of a consumer's jobs, whose names the owner of a shared config must not see. Users see their positions
+   * in this list instead. See hidden-outcomes.rules.ts.
    */
   readonly hiddenOutcomes?: readonly string[] | undefined;
   /** When the holders began to fail in each signal that is failing now. A new leader continues from these times. */
   readonly failingSince?: BySignal<number>;
-  /** The group to which each time in `failingSince` belongs. It may be `wholeApp`. */
+  /** The group to which each time in `failingSince` belongs, or `wholeApp` (the empty string). */
   readonly failingGroups?: BySignal<string>;
   /** Set at the finish if the holders had stopped getting requests or jobs. */
   readonly hasStoppedWorking?: true | undefined;
@@ -79,11 +91,15 @@ export interface Progress extends Trial {
   readonly rolloutId: string;
   /** The first stage is 1. */
   readonly stage: number;
+  /** The share of instances that have the change in this stage. */
   readonly percent: number;
   readonly stageEndsAt: number;
   readonly isPaused: boolean;
+  /** When the rollout last changed its state, as by a pause or a halt. */
   readonly stateChangedAt: number;
+  /** The Prometheus checks that must pass. */
   readonly checks: readonly Check[];
+  /** The signals whose failures do not halt the rollout. */
   readonly ignore: readonly IgnorableSignal[];
   /** Whether each stage needs successful work with the change. */
   readonly requireWork?: boolean;

@@ -1,6 +1,9 @@
 // Decides whether an instance that asks to restart gets a turn, must wait for one, or is blocked by a failed restart.
-// One instance tries new values alone. Once it is healthy with them, up to `maxUnavailable` restart at a time.
-// turn.rules.ts defines the terms.
+// One instance tries new values alone. Once it is healthy with them, they are proven, and up to `maxUnavailable`
+// instances restart at a time.
+//
+// Here, a holder is the instance that has a turn, and a client is one of its processes. A turn is stopped if its
+// restart has failed. A round is the restarts for one change. turn.rules.ts defines these terms and the types.
 import {
   hasReportedFailure,
   haveSameChanges,
@@ -16,7 +19,7 @@ export interface AskedChanges {
   readonly changes: readonly Change[];
   /** Set if the instance has yet to receive the latest value of one of these configs, such as an undo. */
   readonly isOutdated: boolean;
-  /** Set if it also restarts for configs of another project, whose values cannot be proven here. */
+  /** Set if it also restarts for configs of another project, whose values this project cannot prove. */
   readonly hasForeignChanges: boolean;
 }
 
@@ -31,12 +34,13 @@ export interface Ask extends Client, AskedChanges {
 }
 
 export interface Decision {
+  /** `stopped` means that a stopped turn blocks the restart. */
   readonly status: 'granted' | 'waiting' | 'stopped';
   /** The same object if nothing has changed. */
   readonly app: AppTurns;
 }
 
-/** A start with the newest changes has the older ones too, so this limit loses little. */
+/** A turn records only this many changes. A start with the newest has the older ones too, so little is lost. */
 const maxChanges = 20;
 
 /**
@@ -66,7 +70,7 @@ export function toInstanceCount(maxUnavailable: string, instanceCount: number): 
 
 function maxTurnsOf(app: AppTurns, ask: Ask, instanceCount: number): number {
   const limit = toInstanceCount(ask.maxUnavailable, instanceCount);
-  // A recovery is urgent, so it skips the trial on one instance, and restarts at least half of them at a time.
+  // A recovery is urgent, so it needs no proven values, and restarts at least half of the instances at a time.
   if (ask.isRecovery) return Math.max(limit, toInstanceCount('50%', instanceCount));
   return isProven(app, ask) ? limit : 1;
 }
@@ -83,7 +87,10 @@ function isBypassedByRollout(turn: Turn, ask: Ask): boolean {
   );
 }
 
-/** Returns whether the asking process has replaced the holder. Under a new name, only the same values suggest that. */
+/**
+ * Returns whether the asking process has replaced the holder. It must be the one that has started since, without the
+ * turn's values (`returnedClient`). If its instance name differs, it must also ask for the same values.
+ */
 function hasReplacedHolder(turn: Turn, ask: Ask): boolean {
   if (turn.returnedClient !== ask.client) return false;
   return turn.instance === ask.instance || haveSameChanges(turn.changes, ask.changes);
@@ -101,19 +108,19 @@ function stopAsLoop(app: AppTurns, turn: Turn, now: number): AppTurns {
   return replaceTurn(app, turn, { ...turn, stop: { kind: 'loop', at: now } });
 }
 
-/** `instanceCount` is the number of the app's instances that take turns. */
-export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: number): Decision {
+/** `instanceCount` is the number of the app's instances that take turns. `now` is in milliseconds since the epoch. */
+export function decide(stored: AppTurns, ask: Ask, instanceCount: number, now: number): Decision {
   // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
-  if (ask.isOutdated) return { status: 'waiting', app: current };
+  if (ask.isOutdated) return { status: 'waiting', app: stored };
 
-  const own = current.turns.find((turn) => isSameClient(turn, ask) || hasReplacedHolder(turn, ask));
-  if (own && isSameClient(own, ask) && keepsTurn(own, ask)) return { status: 'granted', app: current };
+  const ownTurn = stored.turns.find((turn) => isSameClient(turn, ask) || hasReplacedHolder(turn, ask));
+  if (ownTurn && isSameClient(ownTurn, ask) && keepsTurn(ownTurn, ask)) return { status: 'granted', app: stored };
 
-  // An instance that restarts without the values gets one retry, so that it cannot restart in a loop.
-  const isRetry = own !== undefined && !isSameClient(own, ask) && haveSameChanges(own.changes, ask.changes);
-  if (isRetry && own.isRetry) return { status: 'stopped', app: stopAsLoop(current, own, now) };
+  // If the holder's new process still lacks the values, the turn passes to it once. A second time would be a loop.
+  const isRetry = ownTurn !== undefined && !isSameClient(ownTurn, ask) && haveSameChanges(ownTurn.changes, ask.changes);
+  if (isRetry && ownTurn.isRetry) return { status: 'stopped', app: stopAsLoop(stored, ownTurn, now) };
 
-  const app = withoutTurn(current, own);
+  const app = withoutTurn(stored, ownTurn);
   const taken = app.turns.filter((turn) => !isBypassedByRollout(turn, ask));
   if (taken.some(({ stop }) => stop !== undefined)) return { status: 'stopped', app };
   if (taken.length >= maxTurnsOf(app, ask, instanceCount)) return { status: 'waiting', app };
@@ -128,7 +135,7 @@ export function decide(current: AppTurns, ask: Ask, instanceCount: number, now: 
     exits: exits || undefined,
     isRetry: isRetry || undefined,
   };
-  // The first turn for unproven values starts the count of finished restarts again.
+  // The first turn for unproven values opens a new round.
   const opensRound = taken.length === 0 && !isProven(app, ask);
   const round = opensRound ? { ...app.round, changes, finishedCount: 0 } : app.round;
   return { status: 'granted', app: { turns: [...app.turns, turn], round } };
