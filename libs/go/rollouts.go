@@ -3,9 +3,13 @@ package guardian
 // This file decides which candidates the instance uses. A candidate is a new value that a rollout tries on some
 // instances before it publishes it.
 //
-// A node lists the running rollouts in each candidates event. Each rollout that has picked this instance becomes an
-// offer, with a trial that tracks its status (see trial.go). The instance holds an offer's candidates until the offer
-// is withdrawn, one of them fails, or no node has confirmed them for a minute.
+// A node lists the running rollouts in each candidates event of the watch stream, which the watcher goroutine reads.
+// Each rollout that has picked this instance, as a holder or as a control, becomes an offer, with a trial that tracks
+// its status (see trial.go). The instance holds an offer's candidates until the offer is withdrawn, one of them fails,
+// or no event or heartbeat has confirmed them for a minute.
+//
+// A point in time is a time.Duration on the client's monotonic clock. state.go defines the state that the service
+// reads.
 
 import (
 	"encoding/json"
@@ -18,12 +22,13 @@ import (
 )
 
 const (
-	// maxUnconfirmed is the time without a current stream after which the instance could have missed a halt.
+	// maxUnconfirmed is the time without a confirmation after which the instance could have missed a halt.
 	maxUnconfirmed = time.Minute
 	maxEndedTrials = 100
 )
 
-// rollout is an entry of a candidates event.
+// rollout is an entry of a candidates event. Its cuts say which instances of each app are picked (see rank.go). After a
+// halt, it is still listed for a while, so that its former holders report whether they recover.
 type rollout struct {
 	ID         string
 	Attempt    int64 // It differs when a halted rollout is started again.
@@ -37,7 +42,8 @@ type rollout struct {
 
 func (r rollout) isMalformed() bool { return slices.ContainsFunc(r.Candidates, item.isMalformed) }
 
-// periods are the lengths of time for which the nodes want the service's work counted.
+// periods are the lengths of time for which the nodes want the service's work counted, in a trial or in a window. A
+// window is the time after published changes in which the nodes watch the service's health.
 type periods struct {
 	WarmUpMs millis // The start of the process, which is left out.
 	BeforeMs millis // The time before a trial or window.
@@ -215,13 +221,15 @@ func (c *Client) chooseCandidates(next *state) {
 		o := &next.offers[i]
 		c.validateCandidates(o, next.bindings)
 		o.isHeld = len(o.candidates) > 0 && !o.trial.hasEnded()
+		// A rollout waits until the trial is used, which normally means that the service has read a candidate.
 		if o.isHeld && !o.hasUnpublishedCandidate(next) {
 			o.trial.markUsed() // There is nothing new to read.
 		}
 	}
 }
 
-// validateCandidates decodes each candidate into the types that the service has bound. A failure rejects the trial.
+// validateCandidates decodes each candidate into the types that the service reads its config as. There is one binding
+// for each key and type (see value.go). A failure rejects the trial.
 func (c *Client) validateCandidates(o *offer, bindings []binding) {
 	for i := range bindings {
 		b := &bindings[i]

@@ -1,6 +1,8 @@
 package guardian
 
-// This file decides when to report a trial, which is this instance's part in one attempt of a rollout (see trial.go).
+// This file decides when to report a trial, which is this instance's part in one run (attempt) of a rollout. trial.go
+// defines its fields and statuses. The statuses rejected and dropped are final: the instance has given up the
+// candidates. In a large app, only the trials with isReporter report regularly.
 //
 // Each trial has one reporter goroutine. It reports when the status changes, when the service first uses a candidate,
 // and at the interval that the nodes ask for. Client.Close sends a last report from another goroutine.
@@ -16,7 +18,7 @@ import (
 
 const trialRetryDelay = time.Second
 
-// trialReport is the body of POST /v1/watch/health.
+// trialReport is the body of POST /v1/watch/health. Used says that the service has read a candidate, or listens to one.
 type trialReport struct {
 	identity
 	Rollout    string            `json:"rollout"`
@@ -30,14 +32,17 @@ type trialReport struct {
 	Counters   *reportedCounters `json:"counters,omitempty"`
 }
 
-// reportedCounters is the service's work before and since a trial or a window began. Only a window has Recent.
+// reportedCounters is the service's work before and since a trial or a window began. A window is the time after
+// published changes in which the nodes watch the service's health. Only it has Recent: the work just before its latest
+// change.
 type reportedCounters struct {
 	Before signals.Counters `json:"before"`
 	Recent signals.Counters `json:"recent,omitzero"`
 	Since  signals.Counters `json:"since"`
 }
 
-// startReporter wakes the trial's reporter goroutine, and starts it if necessary. Only the watcher calls it.
+// startReporter wakes the trial's reporter goroutine, and starts it if necessary. Only the watcher goroutine, which
+// reads the event stream, calls it, so stopReporter needs no lock.
 func (c *Client) startReporter(t *trial) {
 	t.wakeReporter.request()
 	if t.stopReporter != nil {

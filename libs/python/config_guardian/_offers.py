@@ -1,7 +1,8 @@
 """Parses the `candidates` event, and decides which of its rollouts have picked this instance.
 
 A candidate is a new value that a rollout tries. Each instance has a rank in a rollout: a hash of the rollout's ID and
-the instance's name. The event has a cut for each app: the highest rank that is picked.
+the instance's name. The event has a cut for each app: the highest rank that is picked, as a holder or as a control.
+Its `reportCut` is the highest rank that reports regularly. In the last stage, `everyone` is picked.
 """
 
 import json
@@ -33,8 +34,10 @@ class Offer:
     candidates: dict[str, str]
     # In a large fleet only some holders report regularly. The others report only a rejection.
     is_reporter: bool
+    # In seconds.
     report_interval: float
-    # The lengths of the periods to count, or None if the cluster is too old to compare counts.
+    # The periods for counting work: `warmUpMs` is left out at the start of the process, and `beforeMs` is the baseline
+    # before the rollout. None if the cluster is too old to compare counts.
     periods_ms: dict[str, int] | None
 
 
@@ -67,7 +70,7 @@ def _parse_offer(text: str, settings: Settings) -> Offer | None:
 
 
 def _compute_rank(rollout_id: str, settings: Settings) -> int:
-    """This must equal the server's function, because the server derives the cuts from the same ranks."""
+    """Returns the first 48 bits of a hash. It must equal the server's `rankOf`, to which the cuts refer."""
     hex_digest = sha256(to_json([rollout_id, settings.app, settings.instance]))
     return int(hex_digest[:12], 16)
 

@@ -1,13 +1,14 @@
 """Decides which candidates this process uses. A candidate is a new value that a rollout tries on some instances.
 
-An offer is a rollout that has picked this instance, and a trial is this process's part in it. A trial holds the
-candidates until the offer is withdrawn, or until it ends in one of two ways:
+An offer is one run (attempt) of a rollout that includes this instance, as a holder or a control (see _offers.py). A
+trial is this process's part in it (see _trial.py). A holder's trial holds the candidates until the offer is withdrawn,
+or until it ends in one of two ways:
 
 - rejected: a parser or a listener has failed on a candidate. This halts the rollout.
-- dropped: no node has confirmed the offer for a minute.
+- dropped: no node has confirmed the offer for a minute. Heartbeats and events that list it are confirmations.
 
 The watch thread passes in the offers, a background job drops them, and any thread can reject one. All changes to the
-trials happen inside `Store.updating`, which holds the store's lock.
+trials happen inside `Store.updating`, which holds the store's lock. Times are monotonic seconds, from `Clock.now`.
 """
 
 import math
@@ -23,7 +24,7 @@ from ._store import Store
 from ._trial import Ended, Healthy, Starting, Trial
 from ._trial_reports import TrialReports
 
-# Without a current stream for this long, the instance could have missed a halt.
+# Without a confirmation for this long, the instance could have missed a halt.
 MAX_UNCONFIRMED_TIME = 60
 MAX_ENDED_ATTEMPTS = 100
 
@@ -32,6 +33,7 @@ class LastCandidate(NamedTuple):
     """The last unpublished candidate that this process was offered."""
 
     offered_until: float
+    # The service's work before that candidate.
     counts_before: Counters
 
 
@@ -54,9 +56,12 @@ class Rollouts:
         store.on_candidate_failed = self._reject
 
     def inherit(self, parent: "Rollouts", keeps_candidates: bool) -> None:
-        """Keeps the candidates of the parent process, so that a new worker's first requests use them too."""
+        """Keeps the candidates of the parent process after a fork, so that a new worker's first requests use them too.
+
+        `keeps_candidates` is false for a child that takes no part in rollouts.
+        """
         self._ended = parent._ended.copy()
-        # Candidates are inherited only if half of their time remains, in which the worker can open its own stream.
+        # Candidates are inherited only if the worker has half a minute left to confirm them on its own stream.
         is_current = self._clock.now() - parent._confirmed_at < MAX_UNCONFIRMED_TIME / 2
         read_keys = self._store.candidates.keys() - self._store.unread_candidates
         self.offer([trial.offer for trial in parent._trials.values() if keeps_candidates and is_current])
@@ -87,7 +92,8 @@ class Rollouts:
     def _update_trial(self, offer: Offer) -> Trial:
         """Returns the offer's trial, which is created if necessary. An invalid candidate rejects it."""
         trial = self._trials.get(offer.attempt)
-        # Candidates start as unread. They are new to a new trial, and to a control that a later stage makes a holder.
+        # A candidate is unread until the service reads it, which the reports then tell the rollout. Candidates start as
+        # unread in a new trial, and in a control that a later stage makes a holder.
         if trial is None or trial.offer.role != "holder":
             self._store.expect_candidate_reads(offer.candidates)
         if trial is None:
@@ -102,9 +108,10 @@ class Rollouts:
         return trial
 
     def _start_comparison(self, periods_ms: dict[str, int]) -> Comparison:
+        """Counts the work before now, as the baseline, and starts counting the work since. Both omit the warm-up."""
         warm_up_ends_at = self._warm_up_started_at + periods_ms["warmUpMs"] / 1000
         comparison = Comparison(self._history, self._history.sample(), warm_up_ends_at, periods_ms["beforeMs"] / 1000)
-        # If `before` overlaps an earlier candidate, its failures would look normal, so the older counts are reused.
+        # If the baseline overlaps an earlier candidate, its failures would look normal, so the older counts are reused.
         if self._last_candidate and self._last_candidate.offered_until > comparison.starts_at:
             comparison.before = self._last_candidate.counts_before
         return comparison

@@ -15,7 +15,10 @@ MAX_LONG_POLLS = 1000
 
 
 class LongPolls:
-    """A route that has succeeded after a long wait is a long poll, so waiting on it is no stall."""
+    """The routes on which waiting is normal, and so no stall.
+
+    _signals.py adds the path of each request that has succeeded after `STALL_TIME` or longer.
+    """
 
     def __init__(self) -> None:
         self._routes: set[str] = set()
@@ -32,6 +35,7 @@ class LoopMonitor:
     """The SDK's timer thread calls `ping` every second, and the service's loop answers unless it is blocked."""
 
     def __init__(self) -> None:
+        # The ASGI middleware sets this to the loop on which it is called.
         self.loop: AbstractEventLoop | None = None
         self._last_ping: Literal["pending", "answered"] = "answered"
 
@@ -54,5 +58,5 @@ class LoopMonitor:
 
 
 def _route_of(path: str) -> str:
-    """Treats each segment that has a digit as an ID."""
+    """Treats each segment that has a digit as an ID, so that `/jobs/42/wait` becomes `/jobs/*/wait`."""
     return re.sub(r"/[^/\d]*\d[^/]*", "/*", path)

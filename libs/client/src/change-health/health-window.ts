@@ -1,25 +1,33 @@
 /**
- * The period after published changes in which the cluster asks for this instance's counts. Ages are measured when the
- * node sends the event.
+ * The period after published changes in which the cluster asks this instance to report the counts of its work, such as
+ * failed responses. Ages are measured when the node sends the event.
  */
 export interface HealthWindow {
   readonly id: number;
   /** The time since the window opened. */
   readonly ageMs: number;
-  /** Normally the newest change in the window. */
+  /**
+   * The newest change in the window, with its log index. If a restart has opened the window, this can be a placeholder
+   * that is dated just before the restart.
+   */
   readonly change: { readonly index: number; readonly ageMs: number };
   /** The changed configs that this client watches. */
   readonly keys: readonly string[];
   /** The interval between reports. */
   readonly reportMs: number;
-  /** The lengths of the warm-up and of the periods `before` and `recent`, which `WindowCounters` describes. */
+  /**
+   * The lengths of the periods in which work is counted:
+   * - `warmUpMs`: the start of the process, which is left out.
+   * - `beforeMs`: the time before the window, with which its work is compared.
+   * - `recentMs`: the time just before the newest change.
+   */
   readonly counters: { readonly warmUpMs: number; readonly beforeMs: number; readonly recentMs: number };
 }
 
 export interface HealthEvent {
   /** Null if there is nothing to report. */
   readonly window: HealthWindow | null;
-  /** Whether reports may list the configs that wait for a restart. */
+  /** Whether reports may list the configs that wait for a restart, in their field `unreadKeys`. */
   readonly acceptsUnreadKeys?: boolean;
   /** Whether an agent can ask for its turn to restart. */
   readonly acceptsTurns?: boolean;

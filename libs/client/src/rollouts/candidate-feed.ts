@@ -7,14 +7,19 @@ import type { Trials } from './trials';
 const maxUnconfirmedMs = 60_000;
 
 /**
- * Forwards each `candidates` event of the watch stream to `Trials`. The event lists the new values that rollouts are
- * trying. Each event and heartbeat confirms that list. Without a confirmation for a minute, the candidates are dropped.
+ * Forwards each `candidates` event of the watch stream to `Trials` (trials.ts), which applies the candidates: the new
+ * values that rollouts are trying. The event has an offer for each rollout that includes this instance. Each event and
+ * heartbeat confirms those offers. Without a confirmation for a minute, the candidates are dropped.
  */
 export class CandidateFeed {
-  /** Resolves at the first `candidates` event or heartbeat, or when the first stream ends. */
+  /**
+   * Resolves at the first `candidates` event or heartbeat, or when the first stream ends. Connecting waits for it, so
+   * that a service that reads its configs only at startup gets the candidates too.
+   */
   readonly firstResponse: Promise<void>;
   #resolveFirstResponse: () => void = () => undefined;
   #hasStreamSentCandidates = false;
+  /** On the monotonic clock, `clock.now`. */
   #confirmedAt = -Infinity;
   #cancelDropTimer: () => void = () => undefined;
 
@@ -33,8 +38,10 @@ export class CandidateFeed {
     this.#confirm(0);
   }
 
+  /** A heartbeat says that the node's state was current `ageMs` ago. */
   onHeartbeat(ageMs: number): void {
-    // A node sends `candidates` before its first heartbeat. If it has not, it is too old to confirm the earlier offers.
+    // A node sends `candidates` before its first heartbeat. If it has not, its release has no rollouts, so it cannot
+    // confirm the offers of an earlier stream.
     if (!this.#hasStreamSentCandidates) this.trials.withdrawAll();
     this.#confirm(ageMs);
   }

@@ -4,16 +4,21 @@ import { isRejected, rejectionTimeoutMs, TrialReporter, type TrialReporterDepend
 import type { Trial, Trials } from './trials';
 
 /**
- * Keeps one reporter for each trial, which is this instance's part in a rollout. A rollout tries new values, the
- * candidates, and the instance can reject them. The reports are sent from the service's event loop, so a hung process
- * falls silent, and the rollout notices that.
+ * Keeps one `TrialReporter` for each trial, which is this instance's part in a rollout (see trials.ts). The reporter
+ * sends the trial's status and the counts of the service's work to the nodes. A rollout tries new values, the
+ * candidates, and the instance rejects one that it cannot apply. The reports are sent from the service's event loop, so
+ * a hung process falls silent, and the rollout notices that.
  */
 export class HealthReports {
   readonly #reporters = new Map<Trial, TrialReporter>();
   readonly #abort = new AbortController();
   readonly #deps: TrialReporterDependencies;
+  /** The service's past work. Undefined if it is not measured, and reports then have no counts. */
   #history: SignalHistory | undefined;
-  /** A new trial reuses the counts from before this candidate, whose failures would otherwise look normal. */
+  /**
+   * The last candidate that was withdrawn unpublished. A new trial compares its work with the time before it began. If
+   * this candidate's failures fell into that time, they would look normal, so the counts from before it are used.
+   */
   #lastCandidate: LastCandidate | undefined;
   #isClosing = false;
 
@@ -28,7 +33,7 @@ export class HealthReports {
     this.#history = history;
   }
 
-  /** Call this whenever a trial may have started or ended, or its status or use may have changed. */
+  /** Call this whenever a trial may have started, ended or changed its status, or the service has read a candidate. */
   update(): void {
     if (this.#isClosing) return;
     const offered = this.trials.all;
@@ -44,7 +49,10 @@ export class HealthReports {
     }
   }
 
-  /** While this is true, the client must not send a goodbye. It then counts as lost, which also halts the rollout. */
+  /**
+   * While this is true, the client must not send a goodbye. Its exit then counts as a crash, which also halts the
+   * rollout.
+   */
   get hasUndeliveredRejection(): boolean {
     // Both lists are needed: a new trial has no reporter while its listeners run, and closing empties `trials.all`.
     const trials = [...this.trials.all, ...this.#reporters.keys()];
@@ -74,7 +82,10 @@ export class HealthReports {
     return reporter;
   }
 
-  /** Returns undefined for a published candidate, because the work with it is the baseline of the next rollout. */
+  /**
+   * Returns the counts from before the trial's candidate, with the current monotonic time as the last at which it was
+   * offered. Returns undefined for a published candidate, because the next rollout should compare with its work.
+   */
   #describeCandidate(trial: Trial): LastCandidate | undefined {
     const counters = this.#reporters.get(trial)?.counters;
     if (!counters || !this.trials.hasUnpublishedCandidate(trial)) return undefined;

@@ -19,7 +19,9 @@ interface HttpMessage {
 }
 
 interface OpenRequest {
+  /** The response, with the facts from which `statusOf` derives its status. */
   readonly exchange: Exchange;
+  /** In monotonic milliseconds. */
   readonly startedAt: number;
   readonly isProbe: boolean;
 }
@@ -65,6 +67,7 @@ export class IncomingRequests {
   readonly subscribers: Subscribers = {
     'http.server.request.start': ({ request, response, socket, server }: HttpMessage) => {
       const asksForUpgrade = findHeader(request, 'Upgrade', 'upgrade') !== undefined;
+      // WebSocket libraries answer directly on the socket, so only the bytes written since show that they have.
       const bytesBeforeUpgrade = asksForUpgrade ? socket.bytesWritten : undefined;
       const exchange: Exchange = { protocol: 'http1', response, socket, server, bytesBeforeUpgrade };
       this.#start(socket, exchange, findHeader(request, 'User-Agent', 'user-agent'));
@@ -150,9 +153,11 @@ export class IncomingRequests {
 
   #count(request: OpenRequest, state: 'finished' | 'unfinished'): void {
     const elapsedMs = this.clock.now() - request.startedAt;
+    // A request without a response gets the error status that a proxy would return for it.
     const status = statusOf(request.exchange, elapsedMs);
     if (request.isProbe) return this.#probes.record(this.clock.now(), status >= 400);
-    // `SignalTotals` defines which responses each of these three signals covers.
+    // A server error is `bad`, and a redirect or client error is `refused`. Refusals are counted among the responses
+    // that are not bad, and latency among the good ones.
     const result = classifyResponse(status);
     this.#responses.add(result === 'bad');
     if (result !== 'bad') this.#refusals.add(result === 'refused');
@@ -171,7 +176,10 @@ function prependListenerQuietly(emitter: EventEmitter, event: string, listener: 
   emitter.prependListener(event, listener);
 }
 
-/** Searches `rawHeaders`, where names and values alternate, to spare Node the cost of building the `headers` object. */
+/**
+ * Searches `rawHeaders`, where names and values alternate, to spare Node the cost of building the `headers` object. Raw
+ * names keep the sender's case, and only the two common spellings are compared.
+ */
 function findHeader({ rawHeaders }: IncomingMessage, usualName: string, lowercaseName: string): string | undefined {
   for (let n = 0; n < rawHeaders.length; n += 2) {
     const name = rawHeaders[n];

@@ -4,6 +4,9 @@
 // (signals.rules.ts). For responses, that is about 95% successes, so a single failure need not end a streak.
 // A streak proves a recovery once the same amount of work would have had 8 failures with the change. For example, if a
 // fifth of the responses failed with the change, it takes 40 responses.
+//
+// An event is one unit of a signal, such as a response. A `Count` has `all` events, and the `bad` ones among them.
+// A baseline is a signal's level before the change.
 import { noCounters, subtract } from '../instances/counters.rules';
 import type { Count, Counters } from '../instances/counters.rules';
 import { baselineOf } from './baseline.rules';
@@ -15,9 +18,12 @@ import { noWork, sumWork } from './work.rules';
 export interface Streak {
   /** The total counters when the streak began. */
   readonly start: Counters;
-  /** The number of reports that have ended a streak. */
+  /** How often the work has fallen short, so that the streak began again. */
   readonly failedReports: number;
-  /** When the streak first had events in every required signal. This is reported as the time of the recovery. */
+  /**
+   * The caller's `now` when the streak first had events in every signal that `listEventQuotas` requires. This is
+   * reported as the time of the recovery.
+   */
   readonly firstGoodAt?: number | undefined;
   readonly isProven: boolean;
 }
@@ -33,6 +39,7 @@ export interface SignalAtFailure {
 }
 
 interface StreakContext {
+  /** The baselines that were stored for the whole app before the change. */
   readonly app: AppBaseline;
   /** The app's most important signal comes first. */
   readonly signals: readonly SignalAtFailure[];
@@ -71,14 +78,14 @@ export function extendStreak(streak: Streak, total: Counters, context: StreakCon
   };
 }
 
-/** Scores the streak's work against the baseline, which is the level before the change. */
+/** Returns whether the streak's work is worse than the signal allows, given its baseline. */
 function isSignalFailing(signal: string, counters: Counters, { app, signals }: StreakContext): boolean {
   const { isNoisy, score } = signalRules[kindOf(signal)];
   const atFailure = signals.find((other) => other.signal === signal);
-  // Noisy signals, such as latency and refusals, often fail by chance, so they count only if they were harmed.
+  // Noisy signals, such as latency and 4xx responses, often fail by chance, so they count only if they were harmed.
   if (isNoisy && !atFailure?.isHarmed) return false;
 
-  // For a signal that had no counts at the failure, only the app's stored baseline applies.
+  // A signal that had no counts at the failure has no baseline of its own (`noWork`), so the app's applies.
   const baseline = atFailure?.baseline ?? baselineOf(signal, noWork, app);
   // Noisy signals are not capped, because their normal level can be high. For latency, it is not a share.
   const badPerEvent = isNoisy ? baseline.badPerEvent : Math.min(baseline.badPerEvent, maxBaselineShare);

@@ -1,9 +1,9 @@
 // Decides which watch streams report their work after a change. Reports are costly, so the cluster has a limited number
-// of reporter slots (`place` in names), and only a stream with a slot reports. A window is the observation of one
-// project after its changes.
+// of places, and only a stream with a place reports. A window is the observation of one project after its changes (see
+// ../rule/window.rules.ts).
 //
-// Each node fills an equal share of the slots with its own streams. A new process therefore gets its slot as it
-// connects, and keeps it through a leader change.
+// Each node fills an equal share of the places with its own streams. A new process therefore gets its place as it
+// connects, and keeps it through a leader change. Times are on this node's monotonic clock, `ProcessRegistry.now`.
 import { groupBy } from '../../../common/group-by';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
 import { interleave } from '../../../common/interleave';
@@ -13,6 +13,7 @@ const maxInstancesPerApp = 20;
 const maxPlacesPerWindow = 200;
 const maxPlaces = 2_000;
 
+/** The limits of one node. */
 export interface PlaceLimits {
   /** Counts instances. The other limits count processes. */
   readonly perApp: number;
@@ -22,21 +23,24 @@ export interface PlaceLimits {
 
 /** A stream that could report. */
 export interface Applicant {
+  /** The names that the client gave. `group` is a label such as a zone. */
   readonly follower: Pick<Follower, 'app' | 'instance' | 'group'>;
+  /** The API key with which it connected. */
   readonly grant: Pick<ApiKeyGrant, 'name'>;
   readonly openedAt: number;
-  /** When it got its slot, or null if it has none. */
+  /** When it got its place, or null if it has none. */
   readonly placedAt: number | null;
   /** Whether its process waits for a restart. */
   readonly isPending?: boolean;
 }
 
 /**
- * Returns this node's share of the slots. The reporters of rollouts count against the total, but always leave room for
- * one window, because a single API key could otherwise use up all slots.
+ * Returns this node's share of the places. `rolloutReporters` is the number of instances that report to rollouts, in
+ * the whole cluster. They count against the total, but always leave room for one window, because a single API key could
+ * otherwise use up all places.
  */
 export function placeLimitsOf(nodeCount: number, rolloutReporters: number): PlaceLimits {
-  const shareOf = (slots: number): number => Math.max(1, Math.floor(slots / nodeCount));
+  const shareOf = (places: number): number => Math.max(1, Math.floor(places / nodeCount));
   return {
     perApp: shareOf(maxInstancesPerApp),
     perWindow: shareOf(maxPlacesPerWindow),
@@ -44,7 +48,10 @@ export function placeLimitsOf(nodeCount: number, rolloutReporters: number): Plac
   };
 }
 
-/** Shares the slots of a window among API keys, then apps, then instances. */
+/**
+ * Shares the places of a window evenly among API keys, then apps, then instances. `interleave` takes one item from each
+ * list in turn, so cutting off its result shortens the longest lists first.
+ */
 export function selectReporters<Stream extends Applicant>(
   streams: readonly Stream[],
   windowStartedAt: number,
@@ -57,7 +64,7 @@ export function selectReporters<Stream extends Applicant>(
 }
 
 /**
- * The highest priority first. Reporters keep their slots. Next come new processes, which would show a crash loop. A
+ * The highest priority first. Reporters keep their places. Next come new processes, which would show a crash loop. A
  * process that waits for a restart has not tried the change, so it yields to all others.
  */
 const priorities = ['reporting', 'new', 'old', 'pending-reporting', 'pending'] as const;
@@ -72,7 +79,7 @@ function priorityOf(
   return openedAt > windowStartedAt ? 'new' : 'old';
 }
 
-/** Within a priority, the oldest stream comes first, because it has the longest baseline. */
+/** Within a priority, the oldest stream comes first, because it has the most earlier work to compare with. */
 function orderByPriority<Stream extends Applicant>(
   streams: readonly Stream[],
   windowStartedAt: number,
@@ -82,7 +89,7 @@ function orderByPriority<Stream extends Applicant>(
 }
 
 /**
- * Spreads an app's slots over its groups, such as zones, and its API keys. All workers of a selected instance report.
+ * Spreads an app's places over its groups, such as zones, and its API keys. All workers of a selected instance report.
  */
 function selectInApp<Stream extends Applicant>(streams: readonly Stream[], maxInstances: number): readonly Stream[] {
   const instances = [...groupBy(streams, ({ follower }) => follower.instance).values()];

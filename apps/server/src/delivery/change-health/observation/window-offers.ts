@@ -1,6 +1,13 @@
-// Asks clients to report their work after a change. While a project has an open window (see ../rule/window.rules.ts),
-// some of its watch streams get an offer: a `health` event that names the window and the changed configs. Such a stream
-// is a reporter, and has one of the limited slots that places.rules.ts assigns.
+// Asks clients to report their work after a change. A window is the observation of one project after its changes (see
+// ../rule/window.rules.ts). While it is open, some of the project's watch streams get an offer: a `health` event that
+// names the window and the changed configs. Such a stream is a reporter, and has one of the limited places that
+// places.rules.ts assigns. A stream's `follower` describes its client and the configs that it subscribes to (follows),
+// and its `grant` is its API key.
+//
+// There are three clocks, all in milliseconds:
+// - The times of windows and changes are on the leader's clock, since the epoch.
+// - `consensus.now` is this node's equivalent. It can differ from the leader's by `#leaderClockOffsetMs`.
+// - The times of streams (`openedAt`, `placedAt`) are on this node's monotonic clock, `registry.now`.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit, OnModuleDestroy } from '@nestjs/common';
 import { interleave } from '../../../common/interleave';
@@ -30,6 +37,7 @@ interface Offer {
   readonly startedAt: number;
   /** The newest change. */
   readonly change: NotedChange;
+  /** The changed configs. */
   readonly keys: readonly string[];
   /** The keys that have changed or been added since the project's previous offer. */
   readonly newKeys: readonly string[];
@@ -39,7 +47,7 @@ interface Offer {
 interface Audience {
   readonly streams: Map<HealthStream, WatchStream>;
   offer?: Offer | undefined;
-  /** The streams that report if the node has enough slots. Undefined if they must be selected again. */
+  /** The streams that report if the node has enough places. Undefined if they must be selected again. */
   selected?: readonly HealthStream[] | undefined;
 }
 
@@ -63,6 +71,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
    * event.
    */
   readonly #awaitingUpgrade = new Map<HealthStream, number>();
+  /** Until the first refresh, the limits are those of a single node without rollouts. */
   #limits = placeLimitsOf(1, 0);
   #leaderClockOffsetMs = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -93,7 +102,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     clearImmediate(this.#earlyRefresh);
   }
 
-  /** The times of changes are from the leader's clock, so their ages must be too. */
+  /** Each survey by the leader (window-survey.ts) passes its time, so that the ages of changes are on its clock. */
   setLeaderClock(now: number): void {
     this.#leaderClockOffsetMs = now - this.consensus.now;
   }
@@ -111,11 +120,13 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     return this.windows.isEnabled || this.#acceptsUnreadKeys;
   }
 
+  /** Returns the milliseconds since a time on the leader's clock. */
   #ageOf(at: number): number {
     return Math.max(0, Math.round(this.consensus.now + this.#leaderClockOffsetMs - at));
   }
 
   #selectReporters(streams: readonly HealthStream[], { startedAt }: Offer): readonly HealthStream[] {
+    // Subtracting the window's age converts its start to the clock of the streams.
     return selectReporters(streams, this.registry.now - this.#ageOf(startedAt), this.#limits);
   }
 
@@ -139,8 +150,8 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.processes.attach(stream);
     const { offer } = audience;
     if (this.#sendsEvents) {
-      const hasSlot = offer !== undefined && this.#hasRoomFor(stream, offer);
-      this.#send(stream, hasSlot ? offer : undefined);
+      const hasPlace = offer !== undefined && this.#hasRoomFor(stream, offer);
+      this.#send(stream, hasPlace ? offer : undefined);
     } else {
       this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
     }
@@ -154,7 +165,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   }
 
   /**
-   * Decides whether a new stream gets a slot immediately. A process in a crash loop may not live until the next
+   * Decides whether a new stream gets a place immediately. A process in a crash loop may not live until the next
    * refresh.
    */
   #hasRoomFor(stream: HealthStream, offer: Offer): boolean {
@@ -170,12 +181,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     if (this.#audiences.size === 0 || !this.#sendsEvents) return;
     this.#updateLimits();
     const selections = Array.from(this.#audiences, ([projectId, audience]) => this.#select(projectId, audience));
-    const withSlot = new Set(interleave(selections).slice(0, this.#limits.total));
-    for (const stream of new Set([...withSlot, ...this.#reporters.keys(), ...this.#awaitingUpgrade.keys()])) {
-      const offer = withSlot.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
+    // Interleaving gives each project a fair share if there are too few places.
+    const withPlace = new Set(interleave(selections).slice(0, this.#limits.total));
+    for (const stream of new Set([...withPlace, ...this.#reporters.keys(), ...this.#awaitingUpgrade.keys()])) {
+      const offer = withPlace.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
       const knownVersion = this.#awaitingUpgrade.get(stream);
       const isUpgraded = knownVersion !== undefined && this.consensus.state.clusterVersion > knownVersion;
       if (isUpgraded || needsEvent(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
+      // The new offer has nothing new for this stream. It is recorded as known, so that it is not examined again.
       else if (offer) this.#reporters.set(stream, offer);
     }
   }
@@ -227,6 +240,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     // Turns are the newest feature that the event announces.
     if (this.#acceptsTurns) this.#awaitingUpgrade.delete(stream);
     else this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
+    // A reporter keeps the time at which it first got its place.
     stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
     const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
     connection?.sendHealth(() => `event: health\ndata: ${JSON.stringify(this.#toEvent(stream, offer))}\n\n`);

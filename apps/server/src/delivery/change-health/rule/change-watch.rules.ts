@@ -1,6 +1,10 @@
 // Builds the watch of one change: the ten minutes after its publication, or after the restart that first used it, with
 // the windows that cover that time. It also finds a watch's blind spots, which keep the change from being called
-// harmless. window.rules.ts defines the other terms.
+// harmless (`no-harm-seen`).
+//
+// A window is the leader's record of how a project's apps did after its changes. The leader updates it in a step every
+// five seconds, but writes it to the log less often. window.rules.ts defines it and the other terms. Times are in
+// milliseconds since the epoch.
 import { overlapOf } from './counted-work.rules';
 import { exceedsOffer } from './noted-changes';
 import { maxApps, maxOvertimeMs, reportMs, watchMs } from './window.rules';
@@ -13,7 +17,7 @@ export interface WindowHistory {
   readonly live?: HealthWindow | undefined;
 }
 
-/** One change in one project or environment. For a restart, `at` is the time of the start. */
+/** One change in one project or environment. `at` is the time of its publication, or of the restart. */
 export interface Watch extends NotedChange {
   /** The end of the ten minutes. */
   readonly until: number;
@@ -77,7 +81,10 @@ export function watchRestarts(change: NotedChange, history: WindowHistory, now: 
   return watches;
 }
 
-/** Returns whether the first reports after the change are still to come, or its window may still open. */
+/**
+ * Returns whether it is too early to expect reports: the window has not yet covered one report interval after the
+ * change or, if there is no window, the leader may still be about to open one.
+ */
 export function isAwaited({ windows, isOpen, at }: Watch, now: number): boolean {
   const last = windows.at(-1);
   return last ? isOpen && last.observedUntil < at + reportMs : now - at < maxLiveAgeMs;
@@ -92,6 +99,7 @@ const gap = (message: string): Doubt => ({ reason: 'gap', message });
 export function findBlindSpot(watch: Watch): Doubt | undefined {
   const { windows, keys, at, until, isStale } = watch;
   if (isStale) return gap('Reports may be missing, because a node is unavailable or the leader is new.');
+  // Clients are asked about only a limited number of configs, so the use of the others is unknown.
   if (exceedsOffer(keys)) return gap('This change has too many configs to watch them all. Publish fewer at a time.');
   const hasEndedEarly = !watch.isRunning && windows.every(({ observedUntil }) => observedUntil < until);
   const hasGap = windows.some(({ gaps }) => gaps.some((period) => overlapOf(period, { from: at, to: until }) > 0));
@@ -103,14 +111,16 @@ export function findBlindSpot(watch: Watch): Doubt | undefined {
 }
 
 /**
- * Returns a doubt if a later change replaced this one too early. The good work after a quick undo is no evidence for
- * the change that was undone. watched-keys.rules.ts records both cases.
+ * Returns a doubt if a later change replaced this one too early. watched-keys.rules.ts records both cases:
+ * - An app showed signs of a failure. The good work after a quick undo is no evidence for the change that was undone.
+ * - An app reads the config only at startup, so it may never have run with this value.
  */
 export function findReplacement(watch: Watch): Doubt | undefined {
   const { index, at, until, windows } = watch;
   const watchedKeys = windows.flatMap((window) => watchedKeysOf(window, watch));
   const wasReplacedDuringSigns = ({ replacedDuringSigns: period }: WatchedKey): boolean =>
     period !== undefined && at < period.to && period.from <= until;
+  // `belowIndex` is the log index of the config's newest change, and `from` is the time of the first replacement.
   const wasReplacedUntried = ({ replacedUntried: replaced }: WatchedKey): boolean =>
     replaced !== undefined && index < replaced.belowIndex && replaced.from <= until;
   if (watchedKeys.some(wasReplacedDuringSigns))

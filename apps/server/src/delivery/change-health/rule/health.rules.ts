@@ -1,9 +1,10 @@
 // Decides the health of one change, as the API returns it. assessment.rules.ts assesses each app that uses the change,
 // and defines the states. This file combines those results, across all projects that the change has reached: the most
-// urgent state wins. window.rules.ts defines the other terms.
+// urgent state wins.
 //
 // A change is `no-harm-seen` only on evidence: an app that uses it has worked well, and nothing is missing or
-// suspicious.
+// suspicious. The evidence comes from its watch: the ten minutes after its publication, or after the restart that first
+// used it (change-watch.rules.ts). window.rules.ts defines the other terms. Times are in milliseconds since the epoch.
 import { listNames } from '../../../common/problems/list-names';
 import { qualifyApp } from '../../instances/consumers.rules';
 import type { Count } from '../../instances/counters.rules';
@@ -24,10 +25,11 @@ export interface Link {
 /** A project or environment in which the change took effect. */
 export interface HealthScope extends WindowHistory {
   readonly projectId: string;
-  /** Set if the project is shown to the owner of the shared configs. */
+  /** Set if the project is a consumer that the caller sees only as the owner of the shared configs. */
   readonly link?: Link | undefined;
+  /** The configs that the change wrote in this project. */
   readonly keys: readonly string[];
-  /** Whether an instance that can report follows the keys now. */
+  /** Whether an instance that can report its work is subscribed to these configs now. */
   readonly isFollowed: boolean;
 }
 
@@ -45,8 +47,11 @@ export interface AppHealth extends Result, Partial<Link> {
 
 /** `healthyMs` is how long the apps that use the change have worked well: zero during a failure, a suspicion or a gap. */
 export interface ChangeHealth extends Result {
+  /** The end of the last watch. */
   readonly until: number;
+  /** The log indexes of all changes that may have caused the failures for which this one is suspected. */
   readonly suspects: readonly number[];
+  /** The log indexes of changes that would be suspects, had the app not worked well after them. */
   readonly lessLikely: readonly number[];
   readonly apps: readonly AppHealth[];
 }
@@ -60,8 +65,8 @@ interface Finding extends Assessment {
 
 const rankOf = (state: HealthState): number => healthStates.indexOf(state);
 /**
- * The most urgent state comes first, then the least good work. In a tie, an app that waits for a restart explains the
- * result best.
+ * The most urgent state comes first, then the shortest time of good work. In a tie, an app that waits for a restart
+ * (`not-read`) explains the result best.
  */
 const byPrecedence = (a: Finding, b: Finding): number =>
   rankOf(a.state) - rankOf(b.state) ||
@@ -86,6 +91,7 @@ export function healthOf(
   const suspects = new Set(failures.flatMap((failure) => failure.suspects));
   const lessLikely = new Set(failures.flatMap((failure) => failure.lessLikely ?? []));
   const wereFailing = all.filter(({ state }) => state === 'failing-before');
+  // The change is credited with ending a failure only if every app that was failing before it has recovered.
   const hasEndedFailure = first.state === 'failing-before' && wereFailing.every(({ endedFailure }) => endedFailure);
   return {
     state: first.state,
@@ -101,7 +107,10 @@ export function healthOf(
   };
 }
 
-/** Idle (optional) apps decide only if there are no others. The one with the most good work is then enough. */
+/**
+ * A finding is optional if little or no work is expected, as from an idle app. Such findings decide only if there are
+ * no others, and the one with the longest good work is then enough.
+ */
 function selectDeciding(findings: readonly Finding[]): readonly Finding[] {
   const required = findings.filter(({ isOptional }) => !isOptional);
   if (required.length > 0) return required;
@@ -140,18 +149,18 @@ function toAppHealth(finding: Finding): readonly AppHealth[] {
 
 /** An app that has restarted with the change is judged from that restart, unless it got worse before. */
 function assessScope(change: NotedChange, scope: HealthScope, now: number): readonly Finding[] {
-  const published = assessPublication(watchPublication(change, scope, now), scope, now);
+  const sincePublication = assessPublication(watchPublication(change, scope, now), scope, now);
   const restarts = watchRestarts(change, scope, now);
-  if (restarts.size === 0) return published;
+  if (restarts.size === 0) return sincePublication;
 
   const restarted = [...restarts].flatMap(([app, watch]) => {
     const sinceRestart = assessApps(watch, scope).filter(({ source }) => source?.app === app);
-    const earlierBlame = published.find((finding) => finding.source?.app === app && isBlamed(finding));
+    const earlierBlame = sincePublication.find((finding) => finding.source?.app === app && isBlamed(finding));
     if (earlierBlame && !sinceRestart.some(isBlamed)) return [earlierBlame];
     return withBlindSpot(sinceRestart, watch);
   });
   // Findings about the whole watch of the publication matter only if some app is still judged by it.
-  const others = published.filter(({ source }) => !source || !restarts.has(source.app));
+  const others = sincePublication.filter(({ source }) => !source || !restarts.has(source.app));
   const hasOtherApps = others.some(({ source }) => source !== undefined);
   return hasOtherApps ? [...restarted, ...others] : restarted;
 }
@@ -167,6 +176,7 @@ const assessApps = (watch: Watch, { projectId }: HealthScope): readonly Finding[
 
 function assessPublication(watch: Watch, scope: HealthScope, now: number): readonly Finding[] {
   const apps = assessApps(watch, scope);
+  // A window lists only the configs that some instance was subscribed to.
   const wasFollowed = watch.windows.some((window) => watchedKeysOf(window, watch).length > 0);
   if (apps.length === 0 && !wasFollowed) {
     const isExpected = scope.isFollowed && isAwaited(watch, now);

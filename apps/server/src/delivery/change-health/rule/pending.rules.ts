@@ -1,6 +1,9 @@
 // Finds the configs that are pending in an app, and the processes that were merely restarted for them. A config is
 // pending in a process that read it only at startup, if its value has changed since. Reports list such configs as
 // `unreadKeys`. The work of that process is no evidence for the config's changes.
+//
+// A process follows the configs that it has subscribed to. evidence.rules.ts describes a `WatchedProcess`, and
+// window.rules.ts defines the other terms. Times are in milliseconds since the epoch, on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import type { Counters } from '../../instances/counters.rules';
 import { pendingKeysOf } from '../../instances/pending-restarts.rules';
@@ -12,6 +15,7 @@ import type { WatchedProcess } from './evidence.rules';
 import { reportMs } from './window.rules';
 import type { NotedChange } from './window.rules';
 
+/** Returns the work that a process has reported: along with its pending configs, and since the window began. */
 export const knownCountersOf = ({ baseline, report }: WatchedProcess): readonly (Counters | undefined)[] => [
   baseline,
   report?.counters?.since,
@@ -22,7 +26,8 @@ export const isPendingIn = ({ unreadKeys }: WatchedProcess, keys: readonly strin
 
 /**
  * Returns whether an older process of the same instance ran for this one's whole life, as with a cron job. Such a
- * process is no restart of the instance. A pool's new worker is exempt, because it replaces an earlier worker.
+ * process is no restart of the instance. A new worker of a pool (a supervisor, such as gunicorn) is exempt, because it
+ * replaces an earlier worker.
  */
 export const isBesideOlder = (process: WatchedProcess, others: readonly WatchedProcess[]): boolean =>
   !process.pool &&
@@ -64,17 +69,19 @@ export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet
 }
 
 /**
- * Leaves out the pending processes that seem to have ended for a restart. Many send no goodbye then, and so look like
- * crashes. That is no evidence against a change that they never read.
+ * Leaves out the pending processes that seem to have been stopped in order to restart. Many send no goodbye then, and
+ * so look like crashes. That is no evidence against a change that they never read.
  */
 export function withoutRestartedAway({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
   const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
   const wasRestarted = (process: WatchedProcess): boolean => {
     const { isConnected, startedAt, lastSeenAt, unreadKeys = [], takesTurns } = process;
     if (isConnected || unreadKeys.length === 0) return false;
+    // Any later process of the app that started in the window counts, because a replacement can have another name.
     const hasSuccessor = lastStartAt > Math.max(startedAt, window.startedAt);
     const isUnreplaced = !hasSuccessor && now - lastSeenAt >= replacementMs;
-    // A process without a successor is a loss. One that takes turns is not: its absence only blocks further restarts.
+    // An unreplaced process stays in, to count as a crash. One that takes turns does not: its absence only blocks
+    // further restarts.
     if (isUnreplaced && !takesTurns) return false;
     // A change that the process could use without a restart may have crashed it.
     return !hasEndedAfterLiveChange(process, changes);
@@ -82,7 +89,10 @@ export function withoutRestartedAway({ processes, changes, window, now }: AppCon
   return processes.filter((process) => !wasRestarted(process));
 }
 
-/** Returns whether the process ended soon after the change of a config that it follows, and that was not pending. */
+/**
+ * Returns whether the process ended within `earlyLossMs` after the change of a config that it follows, and that was not
+ * pending. The end may seem to precede the change, because different nodes can have timed the two.
+ */
 function hasEndedAfterLiveChange(process: WatchedProcess, changes: readonly NotedChange[]): boolean {
   const { lastSeenAt } = process;
   return changes

@@ -1,4 +1,6 @@
-// Opens, steps, rolls over and closes the window of one project or environment. window.rules.ts defines the terms.
+// Opens, steps, rolls over and closes the window of one project or environment. A window is the record of how its apps
+// do after changes. window.rules.ts defines it and the other terms, and evidence.rules.ts describes the processes. A
+// process follows the configs that it has subscribed to. Times are in milliseconds since the epoch.
 //
 // The leader calls `stepWindow` every five seconds. It keeps the current state in memory, in a ledger, and writes the
 // window to the log only when it opens or closes, when a verdict changes, and at a checkpoint every two minutes.
@@ -37,6 +39,7 @@ export interface StepInput {
   readonly window: HealthWindow | undefined;
   /** Undefined on a new leader. */
   readonly ledger: WindowLedger | undefined;
+  /** The project's recent changes, oldest first. Some may precede the window. */
   readonly changes: readonly NotedChange[];
   /** The recent starts of apps with pending changes. */
   readonly restarts: readonly Restart[];
@@ -57,7 +60,10 @@ const rollOverMs = 1_800_000;
 /** A window that waits for a recovery closes or rolls over after a day at the latest. */
 const maxOpenMs = 86_400_000;
 const checkpointMs = 120_000;
-/** A new leader knows only the last checkpoint, so it cannot distinguish a shorter interruption from none. */
+/**
+ * A shorter time without a step is not recorded as a gap. A new leader knows only the last checkpoint, which can be
+ * `checkpointMs` old without any interruption. `maxOpeningDelayMs` is the time that may go unobserved on top of that.
+ */
 const minGapMs = checkpointMs + maxOpeningDelayMs;
 const maxGaps = 10;
 const maxKeys = 500;
@@ -157,7 +163,10 @@ function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evi
   return { ledger: openLedger(window), writes: [window], transitions: [] };
 }
 
-/** The successor takes new baselines. It keeps the ledger, and the changes whose ten minutes are still running. */
+/**
+ * Returns the next window, which measures the apps' normal behavior again. It keeps watching the changes whose ten
+ * minutes are still running.
+ */
 function rollOver(window: HealthWindow, { changes: noted, appliedIndex, evidence }: StepInput): HealthWindow {
   const { processes, now } = evidence;
   const apps = carryOver(window, now);
@@ -175,6 +184,7 @@ function withFollowers(
   processes: readonly WatchedProcess[],
 ): HealthWindow {
   const { restarts = [] } = window;
+  // Clients are asked about only the most recently changed keys, up to a limit (see noted-changes.ts).
   const offered = offeredKeysOf([...restarts.map(({ change }) => change), ...changes]);
   const processesByApp = groupBy(processes, ({ app }) => app);
   const newApps = [...processesByApp]
@@ -190,6 +200,7 @@ function withFollowers(
   const usedKeysByApp = apps.map(({ app }) => findUsedKeys(app, processesByApp.get(app) ?? [], restarts));
   const followedKeys = [...followed].map((key): WatchedKey => {
     const known = knownKeys.get(key);
+    // A config's readers are stored as positions in `apps`.
     const readers = usedKeysByApp.flatMap((used, position) => (used.has(key) ? [position] : []));
     return { ...known, key, readers: [...new Set([...(known?.readers ?? []), ...readers])] };
   });
@@ -206,6 +217,7 @@ function findUsedKeys(
   processes: readonly WatchedProcess[],
   restarts: readonly Restart[],
 ): ReadonlySet<string> {
+  // A pending config (`unreadKeys`) counts too, because the process read it at startup.
   const reported = processes.flatMap(({ report, failures, unreadKeys = [] }) => [
     ...unreadKeys,
     ...(report?.used ?? []),
@@ -223,7 +235,8 @@ function selectReadChanges(
   processes: readonly WatchedProcess[],
 ): readonly NotedChange[] {
   const usedKeys = new Set(window.keys.filter(({ readers }) => readers.includes(appPosition)).map(({ key }) => key));
-  // Clients are asked about only some keys of a large change. An app that loads the whole project may use the others.
+  // Clients are asked about only some keys of a large change (`exceedsOffer`). An app that loads the whole project
+  // (`keys === null`) may use the others.
   const followsAll = processes.some(({ keys }) => keys === null);
   return changes.filter(({ keys }) => keys.some((key) => usedKeys.has(key)) || (followsAll && exceedsOffer(keys)));
 }
@@ -242,7 +255,8 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
     const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app.app) ?? [];
     const context = { window, app, processes, changes, readChanges, restarts, failedRestarts, watchedSince, now };
     const result = judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
-    // An undo can end a suspicion between two steps, so that of the previous step counts too.
+    // When the app began to show signs of a failure. An undo can end a suspicion between two steps, so the previous
+    // step's suspicion counts too.
     const signsSince = earliestOf([app.suspectedSince, signsSinceOf(result.app, result.ledger)]);
     return { ...result, use: toKeyUse(processes, signsSince) };
   });
@@ -290,6 +304,7 @@ function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-o
   const suspectedSince = earliestOf(apps.map((app) => app.suspectedSince));
   const closesAt = Math.max(lastChange.at, ...restarts.map(({ lastAt }) => lastAt)) + watchMs;
   if (now >= closesAt) {
+    // A suspicion that began in time gets up to `maxOvertimeMs` to become a failure or to end.
     const awaitsVerdict = suspectedSince !== undefined && suspectedSince <= closesAt;
     return awaitsVerdict && now < closesAt + maxOvertimeMs ? 'continue' : 'close';
   }

@@ -35,6 +35,12 @@ import { configsOf, RolloutSurvey } from './rollout-survey';
  * Drives the rollouts. A rollout tries new values (its candidates) on more instances in each stage, and then publishes
  * them. The leader calls `perform` twice a second. For each active rollout, a step collects the reports from all nodes,
  * lets `judge` decide whether the stage passes, waits or halts, and writes that outcome to the log.
+ *
+ * - An attempt is one run of a rollout, which can be started again after a halt. It is the log index of that start.
+ * - `modIndex` is the log index of the rollout's last update. A command that names an older one is rejected.
+ * - `checks` runs the rollout's configured checks (rollout-checks.ts).
+ * - `ledgers` keeps the scorecards, which track how much work fails with the change (rollout-ledgers.ts).
+ * - `recorder` keeps the counts that are shown after the rollout has ended (evidence-recorder.ts).
  */
 @Injectable()
 export class RolloutConductor implements LeaderTask, OnModuleInit {
@@ -67,6 +73,7 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   async runPass(): Promise<void> {
     this.survey.noteLeadership();
     const active = [...this.consensus.state.of(rollouts).all()].filter(isActive);
+    // Both forget the rollouts that are no longer active.
     this.checks.retain(new Set(active.map(({ requestId }) => requestId)));
     this.ledgers.retain(new Set(active.map(({ attempt }) => attempt)));
     for (const rollout of active) {
@@ -140,9 +147,10 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
     this.checks.runIfDue(rollout);
     const survey = await this.survey.survey(rollout);
     const hasChangedDuringSurvey = activeRolloutOf(this.consensus.state, rollout.requestId) !== rollout;
-    // The reports may be for an earlier stage or attempt. The next pass takes a new survey.
+    // The reports may be for an earlier stage or attempt. The next step takes a new survey.
     if (hasChangedDuringSurvey) return;
-    // A project has unlinked the shared config, so its instances would look lost. Any update drops that project's apps.
+    // A project has unlinked the shared config, so its instances stop reporting, and would look crashed.
+    // `updateRollout` always removes the apps of such a project, so an update without changes is enough.
     if (hasLostLinks(this.consensus.state, rollout)) return this.#update(rollout, 'note', appsOf(rollout));
     const scorecards = this.ledgers.step(rollout, survey);
     this.recorder.record(rollout, survey, scorecards);
@@ -169,10 +177,12 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   async #advance(rollout: RolloutEntity, apps: readonly AppProgress[]): Promise<void> {
     const { requestId: rolloutId, stages, stage } = rollout;
     const configs = configsOf(rollout);
+    // Polling clients cannot take part, but are included so that the stage records how many instances it misses.
     const audience = await this.survey.audienceOf(configs, { withPolling: true });
     if (audience.uncertainNodes.length > 0) return;
     const { percent } = stageOf({ stages, stage: stage + 1 });
     const { now } = this.consensus;
+    // `cutStage` selects each app's holders and controls from the instances that use the configs.
     const nextApps = cutStage(apps, { ...audience, rolloutId, percent, now, consumers: configs.consumers });
     await this.#update(rollout, 'advance', nextApps);
   }

@@ -1,6 +1,17 @@
 // A survey asks all nodes about their instances, and merges the responses. There are two kinds:
-// - `audienceOf` finds the instances that follow some configs, from which a stage picks its holders and controls.
+// - `audienceOf` finds the followers of some configs, which are the instances that subscribe to them. A stage picks its
+//   holders and controls from these.
 // - `survey` collects the health reports of a rollout's holders, which have the change, and controls, which do not.
+//
+// This file also answers the surveys of other nodes, and finds out when a survey may be incomplete: a node is
+// unreachable, has just started or recovered from an outage, or has just become the leader.
+//
+// There are two clocks, both in milliseconds. `consensus.now` is the time since the epoch, and all results use it.
+// `tracker.now` is `performance.now`, which is monotonic and differs on each node. A node responds with the times of
+// its processes on that clock, and `shift` converts them.
+//
+// A rollout of a shared config also covers the consumers. `qualifyName` and `qualifyApp` prefix their apps with the
+// project's name, as in `checkout:web`. An attempt is one run of a rollout.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { projects } from '../../../access/projects/projects.table';
@@ -43,7 +54,7 @@ interface ConfigsQuery {
   readonly consumers?: readonly Consumer[];
 }
 
-/** The owner or a consumer, with the configs that it has. */
+/** A project with the configs that it has. Only a consumer has a `name`, and the owner does not. */
 type QueriedProject = Omit<Consumer, 'name'> & Partial<Pick<Consumer, 'name'>>;
 
 type HoldersQuery = ConfigsQuery & Pick<Rollout, 'requestId' | 'attempt'>;
@@ -51,7 +62,7 @@ type HoldersQuery = ConfigsQuery & Pick<Rollout, 'requestId' | 'attempt'>;
 interface NodeStatus {
   /** Whether instances of the project may still be reconnecting to this node. */
   readonly isStarting: boolean;
-  /** The node's `ProcessRegistry.now`, to which the times of its processes are relative. */
+  /** The node's `tracker.now` when it responded. */
   readonly clock: number;
 }
 
@@ -59,6 +70,7 @@ interface NodeHolders extends NodeStatus {
   readonly processes: readonly ObservedProcess[];
   /** Only the leader sends this. */
   readonly leader?: {
+    /** For how long it has been the leader. */
     readonly sinceMs: number;
     readonly checks: readonly CheckHistory[];
     /** A leader of 0.5.0 or earlier has none. */
@@ -66,6 +78,10 @@ interface NodeHolders extends NodeStatus {
   };
 }
 
+/**
+ * `Evidence` (../rule/evidence.rules.ts) is the input of the verdict. The leader adds its scorecards, which track the
+ * failed work of each signal (rollout-ledgers.ts), and the results of the rollout's checks (rollout-checks.ts).
+ */
 export interface Survey extends Evidence {
   readonly scorecards: readonly Scorecard[];
   readonly checks: readonly CheckHistory[];
@@ -99,7 +115,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   /** When this node last checked for an outage of its own, and last found one. Both are from `performance.now`. */
   #checkedAt = performance.now();
   #outageAt: number | undefined;
-  /** When this node first became ready to serve clients. */
+  /** When this node first became ready to serve clients. This and `#leadership.since` are from `consensus.now`. */
   #readyAt: number | undefined;
   #leadership: { readonly term: number; readonly since: number } | undefined;
 
@@ -152,11 +168,13 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.#askForFollowers(query);
     const views = nodes.flatMap(({ clock, processes }) => processes.map((process) => shift(process, now - clock)));
+    // `ended` has the young processes that have recently exited. They show how often an app crashes without the change.
     const { running, ended } = splitByEnd(mergeViews(views, mergeProcess));
     const participants = distinct(running);
+    // `unaffected` instances have a stream, but follow none of the configs.
     const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(instanceKeyOf));
     const listed = withPolling ? (await this.instances.listAcross(query)).items : [];
-    // A listed instance that has no stream, and is not lost, must be polling.
+    // A listed instance that has no stream, and has not disappeared (`lost`), must be polling.
     const polling = listed
       .map((item) => qualifyName(item.consumer, item))
       .filter((item) => !item.lost && !streaming.has(instanceKeyOf(item)));
@@ -173,7 +191,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   async survey(rollout: Rollout): Promise<Survey> {
     const { requestId, attempt, stage, startedAt } = rollout;
     const query = { requestId, attempt, ...configsOf(rollout) };
-    // The earlier time makes reports look older than they are, never newer.
+    // The time is taken before the request, so that its delay makes reports look older than they are, never newer.
     const { now } = this.consensus;
     const { nodes, unreachable, starting } = await this.#askForHolders(query);
     const leader = nodes.find((node) => node.leader)?.leader;
@@ -185,6 +203,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
     return {
       now,
+      // A service counts as pending while the agent that restarts it is.
       processes: withPendingServices(mergeViews(views, mergeObserved), query.keys),
       turns: this.#turnsOf(query),
       gap: describeGap(unreachable, starting, isLeaderNew),
@@ -205,7 +224,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return byApp;
   }
 
-  /** False while some node may still run release 0.4.0. See version-4-survey.ts. */
+  /** False while some node may still run release 0.4.0, whose format is called version 4. See version-4-survey.ts. */
   get #usesCurrentFormat(): boolean {
     return this.consensus.state.clusterVersion >= comparingRollouts.since;
   }
@@ -222,6 +241,8 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const now = performance.now();
     // This runs at least once per ping interval, so any longer delay means that the process was frozen.
     const frozenMs = now - this.#checkedAt - pingIntervalMs;
+    // `stateAgeMs` is the time since this node's state was last known to be current. It grows while the node is cut
+    // off.
     const absentMs = Math.max(frozenMs, this.consensus.stateAgeMs);
     // A node that has never been ready has had no clients to lose.
     if (absentMs > maxNodeAgeMs && this.#readyAt !== undefined) this.#outageAt = now;
@@ -310,6 +331,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return { clock: this.tracker.now, isStarting };
   }
 
+  /** A node counts as starting for `warmUpMs` after its start or an outage, the time that clients need to reconnect. */
   statusFor(projectId: string): NodeStatus {
     this.#detectOwnOutage();
     const hadRecentOutage = this.#outageAt !== undefined && performance.now() - this.#outageAt < warmUpMs;
@@ -354,7 +376,7 @@ export const mergeViews = <View extends Process>(
   merge: (a: View, b: View) => View,
 ): readonly View[] => Array.from(groupBy(views, processKeyOf).values(), (own) => own.reduce(merge));
 
-/** Converts a node's times to this node's clock. */
+/** Converts a process's times to `consensus.now`. `offset` is that time minus the responding node's `clock`. */
 export const shift = <View extends Process>(process: View, offset: number): View => ({
   ...process,
   startedAt: Math.round(process.startedAt + offset),

@@ -28,8 +28,8 @@ export const hasLostLinks = (state: StateView, rollout: Rollout): boolean =>
 
 /**
  * Returns the rollout without the lost links, and without the apps of each consumer that has lost one. Their instances
- * stop reporting, and would otherwise count as crashed. If the consumer has other links, its apps join again as new
- * ones.
+ * are no longer offered the unlinked config, so they stop reporting, and would otherwise count as crashed. If the
+ * consumer has other links, the rollout later finds its apps again, and treats them as new.
  */
 export function withoutLostLinks<Row extends Rollout>(state: StateView, rollout: Row): Row {
   const ownerId = rollout.projectId;

@@ -1,9 +1,10 @@
 // Turns the failed work of an app's holders (the processes that have the change) into findings for the user, and into
-// the summary that the log keeps.
+// the summary that the log keeps. A finding is evidence against the change.
 //
-// A scorecard tracks one signal, such as failed responses, in the whole app or in one group of its instances. It is
-// suspicious while the holders have lost enough work to delay the stage, and its `episode` has the counts of that time.
-// `judgeFailure` decides when that is conclusive.
+// A scorecard (../../judging/scorecard.rules.ts) tracks one signal, such as failed responses, in the whole app or in
+// one group of its instances, such as a zone. It is suspicious while so much of the holders' work has failed that the
+// stage must wait. Its `episode` has the counts of that time, and `before` those from before the change. `judgeFailure`
+// decides when that is conclusive.
 import { isSuspicious, judgeFailure } from '../../judging/failures.rules';
 import { describeScope, wholeApp } from '../../judging/groups.rules';
 import type { Scorecard, SuspiciousScorecard } from '../../judging/scorecard.rules';
@@ -18,6 +19,7 @@ import type { AppProgress, Progress } from './progress.rules';
 export const judgeFailedWork = (view: RolloutAppView, scorecards: readonly SuspiciousScorecard[]): readonly Finding[] =>
   withNarrowestScopeFirst(scorecards).map((scorecard) => {
     const { app, group, signal, before, episode } = scorecard;
+    // `showSignal` gives a job whose name is hidden a number instead, as in `job 1`.
     const counts = describeCounts(showSignal(signal, view.app), { ...episode, before });
     const kind = kindOf(signal);
     // `--ignore` accepts every kind of signal except failed responses.
@@ -37,7 +39,10 @@ function withNarrowestScopeFirst(scorecards: readonly SuspiciousScorecard[]): re
   return isOneGroup ? [...ofGroups, ...ofApp] : [...ofApp, ...ofGroups];
 }
 
-/** Returns the start and the group of the oldest failure in each signal. The log keeps them for the next leader. */
+/**
+ * Returns, for each signal, when its oldest failure began (in milliseconds since the epoch) and in which group. The log
+ * keeps them for the next leader.
+ */
 export function summarizeFailures(
   scorecards: readonly SuspiciousScorecard[],
 ): Pick<AppProgress, 'failingSince' | 'failingGroups'> {
@@ -55,6 +60,8 @@ export function summarizeFailures(
 /** Takes the scorecards of any of the rollout's apps, and returns those that delay the stage. */
 export const findSuspicious = (scorecards: readonly Scorecard[], rollout: Progress): readonly SuspiciousScorecard[] =>
   scorecards.filter((scorecard): scorecard is SuspiciousScorecard => {
+    // An app that the rollout has not stored yet is judged with the defaults.
     const app = rollout.apps.find((other) => other.app === scorecard.app) ?? newApp(scorecard.app);
+    // The shared rules also judge published changes, and call either case a trial.
     return isSuspicious(scorecard, { trial: rollout, app });
   });

@@ -1,9 +1,16 @@
-// Picks new holders (the instances that get the change) in the middle of a stage, when earlier ones are gone.
+// Picks new holders (the instances that get the change) in the middle of a stage, when earlier ones are gone. To pick
+// an instance is to add its name to the app's `picked` list, which makes it a holder.
 //
 // A newcomer, which is an instance that has just started, replaces a holder that is gone. That shows whether a crash
 // repeats. An app or a group (such as a zone) with neither a holder nor a newcomer gets an instance that has run for
 // longer, but only once in a stage: a bad change must not take the working instances down one by one.
-// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
+//
+// An app has joined the rollout once it is meant to have holders. An app with one instance normally waits for the last
+// stage, and this file also decides when it joins early.
+//
+// A `RolloutAppView` (evidence.rules.ts) has the stored progress of one app (progress.rules.ts) and its processes
+// (../../judging/process.rules.ts). Times are in milliseconds since the epoch. `scaleToStage` shortens a period in
+// stages of under ten minutes.
 import { groupsOf, isInScope, wholeApp } from '../../judging/groups.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { heardAtOf, holdsChange, instancesOf, isLive, isPending, silentAfterMs } from '../../judging/process.rules';
@@ -53,6 +60,7 @@ export function pickSuccessors(view: RolloutAppView): AppProgress {
   if (newPicks.size === 0) return app;
 
   const added = [...newPicks].map((instance) => ({ instance, pickedAt: now }));
+  // `raisedInStage` is the last stage in which an older instance was picked.
   const raisedInStage = hasPickedOlder ? rollout.stage : app.raisedInStage;
   return { ...app, raisedInStage, picked: [...app.picked, ...added] };
 }
@@ -87,7 +95,8 @@ function findHolderFor(
 function mayReturn(holder: ObservedProcess, { rollout, turns, now }: RolloutAppView): boolean {
   if (turns?.restarting.includes(holder.instance)) return true;
   const hasCrashed = !holder.hasLeft;
-  // The wait is the time until a process counts as lost, plus the time that an orchestrator needs to replace it.
+  // The wait is the time until a process counts as crashed, plus the time that an orchestrator needs to replace it. It
+  // runs from the holder's last report.
   if (hasCrashed) return now - heardAtOf(holder) < silentAfterMs + scaleToStage(replacementMs, rollout);
   // A pending holder was asked to restart to use the change, and that takes no less time in a short stage.
   const graceMs = isPending(holder) ? leaveGraceMs : scaleToStage(leaveGraceMs, rollout);
@@ -99,6 +108,7 @@ function fillVacancies({ live, newcomers, isHolder }: Choices, { rollout, app }:
   if (newcomers.length === 0) return [];
   // The target shrinks with the app, but does not grow beyond the share of its size at the start of the stage.
   const size = Math.min(app.size ?? 0, instancesOf(live).length);
+  // Every picked holder reports its health, so the limit on an app's reporting holders caps the target.
   const targetCount = Math.min(holderCountAt(size, rollout.percent), reporterLimitOf(rollout.apps));
   const holderCount = instancesOf(live.filter(isHolder)).length;
   const vacancyCount = Math.max(0, targetCount - holderCount);
@@ -107,8 +117,8 @@ function fillVacancies({ live, newcomers, isHolder }: Choices, { rollout, app }:
 }
 
 /**
- * An app with one instance normally waits for the last stage, but joins early if no other app reads the change. Returns
- * the next such app, once the previous one has had time to read it.
+ * The caller lets a waiting app join early if no other app reads the change. Returns the next such app, once the
+ * previous one has had time to read it.
  */
 export function nextWaitingApp(views: readonly RolloutAppView[]): RolloutAppView | undefined {
   if (views.some(isAwaitingFirstRead)) return undefined;
@@ -119,7 +129,7 @@ export function nextWaitingApp(views: readonly RolloutAppView[]): RolloutAppView
 /** Returns whether an app has joined early, and its instance was picked less than `firstReadMs` ago. */
 function isAwaitingFirstRead({ rollout, app, now }: RolloutAppView): boolean {
   const hasSeveralInstances = (app.size ?? 0) > 1;
-  // A larger app joined when the stage began, and a short-lived one cannot prove the change healthy.
+  // A larger app joined when the stage began. A short-lived one, such as a cron job, cannot prove the change healthy.
   if (hasSeveralInstances || app.isShortLived) return false;
   return app.picked.some(({ pickedAt }) => now - pickedAt < scaleToStage(firstReadMs, rollout));
 }

@@ -1,10 +1,13 @@
 // Defines the state of an app's restarts, which is stored in the log. The other files of this folder use these terms:
 // - A turn is the permission for one instance to restart a healthy service. The number of turns therefore limits how
-//   many instances are down. The instance that has a turn is its holder.
+//   many instances are down. In this folder, a holder is the instance that has a turn, unlike a rollout's holder.
 // - A turn ends, and is removed, when the service is healthy again.
 // - A turn stops if the restart fails. It then blocks the other instances, until a later change releases it.
-// - A candidate is a value that a rollout tries before it is published.
-// - A client is one process of an instance. An agent keeps its client ID while it restarts its service.
+// - A round is the series of turns for one change.
+// - A candidate is a value that a rollout tries before it is published. An attempt is one run of a rollout, identified
+//   by the log index of its start.
+// - A client is one process of an instance. An agent, which runs a service as its child, keeps its client ID while it
+//   restarts that service.
 // Times are in milliseconds since the epoch.
 import type { InstanceIdentity } from '../../instances/instance';
 
@@ -13,7 +16,7 @@ export interface Change {
   readonly key: string;
   /** The log index of the published version, or the attempt of the rollout. */
   readonly index: number;
-  /** Set for a candidate. */
+  /** The ID of the rollout. Set only for a candidate. */
   readonly rollout?: string | undefined;
 }
 
@@ -29,7 +32,13 @@ export interface Values {
   readonly candidates: readonly HeldCandidate[];
 }
 
-/** The failures that a holder reports itself. */
+/**
+ * The failures that a holder reports itself:
+ * - `exit`: the service has exited.
+ * - `unhealthy`: it has not passed a health probe in time.
+ * - `reload`: the reload or restart could not be done.
+ * - `start`: the application's own startup has failed.
+ */
 export const restartFailureKinds = ['exit', 'unhealthy', 'reload', 'start'] as const;
 
 export interface RestartFailure {
@@ -50,7 +59,7 @@ export interface Stop {
 export type ClientName = Omit<InstanceIdentity, 'app'>;
 
 export interface Client extends ClientName {
-  /** Equal for instances that run the same program. */
+  /** A hash of the command line. The start of another program in the same app is no evidence about a turn. */
   readonly command: string;
 }
 
@@ -62,9 +71,12 @@ export interface Turn extends Client {
   readonly exits?: true | undefined;
   /** Set once such a holder has said goodbye. */
   readonly hasLeft?: true | undefined;
-  /** The client of a process that may have replaced the holder, but has started without the values. */
+  /**
+   * The client ID of a process that may have replaced the holder, but has started without the values. If it asks for a
+   * turn, it can take over this one.
+   */
   readonly returnedClient?: string | undefined;
-  /** Set if the turn has passed to such a process. */
+  /** Set if the turn has passed to the `returnedClient`. */
   readonly isRetry?: true | undefined;
   /** Set if an instance without a turn has since started with the values, and so may have replaced the holder. */
   readonly hasSuccessor?: true | undefined;
@@ -77,9 +89,12 @@ export interface Round {
   readonly changes: readonly Change[];
   readonly finishedCount: number;
   readonly lastFinishedAt?: number | undefined;
-  /** The latest value of each config with which a turn has ended healthy. It outlives the round. */
+  /**
+   * The latest value of each config with which a turn has ended healthy. Other values are first tried on one instance.
+   * This list outlives the round.
+   */
   readonly proven: readonly Change[];
-  /** The clients whose starts have ended turns most recently, so that a repeated report ends no second one. */
+  /** The IDs of the clients that have most recently ended a turn, so that a repeated report cannot end another. */
   readonly finishers: readonly string[];
 }
 

@@ -12,8 +12,9 @@ import java.util.function.Supplier;
  * nodes watch an app. Further changes can fall into the same window. The nodes <em>offer</em> the
  * window to some instances, and only those report.
  *
- * <p>The watcher thread joins and leaves windows, the timer thread requests reports, and a
- * background thread sends them. The monitor guards the mutable fields.
+ * <p>The watcher thread, which reads the watch stream, joins and leaves windows. The timer thread
+ * requests reports, and a background thread sends them. The monitor guards the mutable fields.
+ * Points in time are on the monotonic {@link Clock}.
  */
 final class WindowReporter {
   /**
@@ -23,6 +24,9 @@ final class WindowReporter {
    * @param changeAgeMs the time since its latest change, which has the log index {@code
    *     changeIndex}
    * @param keys the changed configs
+   * @param reportMs the interval between reports
+   * @param periods the lengths of the process's warm-up, whose work is left out, and of the
+   *     baseline
    * @param recentMs the length of the period just before the latest change that the nodes want
    *     counted
    */
@@ -82,6 +86,8 @@ final class WindowReporter {
 
   void handleEvent(String data) {
     Json event = Json.parse(data);
+    // The event also says whether the nodes accept reports of pending configs, and requests for a
+    // turn to restart.
     session.acceptsUnreadKeys = event.get("acceptsUnreadKeys").isTrue();
     session.acceptsTurns = event.get("acceptsTurns").isTrue();
     if (event.get("window").isNull()) {
@@ -91,7 +97,10 @@ final class WindowReporter {
     }
   }
 
-  /** Records a heartbeat of the stream. Without one, the window may have ended, so reports stop. */
+  /**
+   * Records that the stream was current at this time, as a heartbeat shows. Reports stop after a
+   * minute without a confirmation, because the window may have ended.
+   */
   synchronized void confirm(long timeMs) {
     confirmedAtMs = Math.max(confirmedAtMs, timeMs);
   }
@@ -101,6 +110,7 @@ final class WindowReporter {
     timer = Optional.empty();
   }
 
+  /** Sends one report, if a window is offered. {@link Connection} also calls this as it closes. */
   void send() {
     currentWindow()
         .ifPresent(
@@ -132,6 +142,8 @@ final class WindowReporter {
 
   private Window open(WindowOffer offer, long nowMs) {
     History history = session.history;
+    // A sample has the running totals at one time, so the work in a period is the difference of
+    // two.
     Sample atWindowStart = history.at(nowMs - offer.ageMs());
     long warmAtMs = session.startedAtMs + offer.periods().warmUpMs();
     Json before =
@@ -174,10 +186,12 @@ final class WindowReporter {
     report.put("window", current.offer().id());
     report.put("change", current.offer().changeIndex());
     report.put("uptimeMs", session.uptimeMs());
+    // The changed configs that the service has read.
     report.put("used", keys.stream().filter(usages.usedKeys()::contains).toList());
     if (session.acceptsUnreadKeys) {
       // A minimum age of 0 lists every config that is pending now.
       Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
+      // The configs that the service reads only at startup, whether or not they are pending.
       Session.putUnlessEmpty(report, "startupKeys", usages.startupKeys(keys));
     }
     report.put(

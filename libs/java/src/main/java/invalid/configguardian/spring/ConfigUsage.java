@@ -12,8 +12,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Decides for each config whether the application uses its current properties. Two questions are
- * answered separately, and each needs proof for the favorable answer:
+ * Decides for each config whether the application uses its current properties. The result is a
+ * {@link Use}, which defines the states. Two questions are answered separately, and each needs
+ * proof for the favorable answer:
  *
  * <ul>
  *   <li>A config is <em>used</em> if something has read a property of its last change. Otherwise it
@@ -21,16 +22,22 @@ import org.apache.commons.logging.LogFactory;
  *   <li>A config is <em>pending</em> if any reader may still have an old value of a property.
  * </ul>
  *
- * <p>A <em>reader</em> is code that has looked up a property (see {@link PropertyReads}). To
- * <em>commit</em> a change is to apply it to each {@link PropertyBinding}. A <em>pinned</em>
- * property needs a restart even if its change is undone.
+ * <p>A <em>reader</em> is code that has looked up a property (see {@link PropertyReads}). A
+ * <em>binding</em> is a part of the application that can usually be updated after a change (see
+ * {@link PropertyBinding}). To <em>commit</em> a change is to apply it to each binding. A
+ * <em>pinned</em> property needs a restart even if its change is undone. A change is
+ * <em>hidden</em> if a property source with a higher precedence overrides it (see {@link
+ * ChangedProperties}).
  *
  * <p>The starting thread creates this object, and the client's listener thread then updates it.
  */
 final class ConfigUsage {
   private static final Log log = LogFactory.getLog(ConfigUsage.class);
 
-  /** The client polls each second, and an application needs a moment to read a new value. */
+  /**
+   * The client polls {@link #uses} each second, and an application needs a moment to read a new
+   * value.
+   */
   private static final int POLLS_BEFORE_WARNING = 4;
 
   /** A config has this use once any of the proofs returns true, and is unread until then. */
@@ -74,15 +81,18 @@ final class ConfigUsage {
     return hasLiveProperty ? Use.LIVE : Use.STARTUP;
   }
 
-  /** Whether a reader that cannot be updated, or a binding, may keep the property's old value. */
+  /**
+   * Whether the property's old value may stay in use: in a reader that cannot be updated ({@code
+   * reads.kept()}), or in a binding.
+   */
   private boolean needsRestart(String name, List<PropertyBinding> all) {
     return reads.kept().covers(name)
         || all.stream().anyMatch(binding -> binding.needsRestart(name));
   }
 
   /**
-   * A bean that was created since the last commit has read the changed values and keeps them, so an
-   * undo must not end their wait for a restart.
+   * Pins the properties that were read since the last commit. A bean that was created in that time
+   * has read the changed values and keeps them, so an undo must not end their wait for a restart.
    */
   void beforeCommit() {
     PropertyNames recent = reads.recent();
@@ -92,7 +102,8 @@ final class ConfigUsage {
 
   /**
    * Records the candidates with which the application has started, given as their differences from
-   * the published configs. A candidate is used once one of those properties is read.
+   * the published configs. A candidate is used once one of those properties is read, unless that
+   * property may be hidden.
    */
   synchronized void recordStartedWith(ChangedProperties candidates) {
     for (String key : candidates.keys()) {
@@ -157,7 +168,8 @@ final class ConfigUsage {
   }
 
   /**
-   * Records changes that the starter could neither try nor apply, so all of them need a restart.
+   * Records changes that could not be applied, as when a library has wrapped the property sources.
+   * All of them need a restart.
    */
   synchronized void recordUnapplied(List<PropertyChange> changes) {
     // Evidence without proofs always evaluates to UNREAD.
