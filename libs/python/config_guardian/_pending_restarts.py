@@ -1,11 +1,13 @@
 """Decides what the reports to the cluster say about configs whose new values wait for a restart.
 
 - A startup config is one that the service has read only in its first minute, and has no listener for.
-- It is pending while its current text differs from the one that was read. Reports list these as `unreadKeys`.
-- It is overdue once it has been pending for `REPORT_DELAY`. The report of applied changes lists only overdue configs.
+- It is pending while its current value differs from the one that was read. Reports list these as `unreadKeys`.
+- It is overdue once it has been pending for `REPORT_DELAY`.
 
 The timer thread runs `_check` every second. The threads that send reports call the `describe` methods, which return
 fields for a report and omit empty lists. There is no lock, because `_check` replaces its collections as a whole.
+
+Durations are in seconds, and times are on the monotonic clock. The `Store` holds the values, and records their reads.
 """
 
 from collections.abc import Iterable
@@ -17,16 +19,19 @@ STARTUP_TIME = 60
 CHECK_INTERVAL = 1
 # A service that reads on every request has usually read the new value by then.
 REPORT_DELAY = 3
-# Repeating the report keeps its baseline, the counts of this process's work, recent.
+# A report with overdue configs also has the counts of this process's recent work, with which the cluster compares the
+# restarted process. Repeating the report keeps those counts fresh.
 REPEAT_INTERVAL = 300
+# Nodes accept this many keys in a list, with this total size.
 MAX_KEYS = 200
 MAX_KEY_BYTES = 8192
 
 
 class PendingRestarts:
     def __init__(self, store: Store, clock: Clock) -> None:
-        # Whether the node accepts these fields. Older ones reject them.
+        # Whether the node accepts `unreadKeys` and `startupKeys`. Older ones reject them. _stream.py sets this.
         self.is_accepted = False
+        # _reports.py sets this, to send the report that has `describe_overdue`.
         self.on_report_due: Action = lambda: None
         self._store = store
         self._clock = clock
@@ -38,13 +43,13 @@ class PendingRestarts:
         self._ticker = Ticker(clock, CHECK_INTERVAL, self._check)
 
     def start(self, parent: "PendingRestarts | None") -> None:
-        """A forked worker runs with the values that its parent read, so it is as old as its parent."""
+        """`parent` is set in a forked worker, which runs with the values that its parent read, and so is as old."""
         if parent:
             self.is_accepted = parent.is_accepted
             self._started_at = parent._started_at
             self._pending_since = parent._pending_since
         else:
-            # The wait for a node must not use up the time in which the service starts.
+            # The startup begins only now, so that the client's wait for its first values does not use it up.
             self._started_at = self._clock.now()
         self._check()
         self._ticker.start()
@@ -53,17 +58,19 @@ class PendingRestarts:
         self._ticker.stop()
 
     def describe_overdue(self) -> dict[str, object]:
+        """For the applied report, which tells the cluster which published values the service runs with."""
         return self._describe("unreadKeys", self._find_overdue_keys())
 
     def describe_pending(self, keys: Iterable[str] | None = None) -> dict[str, object]:
-        """Describes those of the keys that are pending now, or else all pending configs."""
+        """For health reports. Lists the configs that are pending now, limited to `keys` if they are given."""
         pending = self._store.find_pending_keys()
         if keys is not None:
             pending = pending.intersection(keys)
         return self._describe("unreadKeys", _limit(pending))
 
     def describe_startup(self, keys: Iterable[str]) -> dict[str, object]:
-        # A config is known to be read only at startup once the startup is over.
+        """For health reports after a published change. Lists the startup configs among `keys`, pending or not."""
+        # Only after the startup is it known that a config was read only then.
         if self._store.is_starting:
             return {}
         return self._describe("startupKeys", _limit(filter(self._store.is_startup_config, keys)))

@@ -1,11 +1,15 @@
 """Follows the requests and tasks of this process, and counts them as the signals by which the cluster judges a change.
 
-- `responses`, `refusals` and `latency` count requests, except for health probes.
+- `responses` (5xx is bad), `refusals` (3xx and 4xx are bad) and `latency` count requests, except for health probes.
+- The outcome `tasks` counts background jobs, such as Celery's, and their failures.
 - `probes` counts seconds. They are bad shortly after a failed health probe.
 - `stalls` counts seconds. They are bad while the process makes no progress.
 
 The service's threads begin and end their work, and the timer thread runs `_tick` every second. `counts.lock` makes
 sure that only one of them counts a request. The set of open work has no lock, so `_tick` iterates over a copy.
+
+Durations are in seconds, and times are on the monotonic clock. `Counts` has the running totals, and `History` a sample
+of them for each tick. _stalls.py defines long polls and `STALL_TIME`.
 """
 
 from dataclasses import dataclass
@@ -64,6 +68,7 @@ class Signals:
         duration = self._finish(work)
         self._count_request(work, duration)
         has_succeeded = (work.status or UNANSWERED) < 500
+        # A path that succeeds after a long wait is taken for a long poll, so its later requests cannot stall.
         if has_succeeded and duration >= STALL_TIME:
             self._long_polls.add(work.name)
 
@@ -84,6 +89,7 @@ class Signals:
         return now - work.started_at
 
     def _count_request(self, work: Work, duration: float | None) -> None:
+        """`duration` is None for a request that is still open."""
         status = work.status or UNANSWERED
         with self.counts.lock:
             if work.is_counted:
@@ -98,6 +104,7 @@ class Signals:
 
     def _tick(self) -> None:
         now = self.clock.now()
+        # The previous tick saved the last sample.
         elapsed = now - self.history.last_saved_at
         open_work = self._open.copy()
         for work in open_work:
@@ -108,6 +115,7 @@ class Signals:
         if has_had_work:
             # A whole tick is missed if code holds the interpreter's lock, or blocks gevent's loop.
             is_late = elapsed >= 2 * SAMPLE_INTERVAL
+            # `ping` returns whether the asyncio loop has been blocked since the previous tick.
             is_stalled = self.loop_monitor.ping() or is_late or self._is_hung(open_work, now)
             self.counts.add_signal("stalls", is_stalled, elapsed)
         if self._has_had_probe:

@@ -3,8 +3,9 @@ import type { SignalTotals } from './signal-source';
 import { Tally } from './tally';
 
 /**
- * Counts the successes and failures that a service reports itself, as in `record('send-mail', false)`. Invalid
- * arguments cause a warning instead of an exception, because services call it in their error handlers.
+ * Counts the successes and failures that a service reports itself, as in `record('send-mail', false)`. The cluster
+ * judges changes by these counts. Invalid arguments cause a warning instead of an exception, because services call
+ * `record` in their error handlers.
  */
 export class Outcomes {
   readonly #tallies = new Map<string, Tally>();
@@ -19,7 +20,8 @@ export class Outcomes {
       if (problem) return this.#ignore(name, problem);
       this.#tallies.set(name, new Tally());
     }
-    this.#tallies.get(name)?.add(!ok);
+    const isBad = !ok;
+    this.#tallies.get(name)?.add(isBad);
   }
 
   read(): SignalTotals {

@@ -11,12 +11,16 @@ const stallMs = 1_000;
 
 /** Measures this process: the requests that it serves and sends, and the time for which its event loop is blocked. */
 export class ProcessSignals implements SignalSource {
+  /** A real process has one clock, and so one entry. A test with its own clock gets its own. */
   static readonly #shared = new WeakMap<Clock, ProcessSignals>();
 
   readonly #requests: IncomingRequests;
   readonly #calls: OutgoingCalls;
+  /** Elapsed seconds, which are bad while the event loop is blocked. */
   readonly #stalls = new Tally();
+  /** Each function unsubscribes from one channel. */
   readonly #subscriptions: readonly (() => void)[];
+  /** When `#measureStall` last ran, in monotonic milliseconds. */
   #measuredAt: number;
   #clientCount = 0;
   #cancelTick: () => void = () => undefined;
@@ -25,12 +29,13 @@ export class ProcessSignals implements SignalSource {
     this.#requests = new IncomingRequests(clock);
     this.#calls = new OutgoingCalls(clock);
     this.#measuredAt = clock.now();
+    // Node publishes its HTTP events on the channels of `node:diagnostics_channel`.
     const subscribers = Object.entries({ ...this.#requests.subscribers, ...this.#calls.subscribers });
     this.#subscriptions = subscribers.map(([channel, subscriber]) => subscribeSafely(channel, subscriber));
     this.#tick();
   }
 
-  /** All clients of a process share one counter. Each must call `release`. */
+  /** All clients of a process share one instance. Each must call `release`. */
   static acquire(clock: Clock): ProcessSignals {
     const signals = this.#shared.get(clock) ?? new ProcessSignals(clock);
     this.#shared.set(clock, signals);
@@ -61,6 +66,7 @@ export class ProcessSignals implements SignalSource {
 
   #tick(): void {
     this.#measureStall();
+    // A request whose handler hangs may never end, so it is counted once it has been open for too long.
     this.#requests.endOverdue();
     this.#cancelTick = this.clock.after(tickMs, () => this.#tick());
   }

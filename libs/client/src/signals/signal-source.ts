@@ -1,3 +1,6 @@
+// Defines the signals that a client measures. It reports them to the cluster, which judges changes by them.
+
+/** `all` includes `bad`. */
 export interface Count {
   readonly all: number;
   readonly bad: number;
@@ -8,27 +11,31 @@ export interface Latency {
   readonly totalMs: number;
 }
 
-/** The running totals by which rollouts judge a service. A signal that cannot be measured is absent. */
+/** The running totals of a service's work. A signal that cannot be measured is absent. */
 export interface SignalTotals {
   /** The requests that the service has handled. Server errors and unanswered requests are bad. */
   readonly responses?: Count;
-  /** The responses that did not fail. Redirects and client errors are bad. */
+  /** `all` is the responses that are not bad in `responses`, and `bad` the redirects and client errors among them. */
   readonly refusals?: Count;
-  /** The number and total duration of good responses. */
+  /** The number and total duration of the responses that neither failed nor were refused. */
   readonly latency?: Latency;
   /** Elapsed seconds. They are bad while the event loop is blocked. */
   readonly stalls?: Count;
   /** Elapsed seconds. They are bad shortly after a failed health probe. */
   readonly probes?: Count;
-  /** The HTTP requests that the service has sent. */
+  /**
+   * The HTTP requests that the service has sent. Network errors and timeouts are bad. So is an `isFailedCall` status.
+   */
   readonly calls?: Count;
   /** The results that the service records itself, such as those of jobs, by name. */
   readonly outcomes?: Readonly<Record<string, Count>>;
 }
 
+/** The Prometheus page from which an agent (`cg agent`) reads its service's signals. */
 export interface MetricsPage {
   /** Whether the page has no request metric that the agent can use. */
   readonly isUnusable: boolean;
+  /** Calls the listener whenever `isUnusable` changes. */
   onChange(listener: () => void): void;
 }
 
@@ -39,10 +46,11 @@ export interface SignalSource {
    * appear at any time, and may be absent for a while.
    */
   read(): SignalTotals;
-  /** Set by an agent, which measures its service through a Prometheus page. */
+  /** Only an agent has one. */
   readonly page?: MetricsPage;
 }
 
+/** The maximum number of names in `outcomes`. */
 export const maxOutcomes = 10;
 export const maxOutcomeNameLength = 64;
 /** How long the service counts as not ready after a failed probe. */

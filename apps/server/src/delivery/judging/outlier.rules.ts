@@ -7,10 +7,12 @@
 //   4:00  A begins to fail (`suspect.since`). As the worst holder, it is the suspect, and B is its peer.
 //   4:20  A has lost enough work to count as failing (`failingSince`). But it worked at first, and B still does, so
 //         this is an isolated failure: there is no verdict yet. If the change were the cause, B would follow at 5:20.
-//   8:20  B still works, `peerMarginMs` later. A becomes the app's outlier, and its work no longer counts.
+//   8:20  B still works, `peerMarginMs` after 5:20. A becomes the app's outlier, and its work no longer counts.
 //
-// In stages of under ten minutes, `scaleToStage` shortens these periods.
-// An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
+// An `AppView` is one app in a trial, which is the period in which a change is judged (see trial.rules.ts). In a
+// rollout whose stages last under ten minutes, `scaleToStage` shortens the periods above. A scorecard tracks one signal
+// in an app, or in a group of its instances such as a zone. It is suspicious while its holders lose too much work, and
+// its `episode` describes that period (see scorecard.rules.ts). All times are on the leader's clock, as `view.now` is.
 import { suspiciousDebt } from './debt.rules';
 import { isInScope } from './groups.rules';
 import { isLive, isPending } from './process.rules';
@@ -26,8 +28,9 @@ const peerMarginMs = goodStartMs;
 /** The number of events, such as responses, that a suspect's peers (the other holders) need to count as healthy. */
 const minPeerCount = 30;
 
+/** Returns the connected, reporting holders that the scorecard covers: those of its group, or of the whole app. */
 const liveHoldersOf = ({ processes, now }: AppView, { group }: Scorecard): readonly ObservedProcess[] =>
-  processes.filter((it) => it.role === 'holder' && isLive(it, now) && isInScope(it, group));
+  processes.filter((process) => process.role === 'holder' && isLive(process, now) && isInScope(process, group));
 
 /**
  * Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests that the change
@@ -37,8 +40,8 @@ export function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecar
   const { suspect } = scorecard.episode;
   if (!suspect) return undefined;
   const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
-  // The peers need enough work to judge, and little debt (recently lost work, in seconds). A debt below
-  // `suspiciousDebt` counts as noise.
+  // The peers need enough events (`total.all`) to be judged, and little debt (recently lost work, in seconds). A debt
+  // below `suspiciousDebt` counts as noise.
   const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
   if (hasOtherOutlier || !arePeersHealthy) return undefined;
   // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt

@@ -1,8 +1,10 @@
 // Describes a process as the nodes observe it while a change is judged, and defines the terms for its states.
-// Times are in milliseconds.
 //
 // An app is a service, such as `checkout`. It runs as instances, such as pods, and an instance has one or more
 // processes. A process says goodbye when it shuts down cleanly: it notifies a node, which sets `hasLeft`.
+//
+// Times are in milliseconds. A node records them on its monotonic clock (`ProcessRegistry.now`). The leader shifts them
+// to its own clock (`ConsensusService.now`) before it merges or judges them.
 import type { Measurements } from '../instances/counters.rules';
 
 export interface InstanceName {
@@ -27,12 +29,15 @@ export const holdsChange = (role: Role): boolean => role === 'holder' || role ==
 export const reportsHealth = (role: Role): boolean => role === 'holder' || role === 'control';
 
 /**
- * `rejected` means that the process could not apply the change. `dropped` means that it returned to the published
- * values, because it reached no node for a minute.
+ * - `healthy`: the process runs, and has applied the change if it is a holder.
+ * - `starting`: it is alive, but not yet healthy with the change.
+ * - `rejected`: it could not apply the change.
+ * - `dropped`: it has returned to the published values, because it reached no node for a minute.
  */
 export const healthStatuses = ['healthy', 'starting', 'rejected', 'dropped'] as const;
 export type HealthStatus = (typeof healthStatuses)[number];
 
+/** The latest report of a holder or control. `Measurements` adds the counts of its work. */
 export interface HealthReport extends Measurements {
   /** The role that the process had when it reported. */
   readonly role: Role;
@@ -48,20 +53,22 @@ export interface HealthReport extends Measurements {
   readonly areAllUnread?: true;
   /** Why it rejected the change. */
   readonly reason: string | null;
+  /** When the node received the report. */
   readonly at: number;
+  /** `at` minus the time for which the process says that it has been healthy. */
   readonly healthySince: number;
 }
 
 export interface Process extends InstanceName {
   /** Distinguishes the processes of one instance. */
   readonly client: string;
-  /** A label such as a zone, or `noGroup`. See groups.rules.ts. */
+  /** A label such as a zone, or the empty string for none. See groups.rules.ts. */
   readonly group: string;
   /** Identifies the supervisor of a worker process. See pools.rules.ts. */
   readonly pool?: string | undefined;
-  /** Set for an agent that restarts its service when the cluster grants it a turn. See ../turns. */
+  /** Set for an agent that restarts its service in a turn. See ../turns/rule/turn.rules.ts. */
   readonly takesTurns?: true | undefined;
-  /** True for the agent and the JVM, which SIGTERM does not simply kill. */
+  /** True for the agent and the JVM. They say goodbye on SIGTERM, so that signal cannot explain an end without one. */
   readonly handlesSigterm?: boolean | undefined;
   /** True for an agent whose `--metrics` page has no usable request metric. */
   readonly hasUnusableMetrics?: boolean | undefined;
@@ -76,12 +83,18 @@ export interface ObservedProcess extends Process {
   readonly role: Role;
   /** When it got this role. For a holder, that is when it received the change. */
   readonly roleSince: number;
-  /** Whether another rollout may explain its failure: it has read that rollout's change, or holds a newer rollout's. */
+  /**
+   * Whether another rollout may explain its failure: the process has read that rollout's candidate, or holds the
+   * candidate of a rollout that started after this one.
+   */
   readonly triesOtherChange: boolean;
   readonly report: HealthReport | null;
 }
 
-/** A process is young for this long, and nodes remember the end of a young process for as long. */
+/**
+ * A process is young for this long after its start, so its end may be part of a crash loop. Nodes remember such an end
+ * for as long.
+ */
 export const youthMs = 600_000;
 /** A holder or control is silent once it has not reported for this long. */
 export const silentAfterMs = 30_000;
@@ -129,7 +142,7 @@ export function mergeProcess<View extends Process>(a: View, b: View): View {
   const isFirstNewer = a.isConnected === b.isConnected ? a.lastSeenAt > b.lastSeenAt : a.isConnected;
   return {
     ...(isFirstNewer ? a : b),
-    // One of the nodes may not know these facts, so they are taken from either view.
+    // One of the nodes may not know these facts, so they are taken from either view. An unknown group is empty.
     group: a.group || b.group,
     pool: a.pool ?? b.pool,
     takesTurns: a.takesTurns ?? b.takesTurns,

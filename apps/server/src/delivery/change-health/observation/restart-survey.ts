@@ -1,6 +1,7 @@
 // Finds the restarts by which apps first use a change. A config is pending in a process that read it only at startup,
 // if its value has changed since. Clients and nodes send such configs as `unreadKeys`, so this file uses that name too.
-// A turn is the permission for one instance to restart its service, and also shows a restart.
+// A restart shows as a new process or, if an agent restarts its service, as a turn. ../rule/window.rules.ts defines
+// window, step and suspect, and ../rule/restarts.rules.ts has the rules.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
@@ -38,7 +39,8 @@ const historyTimeoutMs = 2_000;
 
 /**
  * Selects the latest changes of the configs $2 in project $1, up to log index $3. Equal contents of a config get equal
- * ranks, which shows an undo without loading them. One extra version shows what the oldest suspect replaced.
+ * ranks, which shows an undo without loading them. A version whose content is no longer stored gets no rank. One extra
+ * version shows what the oldest suspect replaced.
  */
 const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", array_agg(pending.key) AS keys,
     json_object_agg(pending.key, content_rank) AS "contentIds"
@@ -59,14 +61,16 @@ const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt
  */
 @Injectable()
 export class RestartSurvey implements OnModuleInit {
-  /** The result of the last survey, by project. */
+  /** The pending configs that the last survey found, by project. */
   #unreadKeys: ReadonlyMap<string, readonly string[]> = new Map();
+  /** On this node's monotonic clock, `registry.now`, as the start times in the registry are. */
   #surveyedAt: number | undefined;
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly network: PeerNetwork,
+    // Used only to send a request to all other nodes.
     private readonly nodes: RolloutSurvey,
     private readonly registry: ProcessRegistry,
     private readonly windows: LoggedWindows,
@@ -90,9 +94,9 @@ export class RestartSurvey implements OnModuleInit {
     const { responses } = await this.nodes.askPeers<readonly ProjectStarts[]>(startsMethod, {});
     const views = [...this.#localStarts(), ...responses.flatMap(([, response]) => response)];
     const unreadKeys = new Map<string, readonly string[]>();
-    for (const [projectId, own] of groupBy(views, (view) => view.projectId)) {
-      const keys = distinctKeysOf(own);
-      const hasRecentStart = own.some((view) => view.hasRecentStart) || this.#findTurns(projectId).length > 0;
+    for (const [projectId, ofProject] of groupBy(views, (view) => view.projectId)) {
+      const keys = distinctKeysOf(ofProject);
+      const hasRecentStart = ofProject.some((view) => view.hasRecentStart) || this.#findTurns(projectId).length > 0;
       // Nodes can still list the processes of a deleted project.
       if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) unreadKeys.set(projectId, keys);
     }
@@ -120,7 +124,7 @@ export class RestartSurvey implements OnModuleInit {
     try {
       const changes = await this.#loadLastChanges(projectId, [...keys].slice(0, maxOfferedKeys));
       return [
-        ...turns.flatMap((app) => toTurnRestarts(app, changes, evidence.processes)),
+        ...turns.flatMap((appTurns) => toTurnRestarts(appTurns, changes, evidence.processes)),
         ...apps.flatMap((app) => toRestarts(app, changes)),
       ];
     } catch (error) {
@@ -129,6 +133,9 @@ export class RestartSurvey implements OnModuleInit {
     }
   }
 
+  /**
+   * Returns one entry for each app. Turns are stored in the log, so their times are on the clock of `consensus.now`.
+   */
   #findTurns(projectId: string): readonly RecentTurns[] {
     return findRecentTurns(loadProjectTurns(this.consensus.state, projectId), this.consensus.now);
   }
@@ -157,5 +164,6 @@ export class RestartSurvey implements OnModuleInit {
   }
 }
 
+/** Keeps at most `maxOfferedKeys`, the number of configs that a process can be asked to report on. */
 const distinctKeysOf = (sources: readonly { readonly unreadKeys?: readonly string[] | undefined }[]): string[] =>
   [...new Set(sources.flatMap(({ unreadKeys = [] }) => unreadKeys))].slice(0, maxOfferedKeys);

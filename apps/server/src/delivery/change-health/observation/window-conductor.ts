@@ -24,10 +24,11 @@ import { WindowSurvey } from './window-survey';
 
 /** What the leader keeps in memory about a project with an open window. */
 interface ProjectState {
-  /** The current state of the window, which is ahead of the log. */
+  /** The leader's working copy of the window, which is ahead of the log. See ../rule/window-step.rules.ts. */
   readonly ledger: WindowLedger | undefined;
+  /** When the last survey began, on the clock of `consensus.now`. */
   readonly surveyedAt: number;
-  /** The version of the window's row in the log that the ledger continues. */
+  /** The log index of the last write to the window's row. The ledger continues from that version. */
   readonly modIndex: number | undefined;
   /** Whether reports may have been missing in the last survey. */
   readonly hasGap: boolean;
@@ -36,6 +37,7 @@ interface ProjectState {
 }
 
 type ByProject<Value> = Readonly<Partial<Record<string, Value>>>;
+/** The windows of the leader's ledgers. */
 type LiveWindows = ByProject<HealthWindow>;
 
 const liveMethod = 'change-health/live';
@@ -43,9 +45,12 @@ const workingMethod = 'change-health/working';
 const leaderTimeoutMs = 1_000;
 
 /**
- * Drives the windows, each of which observes a project's apps after its changes (see ../rule/window.rules.ts). The
- * leader calls `perform` twice a second. Every five seconds, a project's step collects the reports from all nodes, lets
- * `stepWindow` judge them, and writes any result to the log. Any node can call the `fetch` methods.
+ * Drives the windows, each of which observes a project's apps after its changes. ../rule/window.rules.ts defines the
+ * terms. A project's row is its newest window, as stored in the log.
+ *
+ * The leader calls `perform` twice a second, which starts a pass over the projects. Every five seconds, a project's
+ * step takes a survey (it collects the reports from all nodes), lets `stepWindow` judge it, and writes any result to
+ * the log. Any node can call the `fetch` methods.
  */
 @Injectable()
 export class WindowConductor implements LeaderTask, OnModuleInit {
@@ -118,6 +123,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
    */
   #workingAppsIn(projectId: string, window: HealthWindow): readonly string[] {
     const { state, now } = this.consensus;
+    // The rollouts in which the project takes part: its own, and those of the shared configs that it links.
     const parts = listParts(state, projectId);
     const known = this.#stateByProject.get(projectId);
     return workingAppsOf(window, now)
@@ -137,6 +143,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
   }
 
   async #stepAll(): Promise<void> {
+    // A node that has restarted or installed a snapshot lacks the recent changes.
     await this.changes.loadMissed();
     this.#dropStaleStates();
     const open = new Set(openRowsOf(this.consensus.state).map(({ projectId }) => projectId));
@@ -169,12 +176,16 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     return !known || this.consensus.now - known.surveyedAt >= reportMs;
   }
 
-  /** Returns the projects that may need a window, and forgets the changes that no instance follows. */
+  /**
+   * Returns the projects in which an instance follows (subscribes to) a changed config, and which so may need a window.
+   * It forgets the changes that certainly have no follower. If a node cannot tell yet, a later pass asks again.
+   */
   async #findFollowed(projectIds: readonly string[]): Promise<readonly string[]> {
     const { appliedIndex, now } = this.consensus;
     const scopes = projectIds.map((projectId) => ({
       projectId,
       keys: this.changes.keysOf(projectId),
+      // The time of the oldest change.
       at: this.changes.of(projectId)[0]?.at ?? now,
     }));
     const following = await this.survey.findFollowing(scopes);
@@ -187,10 +198,11 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
 
   async #step(projectId: string): Promise<void> {
     const row = this.#rowOf(projectId);
-    const current = this.windows.currentIn(projectId);
+    // Undefined unless the row is open.
+    const logged = this.windows.currentIn(projectId);
     // An event such as a restore has ended the window, but its row is still open.
-    if (current && current.closedAt !== null) {
-      await this.#record(projectId, row, [current], []);
+    if (logged && logged.closedAt !== null) {
+      await this.#record(projectId, row, [logged], []);
       return;
     }
 
@@ -216,8 +228,8 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     const appsWithHaltedCandidate = findAppsWithHaltedCandidate(evidence);
     if (this.windows.openIn(projectId)) {
       this.#stateByProject.set(projectId, { ledger, surveyedAt, modIndex, hasGap, appsWithHaltedCandidate });
-    } else if (!current && !hasGap) {
-      // The survey was complete, and these changes have opened no window.
+    } else if (!logged && !hasGap) {
+      // No window was open before the step, and a complete survey has opened none, so these changes need none.
       this.#forgetChanges(projectId, appliedIndex);
     }
   }
@@ -226,7 +238,9 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     this.changes.forget(projectId, ({ index }) => index <= upToIndex);
   }
 
-  /** Writes the windows, if there are any. Returns false if the row has changed since it was judged. */
+  /**
+   * Writes the windows, if there are any. Returns false if the project's row is no longer `judged`, the step's input.
+   */
   async #record(
     projectId: string,
     judged: HealthWindowEntity | undefined,

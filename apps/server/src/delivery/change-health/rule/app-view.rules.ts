@@ -1,6 +1,9 @@
 // Converts an app's processes to an `AppView`, the input of the shared rules (see ../../judging/trial.rules.ts). Those
 // rules judge a trial: a period in which holders, which have a change, are compared with controls, which do not. After
 // a publication there are no controls, and every reporter is a holder. window.rules.ts defines the other terms.
+//
+// The input is an `AppContext` (app-context.rules.ts) with `WatchedProcess`es (evidence.rules.ts). A process is placed
+// when a node makes it a reporter, so `placedAt` is null for all others. Times are on the leader's clock.
 import { joinWorkers } from '../../judging/pools.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView, Trial } from '../../judging/trial.rules';
@@ -18,6 +21,7 @@ export const hasLeftCleanly = ({ hasLeft, failures }: WatchedProcess): boolean =
 /** Returns the last sign of life. A reporter must send reports, whereas other processes need only be connected. */
 function heardAtOf({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {
   if (placedAt === null) return lastSeenAt;
+  // Its silence counts from its last report, but not from before it was asked to report for this window.
   const askedAt = Math.max(placedAt, window.startedAt);
   return Math.min(lastSeenAt, Math.max(askedAt, report?.at ?? askedAt));
 }
@@ -32,7 +36,7 @@ export const workedUntil = (process: WatchedProcess, window: HealthWindow): numb
 /** Nodes choose their reporters within this time of the opening of a window, or of the start of a process. */
 const placementMs = 2_000;
 
-/** Returns the last change up to that time that the process may have read. */
+/** Returns the last change up to `until` that the process may have read. */
 function findLastChange(
   process: WatchedProcess,
   { changes, readChanges }: AppContext,
@@ -40,7 +44,8 @@ function findLastChange(
 ): NotedChange | undefined {
   const { report } = process;
   const lastFollowed = changes.findLast(({ at, keys }) => at <= until && followsAny(process, keys));
-  // Until a report covers a change, the process may have read any config that it follows.
+  // `report.change` is the log index of the newest change that the report covers. Until a report covers a change, the
+  // process may have read any config that it follows. After that, only the configs that the app is known to use count.
   const isUnreported = lastFollowed !== undefined && (!report || lastFollowed.index > report.change);
   return isUnreported ? lastFollowed : readChanges.findLast(({ at }) => at <= until);
 }
@@ -49,7 +54,7 @@ function toObserved(process: WatchedProcess, context: AppContext): ObservedProce
   const { window } = context;
   const { app, instance, client, group, pool, startedAt, lastSeenAt, isConnected, placedAt } = process;
   const until = workedUntil(process, window);
-  // The shared rules take `roleSince` as the time at which it got the change. A crash soon after that is sudden.
+  // The shared rules take `roleSince` as the time at which it got the change, and blame a crash that follows soon.
   const roleSince = Math.max(startedAt, findLastChange(process, context, until)?.at ?? window.startedAt);
 
   // A change can crash a process before it is asked to report.
@@ -107,13 +112,15 @@ function withPoolAges(processes: readonly ObservedProcess[], starts: PoolStarts)
 
 /** Returns the changes that some process of the app follows. This only saves time in a busy project. */
 function followedChangesOf({ changes, processes }: AppContext): readonly NotedChange[] {
+  // A process whose `keys` are null follows every config.
   if (processes.some(({ keys }) => keys === null)) return changes;
   const followed = new Set(processes.flatMap(({ keys }) => keys ?? []));
   return changes.filter(({ keys }) => keys.some((key) => followed.has(key)));
 }
 
 /**
- * The trial begins again after a recovery from crashes, so that those crashes do not count towards the next failure.
+ * The trial begins again after a recovery from crashes (`lossesClearedAt`), so that those crashes do not count towards
+ * the next failure.
  */
 export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView {
   const { window, app, now } = context;
@@ -123,5 +130,6 @@ export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView 
   const processes = context.processes
     .filter((process) => workedUntil(process, window) >= startedAt)
     .map((process) => toObserved(process, followed));
+  // `joinWorkers` presents a worker and its replacements as one process.
   return { trial, app, processes: withPoolAges(joinWorkers(processes), poolStarts), now };
 }

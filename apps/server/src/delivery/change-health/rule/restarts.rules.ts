@@ -5,6 +5,9 @@
 // 2. `toRestarts` finds the changes that those starts have first used.
 // 3. `withRestarts` adds them to the window, and `groupRestarted` lets the restarted processes be judged separately.
 // 4. `withTriedRestarts` marks a change as tried once those processes have worked well for long enough.
+//
+// Times are on the leader's clock. evidence.rules.ts describes a `WatchedProcess`. A pool is the workers of one
+// supervisor, such as gunicorn. An undo is a change that restores a config's previous content (see undos.rules.ts).
 import { groupBy } from '../../../common/group-by';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { restartedGroup } from '../../judging/groups.rules';
@@ -23,13 +26,15 @@ import type { HealthWindow, Restart, RestartMark, WatchedApp } from './window.ru
 /** The recent starts of an app that has pending configs. */
 export interface PendingApp {
   readonly app: string;
+  /** The processes that have just started. */
   readonly starts: readonly WatchedProcess[];
-  /** For each pending config, the start times of the processes in which it is pending. */
+  /** For each pending config, when the processes in which it is pending read it, which is when they started. */
   readonly readTimes: ReadonlyMap<string, readonly number[]>;
   /** Whether a process may run with the candidate of a halted rollout, which makes it pending without a change. */
   readonly hasHeldCandidate: boolean;
 }
 
+/** The newest change of a config, and its pairs of a change and its undo. */
 interface ConfigHistory {
   readonly key: string;
   readonly newest: PastChange | undefined;
@@ -40,15 +45,18 @@ interface ConfigHistory {
 const maxRestartKeys = 500;
 const maxMarks = 200;
 
-/** Returns the processes that have started recently, apart from side processes such as cron jobs. */
+/**
+ * Returns the processes that have started recently, apart from side processes such as cron jobs. A side process is one
+ * that an older process of its instance has outlived so far (`isBesideOlder`).
+ */
 function findStarts(processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] {
   const byInstance = groupBy(processes, ({ instance }) => instance);
   return processes.filter((process) => {
     const ageMs = now - process.startedAt;
     // A forked worker, or a process that has moved from another node, needs some time to report its pending configs.
-    const hasReported = !process.isConnected || ageMs >= reportMs;
+    const hadTimeToReport = !process.isConnected || ageMs >= reportMs;
     // A start with a rollout's candidate does not try the published value.
-    if (!hasReported || ageMs > maxOpeningDelayMs || isInRollout(process, now)) return false;
+    if (!hadTimeToReport || ageMs > maxOpeningDelayMs || isInRollout(process, now)) return false;
     return !isBesideOlder(process, byInstance.get(process.instance) ?? []);
   });
 }
@@ -72,24 +80,24 @@ function withoutSuccessors(processes: readonly WatchedProcess[]): readonly Watch
 }
 
 function findReadTimes(processes: readonly WatchedProcess[]): PendingApp['readTimes'] {
-  const known = [...groupBy(processes, ({ instance }) => instance).values()].flatMap(withoutSuccessors);
-  const pending = pendingByInstance(known);
-  const reads = known.flatMap((process) => {
-    const keys = pending.get(process.instance)?.filter((key) => isPendingIn(process, [key])) ?? [];
+  const originals = [...groupBy(processes, ({ instance }) => instance).values()].flatMap(withoutSuccessors);
+  const pendingKeys = pendingByInstance(originals);
+  const reads = originals.flatMap((process) => {
+    const keys = pendingKeys.get(process.instance)?.filter((key) => isPendingIn(process, [key])) ?? [];
     return keys.map((key) => ({ key, at: process.startedAt }));
   });
   const readsByKey = groupBy(reads, ({ key }) => key);
-  return new Map(Array.from(readsByKey, ([key, own]) => [key, own.map(({ at }) => at)]));
+  return new Map(Array.from(readsByKey, ([key, keyReads]) => [key, keyReads.map(({ at }) => at)]));
 }
 
 /** Returns the apps that have just started a process, and have a pending config or had one in the last ten minutes. */
 export function findPendingApps({ processes, now }: WindowEvidence): readonly PendingApp[] {
-  return [...groupBy(processes, ({ app }) => app)].flatMap(([app, own]) => {
-    if (!own.some(({ unreadKeys }) => unreadKeys?.length)) return [];
-    const starts = findStarts(own, now);
+  return [...groupBy(processes, ({ app }) => app)].flatMap(([app, ofApp]) => {
+    if (!ofApp.some(({ unreadKeys }) => unreadKeys?.length)) return [];
+    const starts = findStarts(ofApp, now);
     if (starts.length === 0) return [];
-    const readTimes = findReadTimes(own);
-    const hasHeldCandidate = own.some(
+    const readTimes = findReadTimes(ofApp);
+    const hasHeldCandidate = ofApp.some(
       ({ unreadKeys, heldCandidateAt }) => unreadKeys?.length && heldCandidateAt !== null,
     );
     return readTimes.size > 0 ? [{ app, starts, readTimes, hasHeldCandidate }] : [];
@@ -101,21 +109,26 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
  * and always for the newest one, because a process can start with older values from its cache.
  */
 function isUnread({ readTimes, hasHeldCandidate }: PendingApp, config: ConfigHistory, change: PastChange): boolean {
-  const undone = config.undone.find(({ undo }) => undo === change)?.change;
-  // A halted candidate also makes a config pending, so a process that held one need not have missed any change.
-  const mayFollowStaleCache = !hasHeldCandidate && config.newest === change;
+  // Set only if `change` is an undo.
+  const undoneChange = config.undone.find(({ undo }) => undo === change)?.change;
+  // The exception for the newest change does not apply after a halted rollout, whose candidate may be the only reason
+  // why the config is pending.
+  const mayBeMissingFromCache = !hasHeldCandidate && config.newest === change;
   const times = readTimes.get(config.key) ?? [];
   return times.some((readAt) => {
     // An undo is nothing new to a process that had not read the undone change either.
-    if (undone && readAt <= undone.at) return false;
-    return readAt < change.at || mayFollowStaleCache;
+    if (undoneChange && readAt <= undoneChange.at) return false;
+    return readAt < change.at || mayBeMissingFromCache;
   });
 }
 
 const wasUndoneBy = (at: number, { undone }: ConfigHistory, change: PastChange): boolean =>
   undone.some((pair) => pair.change === change && pair.undo.at <= at);
 
-/** `history` has the changes of the pending configs, oldest first. A start uses no change that was undone before it. */
+/**
+ * Returns a restart for each change that the app's starts have first used. `history` has the changes of the pending
+ * configs, oldest first. A start uses no change that was undone before it.
+ */
 export function toRestarts(pendingApp: PendingApp, history: readonly PastChange[]): readonly Restart[] {
   const { app, starts, readTimes } = pendingApp;
   const configs = Array.from(readTimes.keys(), (key): ConfigHistory => ({
@@ -190,17 +203,20 @@ function hasTried({ work, failures, suspectedSince }: WatchedApp, { at, lastAt, 
 function withMarks(window: HealthWindow): HealthWindow {
   const { id: windowId, restarts = [], restartMarks = [] } = window;
   const earlier = restartMarks.filter((mark) => !restarts.some((restart) => isMarkOf(mark, restart)));
-  const own = restarts.map((restart) => {
+  const current = restarts.map((restart) => {
     const { app, change, at, isTried } = restart;
-    // A watch that continues through a roll-over needs the earlier window too.
+    // A restart from before a roll-over keeps the ID of the window in which its watch began.
     const isInherited = at < window.startedAt;
     const known = isInherited ? restartMarks.find((mark) => isMarkOf(mark, restart)) : undefined;
     return { app, index: change.index, windowId: known?.windowId ?? windowId, isTried };
   });
-  return { ...window, restartMarks: [...earlier, ...own].slice(-maxMarks) };
+  return { ...window, restartMarks: [...earlier, ...current].slice(-maxMarks) };
 }
 
-/** Puts the processes that use a pending change into one group, so that the others do not dilute their failures. */
+/**
+ * Labels the processes that have restarted with a change as one synthetic group. A group is judged separately, as a
+ * zone is, so the other processes do not dilute its failures. `poolStarts` has the start time of each pool.
+ */
 export function groupRestarted({ processes, restarts }: AppContext, poolStarts: PoolStarts): readonly WatchedProcess[] {
   if (restarts.length === 0) return processes;
   return processes.map((process) => {

@@ -2,7 +2,8 @@
 // - An app waits for a restart to use the config.
 // - The value was replaced while an app showed signs of a failure, as by a quick undo.
 // - The value was replaced, and an app reads it only at startup, so it is unknown which value the app has.
-// window.rules.ts defines the terms.
+// window.rules.ts defines the terms, such as step and sign, and the fields of a `WatchedKey`. Times are on the leader's
+// clock.
 import { doesWork } from '../../instances/process-kinds.rules';
 import { earliestOf } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
@@ -29,7 +30,11 @@ export function toKeyUse(processes: readonly WatchedProcess[], signsSince: numbe
   return { signsSince, waitingKeys, startupKeys: new Set(reported) };
 }
 
-/** `uses` has the same order as the window's apps. `changes` includes those of restarts, by ascending index. */
+/**
+ * Returns the config's state after one step. `uses` has the same order as the window's apps, so a position identifies
+ * an app in both. `changes` has the window's changes and the older ones that restarts have first used, by ascending
+ * index.
+ */
 export function stepKey(
   watched: WatchedKey,
   uses: readonly KeyUse[],
@@ -37,6 +42,7 @@ export function stepKey(
   now: number,
 ): WatchedKey {
   const { key, readers } = watched;
+  // `readers` has the positions of the apps that use the config.
   const signsSince = earliestOf(readers.map((position) => uses[position]?.signsSince));
   const isReadAtStartup = watched.isReadAtStartup ?? uses.some(({ startupKeys }) => startupKeys.has(key));
   const waitingApps = uses.flatMap(({ waitingKeys }, position) => (waitingKeys.has(key) ? [position] : []));
@@ -54,6 +60,7 @@ export function stepKey(
   };
 }
 
+/** Begins or continues the period in which `apps` wait for a restart, or ends it if none waits any more. */
 function stepWaiting({ waiting }: WatchedKey, apps: readonly number[], now: number): WatchedKey['waiting'] {
   if (apps.length > 0) return { from: waiting?.from ?? now, apps };
   const hasJustEnded = waiting !== undefined && waiting.endedAt === undefined;
@@ -72,6 +79,10 @@ function findReplacedDuringSigns(
   return isDuringSigns ? { from: known?.from ?? last.at, to: last.at } : known;
 }
 
+/**
+ * Records when a value that is read at startup was first replaced, and the log index of the newest replacement. No work
+ * can prove an older change harmless.
+ */
 function findReplacedUntried(
   { replacedUntried: known }: WatchedKey,
   replacements: readonly NotedChange[],

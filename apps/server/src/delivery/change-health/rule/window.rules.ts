@@ -1,37 +1,45 @@
 // Change health tells whether apps got worse after a change was published. This file defines the state that it stores
-// in the log, and the terms of this folder. Times are in milliseconds since the epoch.
-// - A window observes the apps of one project or environment. A change opens it, and it closes ten minutes after the
-//   last one. It describes the apps over time instead of each change, so its size does not depend on the number of
-//   changes.
+// in the cluster's log, and the terms of this folder. Times are milliseconds since the epoch, on the leader's clock
+// (`ConsensusService.now`).
+// - A watch is the ten minutes for which one change is judged.
+// - A window observes the apps of one project or environment, for all watches that overlap. A change opens it, and it
+//   closes ten minutes after the last one. It describes the apps over time instead of each change, so its size does not
+//   depend on the number of changes.
 // - A roll-over replaces a window that has been open for 30 minutes with a new one.
 // - A step is one evaluation of the window by the leader, every five seconds.
+// - A process follows a config if it subscribes to its changes, whether or not it reads the value.
 // - A reporter is a process that is asked to report its work. Only a limited number of processes are.
 // - Work is the requests and jobs that an app handles. A signal is one measure of it, such as failed responses.
 // - A failure is proven harm to an app. Its onset is the time at which it began, and its suspects are the changes that
-//   may have caused it. A suspicion is evidence that is not yet enough for a failure.
+//   may have caused it. A suspicion is evidence that is not yet enough for a failure, and a sign is any evidence,
+//   however slight.
 // - A config is pending in a process that read it only at startup, if its value has changed since. Reports list such
-//   configs as `unreadKeys`. A restart is a start by which an app first uses a change of such a config. The change
-//   is tried once the restarted processes have worked well with it.
+//   configs as `unreadKeys`. A restart is a start by which an app first uses a change of such a config, and begins a
+//   new watch of it. The change is tried once the restarted processes have worked well with it.
 import type { Count } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { counterPeriodsOf, reportIntervalOf } from '../../judging/report-periods.rules';
 import type { AppFacts } from '../../judging/trial.rules';
 
-/** Each change is watched for this long. */
 export const watchMs = 600_000;
-/** A failure that begins at the end of that time may need this much longer for its verdict. */
+/** A failure that begins at the end of a watch may need this much longer for its verdict. */
 export const maxOvertimeMs = 720_000;
 /** A change is harmless after this much good work. */
 export const minHealthyMs = watchMs / 2;
-/** An older change or start opens no window, because the watch has missed its beginning. */
+/** An older change or start opens no window, because the window would have missed its first effects. */
 export const maxOpeningDelayMs = 90_000;
 /** The time between two reports of a process, and between two steps. */
 export const reportMs = reportIntervalOf({ stageMs: watchMs });
-/** The periods over which clients count their work. `recentMs` is the time right before the newest change. */
+/**
+ * The periods over which clients count their work (see ../../judging/report-periods.rules.ts). `recentMs` is the length
+ * of the one right before the newest change.
+ */
 export const counterPeriods = { ...counterPeriodsOf({ stageMs: watchMs }), recentMs: 20_000 } as const;
-/** A longer time without work ends a period of work. */
+/** A longer time without work ends a `WorkPeriod`. */
 export const maxPauseMs = 60_000;
+/** Per window. */
 export const maxApps = 100;
+/** Per failure. */
 export const maxSuspects = 10;
 
 /** A published change: its log index, its time and the configs that it wrote. */
@@ -43,12 +51,12 @@ export interface NotedChange {
   readonly isRestart?: true;
 }
 
-/** The starts of an app in which a change was pending. */
+/** The starts by which one app began to use a change that had been pending in it. */
 export interface Restart {
   readonly app: string;
-  /** Has the time of the publication, and only the configs that were pending. */
+  /** Its `at` is the time of the publication, and its `keys` are only the configs that were pending. */
   readonly change: NotedChange;
-  /** The first and the last start. */
+  /** The times of the first and the last of those starts. */
   readonly at: number;
   readonly lastAt: number;
   /** Set if the app restarts in turns. The last instances can then start long after the first. */
@@ -59,8 +67,9 @@ export interface Restart {
 
 /** The record of a restart that outlives its window. */
 export interface RestartMark extends Pick<Restart, 'app' | 'isTried'> {
+  /** The log index of the change. */
   readonly index: number;
-  /** The window in which its latest watch began. */
+  /** The window in which the change's latest restart in this app began to be watched. */
   readonly windowId: number;
 }
 
@@ -69,7 +78,10 @@ export interface Period {
   readonly to: number;
 }
 
-/** A period in which an app handled `count` requests or jobs, not counting refusals, without a long pause. */
+/**
+ * A period in which an app handled `count` requests or jobs without a long pause. Refusals (redirects and client
+ * errors) do not count.
+ */
 export interface WorkPeriod extends Period {
   readonly count: number;
   /** The changed configs that were pending in the processes that did this work. */
@@ -77,13 +89,17 @@ export interface WorkPeriod extends Period {
 }
 
 export interface Failure {
-  /** A signal such as `responses` or `outcomes:NAME`, or else `losses`, `exits` or the kind of a reported failure. */
+  /**
+   * - A signal of the app's work, such as `responses` or `outcomes:NAME`.
+   * - `losses` if processes crashed or went silent, or `exits` if they all shut down cleanly.
+   * - The kind of a reported failure, which is a value that a process could not apply, such as `parse`.
+   */
   readonly signal: string;
   /** Set if only one group of instances fails, such as a zone. */
   readonly group?: string | undefined;
   /** The config of a reported failure. */
   readonly key?: string | undefined;
-  /** Set if the lost processes may have been stopped by SIGTERM. */
+  /** Set if the lost processes may have been stopped by an ordinary SIGTERM, and not crashed. */
   readonly mayBeSigterm?: true | undefined;
   readonly onsetAt: number;
   /** The indexes of up to ten changes, the most likely first. Empty if no change explains the failure. */
@@ -92,15 +108,16 @@ export interface Failure {
   readonly lessLikely?: readonly number[] | undefined;
   /** The suspects that a restart first used. */
   readonly afterRestart?: readonly number[] | undefined;
-  /** Only signals have earlier counts. */
+  /** The counts from before the failure. Only a failure of work has them. */
   readonly before?: Count | undefined;
-  /** The events of a signal, or else the instances. */
+  /** All events and the bad ones, for a failure of work. Otherwise, all instances and the affected ones. */
   readonly after: Count;
   readonly recoveredAt?: number | undefined;
   /** The index of the last change that the app began to use during the failure. */
   readonly recoveredAfter?: number | undefined;
 }
 
+/** How the app behaved before the window, and its outlier. ../../judging/trial.rules.ts describes the fields. */
 type EarlierBehavior = Pick<
   AppFacts,
   'earlierShares' | 'earlierRates' | 'earlierLossRate' | 'isShortLived' | 'outlier'
@@ -116,7 +133,7 @@ export interface WatchedApp extends EarlierBehavior {
   readonly suspectedSince?: number | undefined;
   /** The indexes of changes that the app may have read, because it lost processes before they could report. */
   readonly unreported?: readonly number[] | undefined;
-  /** When its last recovery was proven. Earlier failed work belongs to that failure. */
+  /** When its last recovery was proven. Work that failed before then does not count towards a new failure. */
   readonly clearedAt?: number | undefined;
   /** The same for a recovery from losses or exits. */
   readonly lossesClearedAt?: number | undefined;
@@ -124,26 +141,30 @@ export interface WatchedApp extends EarlierBehavior {
 
 export interface WatchedKey {
   readonly key: string;
-  /** The positions in `apps` of the apps that use the config. */
+  /** The positions in the window's `apps` of the apps that use the config. */
   readonly readers: readonly number[];
   /** The first and the last time that its value was replaced while a reader showed signs of a failure. */
   readonly replacedDuringSigns?: Period | undefined;
   /** Set if an app does its work with the value that it read at startup. */
   readonly isReadAtStartup?: true | undefined;
   /**
-   * Set once a config that is read at startup has changed twice: when that first happened, and the index of its newest
-   * change. Work cannot be attributed to any older change.
+   * Set once a config that is read at startup has changed twice, which leaves it unknown which value an app works with.
+   * `from` is the time of the second change. Changes whose log index is below `belowIndex` have been replaced.
    */
   readonly replacedUntried?: { readonly from: number; readonly belowIndex: number } | undefined;
-  /** When apps waited for a restart to use the config, and the positions of the last that did. */
+  /**
+   * The period in which apps waited for a restart to use the config. It has no `endedAt` while they still do. `apps`
+   * has their positions in the window's `apps`, as of the last step in which any waited.
+   */
   readonly waiting?: { readonly from: number; readonly endedAt?: number; readonly apps: readonly number[] } | undefined;
 }
 
 export interface HealthWindow {
   /** A log index, normally that of a change. It is unique within the project, and grows from window to window. */
   readonly id: number;
-  /** Clients split their history here: at the first change or restart, or at the roll-over. */
+  /** Clients count their work before and since this time: that of the first change or restart, or of the roll-over. */
   readonly startedAt: number;
+  /** When the leader opened the window, which can be later than `startedAt`. */
   readonly openedAt: number;
   /** The index of the first change. A roll-over keeps it, because earlier changes are still being watched. */
   readonly watchesFrom: number;
@@ -220,5 +241,5 @@ export function transitionsOf(previous: HealthWindow | undefined, next: HealthWi
   );
 }
 
-/** If this ends a window early, as after a restore, the changes that it was still watching become `unknown`. */
+/** If this ends a window early, as after a restore, the health of the changes that it was watching is `unknown`. */
 export const closeWindow = (window: HealthWindow, now: number): HealthWindow => ({ ...window, closedAt: now });

@@ -2,6 +2,9 @@
 // holder gets the rollout's new values (its candidates). A control gets none, and only reports its health for
 // comparison. A frame is one encoded event. A halt must reach thousands of streams quickly, so streams with equal
 // events share a frame.
+//
+// In the protocol, a client computes its rank, a hash of its name, and compares it with two thresholds of its app: it
+// takes part up to `cut`, and reports up to `reportCut`. See ../rule/cuts.rules.ts.
 import { Injectable } from '@nestjs/common';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
@@ -21,13 +24,15 @@ import { listParts } from './rollout-parts';
 /** One rollout as it is sent to the streams of a project. */
 interface Offer {
   readonly rollout: Progress;
-  /** Identifies one run of the rollout. */
+  /** Identifies one run of the rollout, by the log index of its start. A halted rollout can be started again. */
   readonly attempt: number;
   /** A halted rollout has no candidates, and asks its former holders to report as controls. */
   readonly isHalted: boolean;
+  /** The rollout's configs that the project has. */
   readonly keys: readonly string[];
+  /** The stored candidates of those configs. */
   readonly rows: readonly CandidateEntity[];
-  /** Changes with the stage and the candidates. */
+  /** A local counter. It changes with the stage, the candidates and a halt. */
   readonly revision: number;
   /** Changes whenever the role of an instance may have changed. */
   readonly selection: string;
@@ -45,12 +50,13 @@ interface ProjectFrames {
   readonly encoded: Map<string, Buffer>;
 }
 
-/** Clients report only if their rank is at most `reportCut`, and no rank is negative. */
+/** A `reportCut` with which no client reports, because no rank is negative. */
 const noRankReports = -1;
 
 /**
- * Controls get a different attempt number than holders. Otherwise a client of 0.4.0 would keep its candidates when it
- * becomes a control, and never take them after an outage during which it was one.
+ * Controls get a different attempt number than holders. Otherwise a client of release 0.4.0 would keep its candidates
+ * when it becomes a control, and never take them after an outage during which it was one. The number belongs to no
+ * other run of the rollout, because a halt lies between two starts in the log.
  */
 export const controlAttemptOf = (attempt: number): number => attempt - 1;
 
@@ -65,9 +71,13 @@ export class CandidateFrames {
     private readonly secrets: SecretValues,
   ) {}
 
-  /** Returns a function for the stream's current frame, which keeps its identity until its content changes. */
+  /**
+   * Returns a function for the stream's current frame, which is the same object until its content changes. `keys` are
+   * the configs that the stream watches, or null for all. It takes no part in the `skippedAttempts`, to which the
+   * caller may add later.
+   */
   follow(projectId: string, name: InstanceName, keys: WatchedKeys, skippedAttempts: readonly number[]): () => Buffer {
-    // Separate variables, because a new object for each stream would delay a halt.
+    // These are not combined in one object, because allocating it for each stream would delay a halt.
     let lastFrames: ProjectFrames | undefined;
     let lastCacheKey: string | undefined;
     let frame: Buffer;
@@ -106,6 +116,7 @@ export class CandidateFrames {
 
   #load(projectId: string): ProjectFrames {
     const { state, now } = this.consensus;
+    // The project's active rollouts, and those that have just halted and still need reports of a recovery.
     const parts = listParts(state, projectId).filter(({ rollout }) => expectsReports(state, rollout, now));
     const offers = parts.map(({ rollout: row, progress, keys, selection, roleOf }): Offer => {
       // The candidates keep the owner's project, so a consumer gets the owner's secrets.
@@ -126,7 +137,7 @@ export class CandidateFrames {
   }
 
   #encode(app: string, offers: readonly StreamOffer[]): Buffer {
-    // Not read in `refresh`: while events are published, the applied index does not include their entries yet.
+    // The index is read here and not in `refresh`, which runs before the applied index includes the rollout's change.
     const index = this.consensus.appliedIndex;
     const encodedOffers = offers.flatMap((offer) => {
       const resolved = offer.rows.flatMap((row) => this.secrets.tryResolve(row) ?? []);
@@ -140,10 +151,7 @@ export class CandidateFrames {
     return Buffer.from(`event: candidates\ndata: {"index":${index},"rollouts":[${encodedOffers.join()}]}\n\n`);
   }
 
-  /**
-   * A client takes part if its rank is at most its app's `cut`. This node has already decided that for the stream, so
-   * it sends a cut that covers every rank.
-   */
+  /** This node has already decided that the stream takes part, so it sends a `cut` that covers every rank. */
   #describeOffer(app: string, { rollout, attempt, role, isHalted }: StreamOffer): object {
     return {
       id: rollout.rolloutId,
@@ -152,7 +160,8 @@ export class CandidateFrames {
       // An unjudged holder gets the candidates but sends no reports, because a large app has too many holders.
       cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? noRankReports : null }],
       reportMs: reportIntervalOf(rollout),
-      // Older nodes reject a report with counts.
+      // These fields ask for counts: `signals` from clients of 0.5.0, and `counters` from later ones. Older nodes
+      // reject a report with counts, so each field waits until the whole cluster supports it.
       ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: legacyWindowsOf(rollout) }),
       ...(this.consensus.state.clusterVersion >= rolloutCountersFeature.since && {
         counters: counterPeriodsOf(rollout),

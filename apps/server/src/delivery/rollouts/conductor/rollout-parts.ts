@@ -1,6 +1,7 @@
 // Decides how a rollout applies to one project. A rollout of a shared config runs in the project that owns the config,
 // and in each consumer, which is a project that links it. The rollout names a consumer's app `CONSUMER:APP`, whereas
 // the app's instances call it `APP`. A `RolloutPart` translates between the two.
+// `RolloutEntity` is a rollout's stored row, and `Progress` its parsed state (see ../rule/progress.rules.ts).
 import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
 import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
@@ -16,7 +17,7 @@ import type { RoleLookup } from '../rule/cuts.rules';
 import { progressOf } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
 
-/** A rollout as it applies to the streams of one project: its own project, or a consumer. */
+/** A rollout as it applies to the instances of one project: its own project, or a consumer. */
 export interface RolloutPart extends Pick<ParsedRollout, 'progress' | 'selection'> {
   readonly rollout: RolloutEntity;
   /** Undefined in the rollout's own project. */
@@ -29,13 +30,13 @@ export interface RolloutPart extends Pick<ParsedRollout, 'progress' | 'selection
 
 interface ParsedRollout {
   readonly progress: Progress;
-  /** A fingerprint of the picked instances. It changes whenever the role of an instance may have changed. */
+  /** A fingerprint of the choice of holders and controls. It changes whenever an instance's role may have changed. */
   readonly selection: string;
   readonly roleOf: RoleLookup;
   readonly consumers: ReadonlyMap<string, Consumer>;
 }
 
-/** Rows are immutable. Without this cache, each step of a rollout would be parsed again for each of its consumers. */
+/** Each update of a rollout creates a new row. Without this cache, every consumer would parse that row again. */
 const parsedRollouts = new WeakMap<RolloutEntity, ParsedRollout>();
 
 function parse(rollout: RolloutEntity): ParsedRollout {
@@ -45,6 +46,7 @@ function parse(rollout: RolloutEntity): ParsedRollout {
   const parsed = {
     progress,
     selection: selectionOf(progress),
+    // After a halt, the former holders report as controls, to show whether they have recovered.
     roleOf: rollout.state === 'halted' ? recoveryRolesOf(progress) : rolesOf(progress),
     consumers: new Map(consumersOf(rollout).map((consumer) => [consumer.projectId, consumer])),
   };
@@ -52,10 +54,14 @@ function parse(rollout: RolloutEntity): ParsedRollout {
   return parsed;
 }
 
+/** Renames an instance's app from `APP` to `CONSUMER:APP`, unless it is in the rollout's own project. */
 export const qualifyName = <Name extends InstanceName>(consumerName: string | undefined, name: Name): Name =>
   consumerName === undefined ? name : { ...name, app: qualifyApp(consumerName, name.app) };
 
-/** Returns undefined unless the project takes part. A consumer stops doing so as soon as it loses a link. */
+/**
+ * Returns undefined unless the project takes part. A consumer stops doing so as soon as it no longer links one of the
+ * rollout's configs.
+ */
 export function findPart(state: StateView, rollout: RolloutEntity, projectId: string): RolloutPart | undefined {
   const { progress, selection, roleOf, consumers } = parse(rollout);
   if (projectId === rollout.projectId)
@@ -77,12 +83,14 @@ export function findPart(state: StateView, rollout: RolloutEntity, projectId: st
 export function hasFailingHolders({ rollout, progress, consumerName }: RolloutPart, app: string): boolean {
   const qualifiedApp = qualifyApp(consumerName, app);
   const appProgress = progress.apps.find((other) => other.app === qualifiedApp);
+  // `failingSince` has an entry for each signal that is failing now.
   const failingSignals = Object.keys(appProgress?.failingSince ?? {});
   return isActive(rollout) && failingSignals.length > 0;
 }
 
 /** Returns the project's part in its own rollouts and in those of the configs that it links, including halted ones. */
 export function listParts(state: StateView, projectId: string): readonly RolloutPart[] {
+  // Despite its name, this returns every project from which this one has ever linked a config.
   const linkedOwnerIds = secretSourcesOf(state, projectId);
   return [projectId, ...linkedOwnerIds]
     .flatMap((ownerId) => [...state.of(rollouts).list('byProject', [ownerId])])

@@ -1,6 +1,11 @@
 // Turns a rollout's totals into one row for each app and signal, and labels the rows that stand out. These labels only
-// inform the user. The halting rule, in ../rule, decides whether a stage waits or halts.
-// Its state comes in as scorecards: one for each signal of an app, or of a part of it such as a zone.
+// inform the user. The halting rule, in ../rule/verdict.rules.ts, decides whether a stage waits or halts. The inputs:
+// - The tally has the total counts that each app has reported (tally.rules.ts).
+// - `Progress` is the rollout's stored state, and `AppProgress` that of one app (../rule/progress.rules.ts).
+// - Scorecards are the halting rule's state: one for each signal of an app, or of a part of it such as a zone
+//   (../../judging/scorecard.rules.ts).
+//
+// A baseline is how a signal behaved before the change. `Work` is a `Count` with the seconds that it covers.
 import { groupBy } from '../../../common/group-by';
 import type { Count } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
@@ -39,7 +44,7 @@ export interface Row<Counts extends Count = Count> {
 
 interface RankedRow {
   readonly row: Row<Work>;
-  /** The index among the rows of its app. The app's main signal has 0. */
+  /** The index among the rows of its app, in `kindOrder`. The first is the app's main signal. */
   readonly indexInApp: number;
   readonly hasAppReadChange: boolean;
 }
@@ -127,11 +132,12 @@ function findingOf(
   const { signal } = row;
   if (rollout.ignore.some((ignored) => ignored === kindOf(signal))) return 'ignored';
   const signalScorecards = scorecards.filter((scorecard) => scorecard.signal === signal);
-  // The episode has the counts since the suspected failure began.
+  // A suspicious scorecard has an episode, with the counts since the suspected failure began. The shared rules in
+  // ../../judging call a rollout a trial.
   const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, { trial: rollout, app }));
   if (suspicious) return labelRegression(suspicious.episode);
-  // The totals of an app that has reported no read are no evidence. Only the halting rule can suspect such an app,
-  // through the failures of its holders that wait for a restart.
+  // If no holder has reported that it read the change, the totals say nothing about it. Only the halting rule can
+  // suspect such an app, through the failures of its holders that wait for a restart.
   if (!app.isRead) return undefined;
   if (isClearlyFailing(row, app)) return labelRegression(row);
   return labelToleratedFailure(row);
@@ -162,7 +168,7 @@ function labelToleratedFailure({ signal, with: holders, without: controls, befor
   return hasEnoughControlData ? 'worse' : 'failing-anyway';
 }
 
-/** An app that has just started has no baseline. */
+/** Returns whether the signal needs a baseline but has none, as in an app that has just started. */
 const lacksBaseline = ({ signal, before }: Row, app: AppProgress): boolean =>
   needsBaseline(signal) && !hasBaseline(signal, before, app);
 
@@ -170,6 +176,7 @@ const lacksBaseline = ({ signal, before }: Row, app: AppProgress): boolean =>
 const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
   baselineOf(row.signal, lacksBaseline(row, app) ? row.without : row.before, app);
 
+/** Converts a row to the state with which recovery.rules.ts compares the app's work after a halt. */
 export const toSignalAtFailure = (row: Row<Work>, app: AppProgress): SignalAtFailure => ({
   signal: row.signal,
   withChange: row.with,

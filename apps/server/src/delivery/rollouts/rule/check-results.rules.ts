@@ -1,33 +1,37 @@
 // A check is a Prometheus query with bounds, which a rollout runs repeatedly in each stage. This file prepares the
 // query, and judges one response. A result is `bad` if any value is out of bounds, and `good` only if the response is
-// complete.
+// complete and all values are within them. Anything else is `unknown`.
 import type { Check } from '../../../content/write-gate/stages.rules';
 
 export const checkOutcomes = ['good', 'bad', 'unknown'] as const;
 
 export interface CheckResult {
   readonly outcome: (typeof checkOutcomes)[number];
-  /** The value that is closest to the bound or furthest beyond it. Null unless it is finite. */
+  /** The worst value of the response: furthest beyond a bound, or else closest to one. Null unless it is finite. */
   readonly value: number | null;
   readonly detail: string;
+  /** When the query returned, as an ISO 8601 timestamp on the leader's clock. */
   readonly at: string;
 }
 
 export type Evaluation = Omit<CheckResult, 'at'>;
 
-/** A stage needs this many good results in a row. As many bad ones in a stage, in a row or not, halt the rollout. */
+/**
+ * A stage passes only after this many good results in a row. The rollout halts after this many bad results in one
+ * stage, in a row or not.
+ */
 export const requiredResults = 3;
 
 /** Escapes a name for a regular expression. The result contains no quotes, so it cannot end a PromQL string. */
 const escapeName = (name: string): string => name.replaceAll(/[^\w:/@-]/gu, escapeCharacter);
 
-/** Brackets keep common punctuation readable, as in `[.]`. Any other character is written as its code point. */
+/** Writes common punctuation in brackets, as in `[.]`, which is easier to read than the code points of the rest. */
 function escapeCharacter(character: string): string {
   const isSafeInBrackets = /[.+*?()|{}$ ,=]/.test(character);
   return isSafeInBrackets ? `[${character}]` : `\\x{${character.codePointAt(0)?.toString(16)}}`;
 }
 
-/** No string has a character before its start. An empty expression would match every series that lacks the label. */
+/** A pattern that cannot match: an `a` before the start. An empty one would match every series that lacks the label. */
 const matchesNothing = 'a^';
 
 /** Comments are matched too, because a quote in a comment does not start a string. */

@@ -1,10 +1,10 @@
-// Summarizes why a process rejected a change, for cases in which its own text must not be shown because it may quote a
-// secret. The summary has only the changed configs' keys and the fixed sentences below. Clients send no code for a
-// rejection, but their reasons read `KEY: SENTENCE`.
+// Summarizes why a process could not apply a rollout's candidate. A reason that may quote a secret is withheld from
+// users, and ../api/health-reports.ts then shows this summary. It has only the changed configs' keys and the fixed
+// sentences below. Clients send no code for a rejection, but their reasons read `KEY: SENTENCE`.
 import { listNames } from '../../../common/problems/list-names';
 
-/** The first match counts. */
-const kinds: readonly (readonly [pattern: RegExp, summary: string])[] = [
+/** The patterns match the sentences that the SDKs and the agent write. The first match counts. */
+const summaries: readonly (readonly [pattern: RegExp, summary: string])[] = [
   [/^(A listener failed|The handler threw)/, 'A listener failed.'],
   [/^Validation failed/, 'Validation failed.'],
   [/^The parser /, 'The value could not be parsed.'],
@@ -15,6 +15,7 @@ const kinds: readonly (readonly [pattern: RegExp, summary: string])[] = [
   [/ exited with code /, 'The service exited.'],
 ];
 
+/** `keys` are the configs of the rollout. The summary lists them all if the reason begins with none of them. */
 export function summarizeRejection(reason: string, keys: readonly string[]): string {
   const key = keys.find((changedKey) => reason.startsWith(`${changedKey}: `));
   const sentence = key === undefined ? reason : reason.slice(`${key}: `.length);
@@ -22,7 +23,7 @@ export function summarizeRejection(reason: string, keys: readonly string[]): str
 }
 
 function summarizeSentence(sentence: string): string {
-  for (const [pattern, summary] of kinds) {
+  for (const [pattern, summary] of summaries) {
     if (pattern.test(sentence)) return summary;
   }
   return 'The value could not be applied.';

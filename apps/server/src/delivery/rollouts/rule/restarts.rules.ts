@@ -5,8 +5,8 @@
 // restarts, and proves nothing about the change. A cron job on the same instance does read the change, but runs other
 // code, so it proves nothing about the service either.
 //
-// judging/process.rules.ts defines the other states, such as live and healthy.
-// A `RolloutAppView` has the stored progress of one app, and its processes. See evidence.rules.ts.
+// ../../judging/process.rules.ts defines the other states, such as current, live and healthy. A `RolloutAppView` (see
+// ./evidence.rules.ts) has the stored progress of one app, and its processes. Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { countersOf } from '../../instances/counters.rules';
@@ -31,24 +31,26 @@ const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.value
 /** Takes the processes of one instance, and returns whether the instance as a whole needs a restart. */
 function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: RolloutAppView): boolean {
   const lastPendingStartAt = Math.max(...processes.filter(isPending).map(({ startedAt }) => startedAt));
-  // A process that started after the pending ones may be a slow cron job, which must not pass a stage. So this is
-  // stricter than `isLongRunning`: such a process counts as a service only once it has outlasted a stage and its
-  // startup.
-  const isProvenService = ({ startedAt }: ObservedProcess): boolean => {
+  // A process that started after the pending ones may be a slow cron job, which must not pass a stage. It counts as
+  // long-running only once it has outlasted both a stage and its startup. The older processes always count.
+  const countsAsLongRunning = ({ startedAt }: ObservedProcess): boolean => {
     const hasStartedAfterPending = startedAt > lastPendingStartAt;
     const hasLastedWholeStage = now - startedAt >= Math.max(startupMs, rollout.stageMs);
     return !hasStartedAfterPending || hasLastedWholeStage;
   };
-  const reporting = processes.map((process) => ({
+  const summaries = processes.map((process) => ({
     unreadKeys: reportOf(process)?.unreadKeys,
     doesWork: reportsWork(process),
-    isLongRunning: isProvenService(process),
+    isLongRunning: countsAsLongRunning(process),
   }));
   // An instance is pending if one of its working processes is pending, or if all its long-running ones are.
-  return pendingKeysOf(reporting).length > 0;
+  return pendingKeysOf(summaries).length > 0;
 }
 
-/** Returns the names of the app's pending instances, in a stable order, because they are logged. */
+/**
+ * Returns the names of the app's pending instances. They are sorted, because the leader stores them in the cluster's
+ * log, as `app.pendingHolders`.
+ */
 export function findPendingHolders(view: RolloutAppView): readonly string[] {
   const holders = view.processes.filter((process) => isCurrentHolder(process, view.now));
   if (!holders.some(isPending)) return [];
@@ -64,7 +66,8 @@ export function findPendingHolders(view: RolloutAppView): readonly string[] {
  */
 export function findRestartingHolders({ processes, now }: RolloutAppView): readonly string[] {
   const holders = processes.filter(({ role }) => role === 'holder');
-  // A cron job ends by itself, so only the stop of a service counts as a restart.
+  // A cron job ends by itself, so only the stop of a service counts as a restart. A process is long-running if it has
+  // run for a minute, or is a worker of a supervisor.
   const isService = (process: ObservedProcess): boolean => reportsWork(process) || isLongRunning(process);
   const stopped = holders.filter((holder) => isPending(holder) && !isLive(holder, now) && isService(holder));
   const running = new Set(instancesOf(holders.filter((holder) => isLive(holder, now) && isHealthy(holder))));
@@ -96,7 +99,7 @@ export function canVouch(reader: ObservedProcess, { rollout, app }: RolloutAppVi
   const needsRestartForEveryConfig = reportOf(reader)?.areAllUnread;
   if (needsRestartForEveryConfig) return false;
   // In an app with pending holders, the reader may be a cron job. It counts as a service once it has been healthy for a
-  // whole stage.
+  // whole stage. An empty list is stored as undefined.
   const hasPendingHolders = app.pendingHolders !== undefined;
   return !hasPendingHolders || wasHealthyFor(reader, rollout.stageMs);
 }

@@ -6,8 +6,16 @@
 //    then it waits, and it halts after an extra hour.
 // 4. It picks instances to replace lost holders.
 //
-// `Progress` is the stored state of the rollout, and `AppProgress` that of one app. A `RolloutAppView` has an app's
-// progress as `app`, together with its processes, and a `JudgedApp` adds the findings.
+// Terms:
+// - `Progress` is the stored state of the rollout, and `AppProgress` that of one app (progress.rules.ts). An instance
+//   is a holder if its rank, a hash of its name, is low enough, or if it is picked by name.
+// - `Evidence` is what the nodes observe now (evidence.rules.ts). Its times are on the leader's clock, as stored ones
+//   are.
+// - A `RolloutAppView` has an app's progress as `app`, together with its processes. It also has the rollout as `trial`,
+//   its name in the shared rules of ../../judging. A `JudgedApp` adds the findings.
+// - A reader is a healthy holder that has read the change. A pending holder needs a restart to use it
+//   (restarts.rules.ts).
+// - An obstacle is the reason why a stage has not passed (obstacles.rules.ts).
 import { groupBy } from '../../../common/group-by';
 import { judgeExits } from '../../judging/exits.rules';
 import { isSuspicious } from '../../judging/failures.rules';
@@ -60,7 +68,7 @@ const maxWaitMs = 3_600_000;
 export const describeRejection = (holder: InstanceName, reason: string | null | undefined): string =>
   `${nameOf(holder)} rejected the change${reason ? `: ${reason}` : '.'}`;
 
-/** Each of the `scorecards` has the recent failures of one signal in one app. See scorecard.rules.ts. */
+/** Each scorecard has the recent failures of one signal in one app. See ../../judging/scorecard.rules.ts. */
 export function judge(rollout: Progress, evidence: Evidence, scorecards: readonly StageScorecard[]): Verdict {
   const views = viewsOf(rollout, evidence);
   if (evidence.gap !== null) return judgeWithMissingReports(rollout, views, evidence);
@@ -96,14 +104,15 @@ function judgeWithMissingReports(rollout: Progress, views: readonly RolloutAppVi
 /** Returns whether the stage is overdue because no holder reads the change, or none does the required work. */
 function needsAnotherApp(rollout: Progress, judged: readonly RolloutAppView[], outcome: Outcome, now: number): boolean {
   if (outcome.kind !== 'wait' || now < rollout.stageEndsAt) return false;
-  // Another app helps only if no app has a reader. With `requireWork`, a stage waits for the restart even if one has.
+  // The stage waits for pending holders to restart. Another app helps only if the obstacle is that no app has a reader:
+  // a rollout that requires work (`requireWork`) also waits for the restart if one has.
   if (outcome.cause === 'restart') return lacksReader(rollout, judged);
   return outcome.cause === 'no-reader' || outcome.cause === 'no-work';
 }
 
 /**
  * Replaces the holders that are gone. An app with one instance normally waits for the last stage, but if the stage
- * needs another app, one such app joins early.
+ * needs another app, one such app joins early: it gets a holder now.
  */
 function pickHolders(judged: readonly RolloutAppView[], isAppNeeded: boolean): readonly AppProgress[] {
   const joining = isAppNeeded ? nextWaitingApp(judged) : undefined;
@@ -118,8 +127,8 @@ function pickHolders(judged: readonly RolloutAppView[], isAppNeeded: boolean): r
 function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readonly RolloutAppView[] {
   const processesByApp = groupBy(processes, ({ app: appName }) => appName);
   const knownNames = new Set(rollout.apps.map(({ app: appName }) => appName));
-  // A new app is skipped if all its processes have said goodbye, because a goodbye does not list the configs that the
-  // process used.
+  // A new app is skipped if all its processes have said goodbye. A goodbye does not list the configs that the process
+  // used, so the change may not concern that app.
   const lateApps = [...processesByApp]
     .filter(([name, appProcesses]) => !knownNames.has(name) && appProcesses.some(({ hasLeft }) => !hasLeft))
     .map(([name]) => newApp(name));
@@ -150,7 +159,7 @@ function summarizeCounts(view: RolloutAppView): Partial<AppProgress> {
   // The failure shares and the throughput from before the change are measured once, and then kept.
   const storedBaseline: AppBaseline = view.app;
   const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
-  // A finished rollout uses this to name the signals that had too little data.
+  // Records which signals have had enough data, so that a finished rollout can name the others.
   const measured = findMeasured(view);
   return { earlierShares, earlierRates, ...measured, hiddenOutcomes: listHiddenOutcomes(view.app, view.processes) };
 }
@@ -167,9 +176,9 @@ function updateProgress(
   const restartingHolders = findRestartingHolders(view);
   return {
     ...view.app,
-    // Records which holders have joined, crashed or shut down.
+    // The holders that the log lists by name, and which of them have crashed or shut down.
     picked: updatePicked(view, losses),
-    // In a large app, only a sample of the controls reports. This threshold selects them.
+    // In a large app, only a sample of the controls reports: those from this rank up.
     controlCut: limitControls(view),
     isRead: view.app.isRead || view.processes.some(hasReadChange),
     pendingHolders: pendingHolders.length > 0 ? pendingHolders : undefined,

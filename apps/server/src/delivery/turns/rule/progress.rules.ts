@@ -1,5 +1,6 @@
-// Describes for users how far the restarts of an app have come, or why they have stopped. turn.rules.ts defines the
-// terms. An instance waits for a turn if it has `unreadKeys`: changed configs that it reads only at startup.
+// Describes for users how far the restarts of an app have come, or why they have stopped. An instance waits for a turn
+// if it has `unreadKeys`: changed configs that it reads only at startup. A turn stops if its restart fails, and then
+// blocks the others. The round counts the finished turns for the latest change. turn.rules.ts defines these terms.
 import { formatCount } from '@config-guardian/values';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
 import type { InstanceDto } from '../../instances/instances.dto';
@@ -16,10 +17,14 @@ const namesOf = (items: readonly { readonly instance: string }[]): readonly stri
   ...new Set(items.map(({ instance }) => instance)),
 ];
 
+/** Leaves out lost instances, which have disconnected without a goodbye. */
 export const selectTakingTurns = (instances: readonly ListedInstance[]): readonly ListedInstance[] =>
   instances.filter(({ takesTurns, lost }) => takesTurns && !lost);
 
-/** A disconnected holder does not count, because its successor may already be connected under a new name. */
+/**
+ * An instance that has disconnected in its turn does not count, because its replacement may already be connected under
+ * a new name.
+ */
 export const countInstances = (connected: readonly ListedInstance[]): number => namesOf(connected).length;
 
 /** Returns undefined unless an instance restarts, or waits to. `connected` has the app's instances that take turns. */
@@ -28,17 +33,18 @@ export function describeRestarts(
   { turns, round }: AppTurns,
   connected: readonly ListedInstance[],
 ): AppRestartsDto | undefined {
-  const holders = namesOf(turns);
-  const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !holders.includes(instance));
+  const inTurn = namesOf(turns);
+  const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !inTurn.includes(instance));
   const waitingCount = namesOf(waiting).length;
-  if (holders.length + waitingCount === 0) return undefined;
+  if (inTurn.length + waitingCount === 0) return undefined;
 
-  // An instance still seems to wait briefly after its turn. It must not count as both waiting and done.
-  const nonHolderCount = countInstances(connected.filter(({ instance }) => !holders.includes(instance)));
-  const doneCount = Math.min(round.finishedCount, nonHolderCount - waitingCount);
-  const counts = { doneCount, waitingCount, totalCount: doneCount + holders.length + waitingCount };
+  // An instance keeps its `unreadKeys` briefly after its turn. The cap keeps it from counting as both waiting and done.
+  const withoutTurnCount = countInstances(connected.filter(({ instance }) => !inTurn.includes(instance)));
+  const doneCount = Math.min(round.finishedCount, withoutTurnCount - waitingCount);
+  const counts = { doneCount, waitingCount, totalCount: doneCount + inTurn.length + waitingCount };
   const stopped = turns.find(({ stop }) => stop !== undefined);
   const changes = stopped ? stopped.changes : turns.flatMap((turn) => turn.changes);
+  // A change with a `rollout` is a candidate, which has no log index of a published version to list.
   const published = changes.filter(({ rollout }) => rollout === undefined);
   const keys = [...changes.map(({ key }) => key), ...waiting.flatMap(({ unreadKeys = [] }) => unreadKeys)];
   return {
@@ -47,7 +53,7 @@ export function describeRestarts(
     keys: [...new Set(keys)].sort(),
     changes: [...new Set(published.map(({ index }) => index))].sort((a, b) => b - a),
     ...counts,
-    instances: holders.slice(0, maxListedInstances),
+    instances: inTurn.slice(0, maxListedInstances),
     ...(stopped?.stop
       ? describeStop(stopped, stopped.stop, counts)
       : { text: `Restarting: ${doneCount} of ${counts.totalCount} done` }),

@@ -10,21 +10,27 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Follows the rollouts that have picked this instance. The watch stream lists them in its {@code
- * candidates} events, and each becomes an {@link Offer} to the store and a {@link TrialReporter}.
- * Every heartbeat <em>confirms</em> that list. Without a confirmation, the instance drops its
- * candidates and returns to the published values.
+ * Follows the rollouts that have <em>picked</em> this instance, as a holder or as a control. The
+ * watch stream lists them in its {@code candidates} events. Each becomes a {@link Trial}, which is
+ * this instance's state in it, a {@link TrialReporter}, which reports that state, and an {@link
+ * Offer} of its candidates to the {@link Store}, which serves the service's reads.
  *
- * <p>The watcher thread runs all methods that change the list. {@link #tick} runs on the timer
- * thread.
+ * <p>Every heartbeat of the stream <em>confirms</em> that list. Without a confirmation, the
+ * instance drops its candidates and returns to the published values.
+ *
+ * <p>The watcher thread, which reads the stream, runs all methods that change the list. {@link
+ * #tick} runs on the timer thread. Times are on the monotonic {@link Clock#nowMs}.
  */
 final class Rollouts {
-  /** After this time without a current stream, the instance could have missed a halt. */
+  /** After this time without a confirmation, the instance could have missed a halt. */
   static final long MAX_UNCONFIRMED_MS = 60_000;
 
   private static final int MAX_ENDED_TRIALS = 100;
 
-  /** The counts from before an unpublished candidate, and when that candidate was last offered. */
+  /**
+   * The last unpublished candidate that was offered: the counts of the service's work before it,
+   * and when it was last offered.
+   */
   private record HeldCandidate(Json before, long lastOfferedAtMs) {}
 
   private final Session session;
@@ -73,6 +79,7 @@ final class Rollouts {
   void tick() {
     boolean isUnconfirmed = session.clock.nowMs() - confirmedAtMs.get() >= MAX_UNCONFIRMED_MS;
     for (TrialReporter reporter : offered) {
+      // An offer is held while the service gets its candidates.
       if (isUnconfirmed && reporter.offer().isHeld()) {
         reporter.trial.drop("No node has confirmed them for 60 s.");
         session.background.execute(session.store::refresh);
@@ -95,7 +102,10 @@ final class Rollouts {
     previous.stream().filter(reporter -> !next.contains(reporter)).forEach(this::retire);
   }
 
-  /** Skips a published candidate, because the work with it is the baseline of the next rollout. */
+  /**
+   * Skips a control, and a candidate that has been published: the work with those is a valid
+   * baseline for the next rollout.
+   */
   private void rememberIfHeld(TrialReporter reporter) {
     if (reporter.offer().isUnpublished(session.store.values())) {
       lastHeld =
@@ -104,6 +114,7 @@ final class Rollouts {
     }
   }
 
+  /** A halted rollout that is started again has a new attempt number, and so gets a new trial. */
   private TrialReporter findOrCreateReporter(Rollout rollout, List<TrialReporter> previous) {
     TrialReporter reporter =
         Stream.concat(previous.stream(), ended.stream())
@@ -120,7 +131,10 @@ final class Rollouts {
     return reporter;
   }
 
-  /** Counts the work before the offer, as a baseline, and starts counting the work after it. */
+  /**
+   * Counts the work before the offer, as a baseline, and starts counting the work after it. Both
+   * omit the warm-up after the process's start, in which a service is often slow or failing.
+   */
   private TrialReporter.Counters startCounting(Rollout.Periods periods) {
     History history = session.history;
     Sample now = history.now();
@@ -136,6 +150,7 @@ final class Rollouts {
     return new TrialReporter.Counters(before, history.countFrom(now, warmAtMs));
   }
 
+  /** Stops the reports for a rollout that is no longer offered. */
   private void retire(TrialReporter reporter) {
     reporter.pause();
     if (reporter.trial.hasEnded() && !ended.contains(reporter)) {

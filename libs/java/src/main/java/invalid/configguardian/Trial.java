@@ -8,8 +8,11 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * This instance's part in one attempt of a rollout: whether it has accepted the rollout's candidate
- * values, and whether it has used them. It is thread-safe, because the watcher, the listener
- * thread, the timer and the service's own threads all update it.
+ * values, and whether it has used them. A halted rollout that is started again is a new attempt. A
+ * {@link TrialReporter} sends this state to the cluster.
+ *
+ * <p>It is thread-safe, because several threads update it: the one that reads the watch stream, the
+ * one that calls listeners, the timer, and the service's own.
  */
 final class Trial {
   private static final int MAX_REASON_LENGTH = 500;
@@ -34,13 +37,20 @@ final class Trial {
     }
   }
 
-  /** A phase. Only {@code HEALTHY} has a start time, and only a final phase has a reason. */
+  /**
+   * Only {@code HEALTHY} has a start time, which is on the monotonic {@link Clock#nowMs}. Only a
+   * final phase has a reason.
+   */
   record Progress(Phase phase, long sinceMs, Optional<String> reason) {}
 
   final String rolloutId;
+
+  /** Identifies the attempt within the rollout. */
   final long attempt;
 
+  /** Runs after each change of phase. */
   private final Runnable onProgress;
+
   private final Log log;
   private final AtomicReference<Progress> progress =
       new AtomicReference<>(new Progress(Phase.STARTING, 0, Optional.empty()));
@@ -65,7 +75,10 @@ final class Trial {
     return isUsed;
   }
 
-  /** Only sets a flag, to keep reads fast. The reporter checks the flag every second. */
+  /**
+   * Records that the service has used a candidate, as by reading it or getting it in a listener. It
+   * only sets a flag, to keep reads fast. The reporter checks the flag every second.
+   */
   void markUsed() {
     isUsed = true;
   }
@@ -78,12 +91,12 @@ final class Trial {
     }
   }
 
-  /** The store must be refreshed afterwards, so that it returns to the published values. */
+  /** The caller must then call {@link Store#refresh}, so that reads return the published values. */
   void reject(String reason) {
     end(Phase.REJECTED, reason);
   }
 
-  /** The store must be refreshed afterwards, so that it returns to the published values. */
+  /** The caller must then call {@link Store#refresh}, so that reads return the published values. */
   void drop(String reason) {
     end(Phase.DROPPED, reason);
   }

@@ -11,14 +11,17 @@ import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /**
- * A singleton with {@code @ConfigurationProperties}.
+ * Applies config changes to one singleton with {@code @ConfigurationProperties}, and tracks whether
+ * the application has used them, which the client reports to the cluster. {@link PropertyBinding}
+ * describes the overridden methods.
  *
  * <ul>
  *   <li>The <em>original</em> is the instance that Spring has created. No change modifies it, so
  *       code that holds it needs a restart.
  *   <li>A <em>copy</em> is a new instance that was bound in a {@link Sandbox}.
  *   <li>The <em>current</em> instance is the original, until a change replaces it with a copy.
- *   <li>A <em>view</em> is a {@code Live<T>} or the bean's proxy. It reads the current instance.
+ *   <li>A <em>view</em> always reads the current instance. It is an injected {@link Live}, or the
+ *       proxy that the application gets in place of the original.
  * </ul>
  *
  * <p>A copy replaces the current instance only if binding alone explains the bean's values: a copy
@@ -41,12 +44,20 @@ final class PropertiesBean implements PropertyBinding {
 
   private final String beanName;
   private final PropertiesClass properties;
+
+  /** Whether another bean has asked for this bean itself, and not for a {@code Live} of it. */
   private final BooleanSupplier isInjected;
+
   private final ApplicationCode code;
+
+  // Each view's ReadTracker needs these two.
   private final PropertyReads reads;
   private final StartupPeriod startup;
 
-  /** The property names that Spring has looked up to bind this bean. */
+  /**
+   * The property names that Spring has looked up to bind this bean. It <em>contains</em> exactly
+   * those, and also <em>covers</em> their other spellings and the names below them.
+   */
   private final PropertyNames names = new PropertyNames();
 
   private final Map<InjectionPoint, LiveProperties> lives = new ConcurrentHashMap<>();
@@ -60,7 +71,6 @@ final class PropertiesBean implements PropertyBinding {
   /** Follows the reads through the proxy. It is null if the bean has no proxy. */
   private volatile ReadTracker proxyTracker;
 
-  /** {@code isInjected} tells whether another bean has asked for this one, and not for a Live. */
   PropertiesBean(
       String beanName,
       PropertiesClass properties,
@@ -100,6 +110,10 @@ final class PropertiesBean implements PropertyBinding {
     }
   }
 
+  /**
+   * Returns the proxy that Spring injects instead of {@code replaced}, which is the original or an
+   * AOP proxy of it.
+   */
   Object createProxy(Object replaced) {
     ReadTracker tracker = new ReadTracker(reads, startup, names::covers);
     Object proxy = PropertiesProxy.create(this, tracker, replaced);
@@ -138,6 +152,7 @@ final class PropertiesBean implements PropertyBinding {
         && (names.covers(name) || PropertyNames.isAtOrBelow(name, properties.prefix()));
   }
 
+  /** Returns the action that commits the change, by installing a copy or by freezing the bean. */
   @Override
   public Runnable prepare(Sandbox accepted, Sandbox proposed) {
     if (!properties.canCopy()) {
@@ -211,6 +226,7 @@ final class PropertiesBean implements PropertyBinding {
     return proxyTracker == null && (lives.isEmpty() || isInjected.getAsBoolean());
   }
 
+  /** Returns a test of whether the application has read the changed value through a view. */
   @Override
   public BooleanSupplier track(PropertyChange change) {
     if (names.covers(change.name())) {
@@ -229,7 +245,7 @@ final class PropertiesBean implements PropertyBinding {
   public List<PropertyChange> unreadSinceStartup() {
     List<PropertyChange> unread = new ArrayList<>();
     viewTrackers().forEach(tracker -> unread.addAll(tracker.unreadSinceStartup()));
-    // A provider or a lazy bean can get the original long after a change.
+    // An ObjectProvider or a lazy bean can get the original long after a change.
     if (isOriginalInUse()) {
       unread.addAll(sinceOriginal.list());
     }
