@@ -1,13 +1,9 @@
 // Plays a scenario on a simulated clock, and records its processes as the nodes would see them.
+import { instanceKeyOf } from '../../../apps/server/src/delivery/instances/instance';
 import { startupMs } from '../../../apps/server/src/delivery/instances/process-kinds.rules';
 import { lossMemoryMs } from '../../../apps/server/src/delivery/judging/losses.rules';
 import { splitByEnd } from '../../../apps/server/src/delivery/judging/pools.rules';
-import {
-  holdsChange,
-  instanceKeyOf,
-  reportsHealth,
-  youthMs,
-} from '../../../apps/server/src/delivery/judging/process.rules';
+import { holdsChange, reportsHealth, youthMs } from '../../../apps/server/src/delivery/judging/process.rules';
 import type { ObservedProcess } from '../../../apps/server/src/delivery/judging/process.rules';
 import { rankOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
 import type { RoleLookup } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';

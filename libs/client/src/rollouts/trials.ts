@@ -1,9 +1,9 @@
 // Decides which candidates this instance uses. A candidate is a new value that a rollout tries on some instances.
 //
 // An offer is a node's request to take part in a rollout. It has the JSON text of each candidate (`texts`), or none if
-// the instance is only a control. An attempt is one run of a rollout: starting it again after a halt begins a new one.
-// A trial is this instance's part in an attempt. It takes the candidates once the service's validators have passed
-// them. It returns to the published values when it is:
+// the instance is only a control. An attempt is one run of a rollout, until it finishes or halts. Nodes give it one
+// number for controls and another for holders. A trial is this instance's part under one number. It takes the
+// candidates once the service's validators have passed them, and returns to the published values when it is:
 //
 // - withdrawn: the node no longer offers it, because the rollout has finished or was halted
 // - rejected: a validator or listener has failed, or the service has rejected a candidate. This halts the rollout
@@ -76,7 +76,7 @@ export class Trials {
     for (const offer of offers) {
       const known = previous.get(attemptOf(offer)) ?? this.#ended.get(attemptOf(offer));
       const trial: Trial = known ?? { offer, candidates: new Map(), index, isRead: false };
-      // Within one attempt, only the rotation of a secret changes a candidate. None is ever removed, because an offer
+      // Within one trial, only the rotation of a secret changes a candidate. None is ever removed, because an offer
       // without candidates (to a control, or after a halt) has a different attempt number.
       const hasSameCandidates = known && [...offer.texts].every(([key, text]) => known.offer.texts.get(key) === text);
       // An unchanged offer keeps its `texts` object, by which a running validation sees that it is still current.

@@ -5,7 +5,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { configs } from '../../content/configs/tables/configs.table';
 import { includesVersion, removedRangesOf } from '../../content/configs/removed-versions.rules';
-import { secretSourcesOf } from '../../content/secret-values/secret.rules';
+import { everLinkedOwnersOf } from '../../content/secret-values/secret.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { environmentOf } from '../../access/projects/environment.rules';
@@ -88,7 +88,7 @@ export class ErasuresService {
     // The value is searched in the base project, all its environments, the consumers and the owners of linked configs,
     // but change requests are cleared only here and in this project's own environments.
     const consumerIds = copiedVersions.map((copy) => copy.projectId);
-    const projectIds = [...new Set([...family, ...consumerIds, ...secretSourcesOf(state, projectId)])];
+    const projectIds = [...new Set([...family, ...consumerIds, ...everLinkedOwnersOf(state, projectId)])];
     const { deletion, dependencies, derivedItems, copies, textCopies } = await this.history.at(
       checkedIndex,
       deadline,

@@ -17,7 +17,7 @@ import type { SecretScope, SecretVersionsField } from './secret.rules';
 import {
   hasTemplates,
   secretOf,
-  secretSourcesOf,
+  everLinkedOwnersOf,
   secretsProjectOf,
   secretVersionsOf,
   pendingVersion,
@@ -71,7 +71,7 @@ export class SecretValues {
   requireKeys(projectId: string, listConfigs: () => Iterable<SecretVersionsField & Partial<SecretScope>>): void {
     const { state } = this.consensus;
     const undecryptable: SecretEntity[] = [];
-    for (const id of [projectId, ...secretSourcesOf(state, projectId)])
+    for (const id of [projectId, ...everLinkedOwnersOf(state, projectId)])
       for (const { row } of state.of(secrets).walk('byProject', [id]))
         if (row.sealed !== null && this.tryDecrypt(row) === undefined) undecryptable.push(row);
     if (undecryptable.length === 0) return;

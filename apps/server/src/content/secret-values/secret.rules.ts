@@ -105,7 +105,7 @@ export function secretsEnabled(state: StateView, projectId: string): boolean {
 }
 
 /** Returns the projects from which this one has ever linked a config. */
-export const secretSourcesOf = (state: StateView, projectId: string): readonly string[] =>
+export const everLinkedOwnersOf = (state: StateView, projectId: string): readonly string[] =>
   Array.from(state.of(secretSources).list('byProject', [projectId]), ({ sourceProjectId }) => sourceProjectId);
 
 /**
@@ -113,7 +113,9 @@ export const secretSourcesOf = (state: StateView, projectId: string): readonly s
  * deleted owner counts, because its secrets are no longer known.
  */
 export const hasHadSharedSecrets = (state: StateView, projectId: string): boolean =>
-  secretSourcesOf(state, projectId).some((ownerId) => !state.of(projects).get(ownerId) || hasSecrets(state, ownerId));
+  everLinkedOwnersOf(state, projectId).some(
+    (ownerId) => !state.of(projects).get(ownerId) || hasSecrets(state, ownerId),
+  );
 
 /** Deleted secrets count too. */
 export function hasSecrets(state: StateView, projectId: string): boolean {

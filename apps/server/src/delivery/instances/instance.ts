@@ -15,6 +15,8 @@ export interface InstanceIdentity {
   readonly client: string;
 }
 
+export const instanceKeyOf = ({ app, instance }: Omit<InstanceIdentity, 'client'>): string =>
+  JSON.stringify([app, instance]);
 export const identityKeyOf = ({ app, instance, client }: InstanceIdentity): string =>
   JSON.stringify([app, instance, client]);
 

@@ -346,7 +346,7 @@ function mergeViews(
   );
   const processes = mergeInstances(instances).filter(({ ignoresKey }) => !ignoresKey);
   const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers ?? []);
-  const { restarts, unreadKeysOf } = findRestartsAmong(processes, limitedWatchers);
+  const { restarts, pendingKeysIn } = findRestartsAmong(processes, limitedWatchers);
   const items = processes.map(
     ({
       app,
@@ -376,7 +376,7 @@ function mergeViews(
       ...(failures && { failures }),
       ...(takesTurns && { takesTurns }),
       ...(handlesSigterm && { handlesSigterm }),
-      unreadKeys: unreadKeysOf({ app, instance }),
+      unreadKeys: pendingKeysIn({ app, instance }),
     }),
   );
   return { items, pendingRestarts: restarts };
@@ -392,7 +392,7 @@ function findRestartsAmong(processes: readonly SeenInstance[], limited: readonly
     processes.map((seen) => ({
       ...seen,
       doesWork: seen.hasWork ?? false,
-      isLongRunning: !seen.isShortLived,
+      isService: !seen.isShortLived,
       watched: watchedBy.get(identityKeyOf(seen)),
     })),
   );

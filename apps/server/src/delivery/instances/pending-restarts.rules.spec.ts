@@ -7,11 +7,11 @@ const aProcess = (fields: Partial<FollowingProcess>): FollowingProcess => ({
   instance: 'a',
   presence: 'streaming',
   doesWork: false,
-  isLongRunning: true,
+  isService: true,
   ...fields,
 });
 const pending = { unreadKeys: ['db'] };
-const shortLived = { isLongRunning: false };
+const shortLived = { isService: false };
 
 it.each<[string, Partial<FollowingProcess>[], boolean]>([
   ['one of the processes that do its work is', [{ ...pending, doesWork: true }, {}], true],
@@ -25,8 +25,8 @@ it.each<[string, Partial<FollowingProcess>[], boolean]>([
   ['only one of its short-lived processes is', [{ ...pending, ...shortLived }, shortLived], false],
   ['only a lost process is', [{ ...pending, doesWork: true, presence: 'lost' }, shortLived], false],
 ])('decides whether an instance is pending if %s', (_case, processes, isPending) => {
-  const { unreadKeysOf } = findPendingRestarts(processes.map(aProcess));
-  expect(unreadKeysOf({ app: 'web', instance: 'a' })).toEqual(isPending ? ['db'] : undefined);
+  const { pendingKeysIn } = findPendingRestarts(processes.map(aProcess));
+  expect(pendingKeysIn({ app: 'web', instance: 'a' })).toEqual(isPending ? ['db'] : undefined);
 });
 
 it('counts the instances of each app that follow a config, and names the first ten', () => {

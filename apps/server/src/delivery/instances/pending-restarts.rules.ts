@@ -2,6 +2,7 @@
 // it read only at startup, and whose value has changed since. An instance can have several processes, such as web
 // workers and a cron job.
 import { groupBy } from '../../common/group-by';
+import { instanceKeyOf } from './instance';
 import type { SeenInstance } from './instance';
 import type { PendingRestartDto } from './instances.dto';
 
@@ -10,8 +11,8 @@ export interface ReportingProcess {
   readonly unreadKeys?: readonly string[] | undefined;
   /** Whether it has served a request or run a job. */
   readonly doesWork: boolean;
-  /** False if it may be a cron job. See process-kinds.rules.ts. */
-  readonly isLongRunning: boolean;
+  /** False if it may be a cron job. */
+  readonly isService: boolean;
   /** True for an agent that restarts the instance's service, and so knows which values the service runs with. */
   readonly takesTurns?: boolean | undefined;
   /** The configs that the process receives. Undefined if it receives all, or if that is not known. */
@@ -32,12 +33,10 @@ export interface PendingRestarts {
   /** One entry for each app and config, with the number of instances that wait for a restart. */
   readonly restarts: readonly PendingRestartDto[];
   /** Returns the pending configs of an instance, or undefined if it has none. */
-  readonly unreadKeysOf: (name: InstanceName) => readonly string[] | undefined;
+  readonly pendingKeysIn: (name: InstanceName) => readonly string[] | undefined;
 }
 
 const maxListedInstances = 10;
-
-const instanceKeyOf = ({ app, instance }: InstanceName): string => JSON.stringify([app, instance]);
 
 const watches = ({ watched }: ReportingProcess, key: string): boolean => watched?.has(key) ?? true;
 
@@ -50,7 +49,7 @@ export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRe
   }
   return {
     restarts: [...groupBy(instances.values(), ({ app }) => app)].flatMap(([app, ofApp]) => summarizeApp(app, ofApp)),
-    unreadKeysOf: (name) => {
+    pendingKeysIn: (name) => {
       const keys = [...(instances.get(instanceKeyOf(name))?.pendingKeys ?? [])];
       return keys.length > 0 ? keys : undefined;
     },
@@ -59,17 +58,17 @@ export function findPendingRestarts(all: readonly FollowingProcess[]): PendingRe
 
 /** Takes the processes of one instance, and returns the configs for which the instance as a whole needs a restart. */
 export function pendingKeysOf(processes: readonly ReportingProcess[]): readonly string[] {
-  const reports = processes.map((process) => ({ ...process, unread: new Set(process.unreadKeys) }));
+  const reports = processes.map((process) => ({ ...process, pending: new Set(process.unreadKeys) }));
   const isPending = (key: string): boolean => {
-    const watchers = reports.filter((process) => process.unread.has(key) || watches(process, key));
+    const watchers = reports.filter((process) => process.pending.has(key) || watches(process, key));
     // One pending process is enough if it does the instance's work, or is the agent that restarts the service.
     const serving = watchers.filter(({ doesWork, takesTurns }) => doesWork || takesTurns);
-    if (serving.some(({ unread }) => unread.has(key))) return true;
-    // Otherwise, the config must be pending in all long-running processes. A short one, such as a cron job, may have
-    // the new value while the service does not, so it decides only if the instance has no long-running process.
-    const longRunning = watchers.filter(({ isLongRunning }) => isLongRunning);
-    const deciding = longRunning.length > 0 ? longRunning : watchers;
-    return deciding.every(({ unread }) => unread.has(key));
+    if (serving.some(({ pending }) => pending.has(key))) return true;
+    // Otherwise, the config must be pending in all services. A cron job may have the new value while the service does
+    // not, so it decides only if the instance has no service.
+    const services = watchers.filter(({ isService }) => isService);
+    const deciding = services.length > 0 ? services : watchers;
+    return deciding.every(({ pending }) => pending.has(key));
   };
   const reportedKeys = new Set(processes.flatMap(({ unreadKeys = [] }) => unreadKeys));
   return [...reportedKeys].filter(isPending).sort();

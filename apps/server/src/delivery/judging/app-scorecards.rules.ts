@@ -58,13 +58,10 @@ function groupsToTrack(samples: readonly Sample[], scorecards: readonly Scorecar
   return new Set([wholeApp, ...sampled, ...indebted]);
 }
 
-/**
- * Removes the debt that the outlier caused. An episode lasts while the holders have a debt. It tracks the worst holder
- * as the `suspect`, and the debt of all others as `peers`. If the suspect is the outlier, only the peers' debt remains.
- */
+/** Removes the debt that the outlier caused: if it is the episode's worst holder, only its peers' debt remains. */
 function withoutOutlier(scorecard: Scorecard, { outlier }: AppFacts): Scorecard {
-  const suspect = scorecard.episode?.suspect;
-  if (!suspect || suspect.instance !== outlier) return scorecard;
+  const worst = scorecard.episode?.suspect;
+  if (!worst || worst.instance !== outlier) return scorecard;
   // The episode's counts include the outlier's work. If a debt remains, the next step starts a new episode.
-  return { ...scorecard, holders: { ...scorecard.holders, debt: suspect.peers.debt }, episode: undefined };
+  return { ...scorecard, holders: { ...scorecard.holders, debt: worst.peers.debt }, episode: undefined };
 }

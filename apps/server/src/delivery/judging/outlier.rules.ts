@@ -1,10 +1,10 @@
 // Recognizes one instance that fails for its own reasons, such as a broken machine, so that a good change is not
 // blamed. A bad change can also fail after a delay, as a leak does, so the holder (an instance that has the change) is
-// first a suspect, then an isolated failure, and only then an outlier:
+// first only the worst one, then an isolated failure, and only then an outlier:
 //
 //   0:00  A gets the change, and works well.
 //   1:00  B gets the change.
-//   4:00  A begins to fail (`suspect.since`). As the worst holder, it is the suspect, and B is its peer.
+//   4:00  A begins to fail (`worst.since`). It is the worst holder, and B is its peer.
 //   4:20  A has lost enough work to count as failing (`failingSince`). But it worked at first, and B still does, so
 //         this is an isolated failure: there is no verdict yet. If the change were the cause, B would follow at 5:20.
 //   8:20  B still works, `peerMarginMs` after 5:20. A becomes the app's outlier, and its work no longer counts.
@@ -25,7 +25,7 @@ import type { AppView } from './trial.rules';
 const goodStartMs = 180_000;
 /** How long a peer must keep working after it was expected to fail too, to rule out a delayed failure. */
 const peerMarginMs = goodStartMs;
-/** The number of events, such as responses, that a suspect's peers (the other holders) need to count as healthy. */
+/** The number of events, such as responses, that the worst holder's peers need to count as healthy. */
 const minPeerCount = 30;
 
 /** Returns the connected, reporting holders that the scorecard covers: those of its group, or of the whole app. */
@@ -33,23 +33,23 @@ const liveHoldersOf = ({ processes, now }: AppView, { group }: Scorecard): reado
   processes.filter((process) => process.role === 'holder' && isLive(process, now) && isInScope(process, group));
 
 /**
- * Returns the suspect if it is an isolated failure. An app can have only one, because a second suggests that the change
- * is at fault.
+ * Returns the worst holder if it is an isolated failure. An app can have only one, because a second suggests that the
+ * change is at fault.
  */
 export function findIsolatedFailure(view: AppView, scorecard: SuspiciousScorecard): ObservedProcess | undefined {
-  const { suspect } = scorecard.episode;
-  if (!suspect) return undefined;
-  const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== suspect.instance;
+  const worst = scorecard.episode.suspect;
+  if (!worst) return undefined;
+  const hasOtherOutlier = view.app.outlier !== undefined && view.app.outlier !== worst.instance;
   // The peers need enough events (`total.all`) to be judged, and little debt (recently lost work, in seconds). A debt
   // below `suspiciousDebt` counts as noise.
-  const arePeersHealthy = suspect.peers.total.all >= minPeerCount && suspect.peers.debt < suspiciousDebt;
+  const arePeersHealthy = worst.peers.total.all >= minPeerCount && worst.peers.debt < suspiciousDebt;
   if (hasOtherOutlier || !arePeersHealthy) return undefined;
-  // `roleSince` is when the process became a holder. `suspect.since` is when it first stood out, while the debt
+  // `roleSince` is when the process became a holder. `worst.since` is when it first stood out, while the debt
   // was still small.
   const hasWorkedAtFirst = ({ roleSince }: ObservedProcess): boolean =>
-    suspect.since - roleSince > scaleToStage(goodStartMs, view.trial);
+    worst.since - roleSince > scaleToStage(goodStartMs, view.trial);
   return liveHoldersOf(view, scorecard).find(
-    (holder) => holder.instance === suspect.instance && hasWorkedAtFirst(holder),
+    (holder) => holder.instance === worst.instance && hasWorkedAtFirst(holder),
   );
 }
 

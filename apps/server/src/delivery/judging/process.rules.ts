@@ -13,7 +13,6 @@ export interface InstanceName {
 }
 
 export const nameOf = ({ app, instance }: InstanceName): string => `${app}/${instance}`;
-export const instanceKeyOf = ({ app, instance }: InstanceName): string => JSON.stringify([app, instance]);
 export const processKeyOf = ({ app, instance, client }: InstanceName & { readonly client: string }): string =>
   JSON.stringify([app, instance, client]);
 

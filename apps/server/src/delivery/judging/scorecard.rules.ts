@@ -63,13 +63,12 @@ export interface Episode {
   readonly isWorsening: boolean;
   /** When the debt reached `failingDebt`. Undefined before that, and after a recovery. */
   readonly failingSince: number | undefined;
-  readonly suspect: Suspect | undefined;
+  /** The worst holder. The field keeps this name because scorecards are sent between nodes. */
+  readonly suspect: WorstHolder | undefined;
 }
 
-/**
- * The worst holder of an episode. The other holders (`peers`) get a separate debt, which shows whether it fails alone.
- */
-export interface Suspect {
+/** The other holders (`peers`) get a separate debt, which shows whether the worst one fails alone. */
+export interface WorstHolder {
   readonly instance: string;
   readonly since: number;
   readonly peers: Balance;
@@ -205,7 +204,7 @@ function stepEpisode(
     isWorsening: holderRating.shortfall > 0 && holders.debt >= episode.peakDebt,
     failingSince: nextFailingSince(episode, holders.debt, holderRating, step.now),
     // A smaller debt is noise, for which no holder is singled out.
-    suspect: holders.debt >= suspiciousDebt ? followSuspect(episode.suspect, signal, step) : undefined,
+    suspect: holders.debt >= suspiciousDebt ? followWorst(episode.suspect, signal, step) : undefined,
   };
 }
 
@@ -219,16 +218,16 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
   return hasRecovered ? undefined : failingSince;
 }
 
-/** Updates the debt of the suspect's peers. An existing suspect is kept, even if another holder is now worse. */
-function followSuspect(suspect: Suspect | undefined, signal: string, step: ScorecardStep): Suspect | undefined {
-  const instance = suspect?.instance ?? findWorstHolder(signal, step);
+/** Updates the debt of the worst holder's peers. Once chosen, it is kept, even if another holder is now worse. */
+function followWorst(known: WorstHolder | undefined, signal: string, step: ScorecardStep): WorstHolder | undefined {
+  const instance = known?.instance ?? findWorstHolder(signal, step);
   if (instance === undefined) return undefined;
-  // A pending holder still runs with the old value, so its good work cannot show that the suspect fails alone.
+  // A pending holder still runs with the old value, so its good work cannot show that the worst one fails alone.
   const peers = step.holders.filter((holder) => holder.instance !== instance && !holder.isPending);
   return {
     instance,
-    since: suspect?.since ?? step.now,
-    peers: stepBalance(suspect?.peers ?? emptyBalance, scoreSamples(signal, peers, step.baseline), step.seconds),
+    since: known?.since ?? step.now,
+    peers: stepBalance(known?.peers ?? emptyBalance, scoreSamples(signal, peers, step.baseline), step.seconds),
   };
 }
 

@@ -18,7 +18,7 @@ import type { VersionLookup } from '../../content/configs/history/config-version
 import { maxPreviewChanges } from '../../content/configs/diff/diff-preview';
 import { plainDataMarkOf } from '../../content/configs/plain-data-mark';
 import { PointInTimeResolver } from '../../content/configs/point-in-time/point-in-time';
-import { keptValueOf, secretSourcesOf } from '../../content/secret-values/secret.rules';
+import { keptValueOf, everLinkedOwnersOf } from '../../content/secret-values/secret.rules';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { environmentsOf } from '../../access/projects/environment.rules';
@@ -87,7 +87,7 @@ export class ActivityService {
     const suspects = query.worse
       ? [...this.health.suspectsIn(projectIds), ...this.health.suspectsInConsumersOf(projectIds)]
       : undefined;
-    const consumerIds = projectIds.filter((id) => secretSourcesOf(this.consensus.state, id).length > 0);
+    const consumerIds = projectIds.filter((id) => everLinkedOwnersOf(this.consensus.state, id).length > 0);
     if (suspects?.length === 0 && !query.rollouts) return { items: [], nextCursor: null };
     const changes = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const filter = { projectIds, range, limit: limit + 1, actorId, key };

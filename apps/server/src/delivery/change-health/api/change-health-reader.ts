@@ -4,7 +4,7 @@ import { projects } from '../../../access/projects/projects.table';
 import { groupBy } from '../../../common/group-by';
 import type { Deadline } from '../../../common/deadline';
 import { describeProject, findCopy } from '../../../content/configs/copies/copy.rules';
-import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
+import { everLinkedOwnersOf } from '../../../content/secret-values/secret.rules';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { findConsumers, findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
@@ -99,7 +99,7 @@ export class ChangeHealthReader implements OnModuleInit {
     const { state } = this.consensus;
     const owners = new Set(ownerIds);
     return this.suspectsIn(findPastConsumerIds(state, owners)).flatMap(({ projectId: consumerId, index }) =>
-      secretSourcesOf(state, consumerId).flatMap((projectId) => (owners.has(projectId) ? { projectId, index } : [])),
+      everLinkedOwnersOf(state, consumerId).flatMap((projectId) => (owners.has(projectId) ? { projectId, index } : [])),
     );
   }
 

@@ -3,7 +3,7 @@
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { Count } from '../../instances/counters.rules';
 import { outcomePrefix } from '../../instances/counters.rules';
-import { carryOver } from '../rule/baseline.rules';
+import { carryOverBaselines } from '../rule/baseline.rules';
 import { describeFailure, withoutOutcomeName } from '../rule/messages.rules';
 import type { Failure, HealthWindow, Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from './health.entity';
@@ -54,7 +54,7 @@ export function toPayload(
 const withoutVerdicts = (closed: HealthWindow): HealthWindow => ({
   ...closed,
   keys: [],
-  apps: carryOver(closed, closed.observedUntil),
+  apps: carryOverBaselines(closed, closed.observedUntil),
   gaps: [],
   restarts: undefined,
 });

@@ -7,7 +7,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { History } from '../../../storage/consensus/history';
 import { onConfigChanges } from '../../../content/configs/config.events';
-import { changesOf, maxNotedChanges, maxOfferedKeys, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
+import { windowChangesOf, maxNotedChanges, maxOfferedKeys, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
 import { maxOpeningDelayMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
 import { LoggedWindows } from '../log/logged-windows';
@@ -91,7 +91,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   keysOf(projectId: string): readonly string[] {
     const window = this.windows.openIn(projectId);
     if (!window) return offeredKeysOf(this.of(projectId));
-    const recent = offeredKeysOf(changesOf(window, this.of(projectId)));
+    const recent = offeredKeysOf(windowChangesOf(window, this.of(projectId)));
     return [...new Set([...recent, ...window.keys.map(({ key }) => key)])];
   }
 

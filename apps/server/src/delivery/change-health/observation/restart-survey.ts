@@ -1,7 +1,6 @@
 // Finds the restarts by which apps first use a change. A config is pending in a process that read it only at startup,
-// if its value has changed since. Clients and nodes send such configs as `unreadKeys`, so this file uses that name too.
-// A restart shows as a new process or, if an agent restarts its service, as a turn. ../rule/window.rules.ts defines
-// window, step and suspect, and ../rule/restarts.rules.ts has the rules.
+// if its value has changed since. A restart shows as a new process or, if an agent restarts its service, as a turn.
+// ../rule/window.rules.ts defines window, step and suspect, and ../rule/restarts.rules.ts has the rules.
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
@@ -31,6 +30,7 @@ import type { StoredChange } from './recent-changes';
 interface ProjectStarts {
   readonly projectId: string;
   readonly hasRecentStart: boolean;
+  /** The pending configs. */
   readonly unreadKeys: readonly string[];
 }
 
@@ -38,15 +38,15 @@ const startsMethod = 'change-health/starts';
 const historyTimeoutMs = 2_000;
 
 /**
- * Selects the latest changes of the configs $2 in project $1, up to log index $3. Equal contents of a config get equal
- * ranks, which shows an undo without loading them. A version whose content is no longer stored gets no rank. One extra
- * version shows what the oldest suspect replaced.
+ * Selects the latest changes of the configs $2 in project $1, up to log index $3. Equal contents get equal IDs, and
+ * removed contents none. The IDs show undos: after A, B, A, a restart uses nothing new, so neither change is a suspect.
+ * One extra version shows what the oldest suspect replaced.
  */
 const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt", array_agg(pending.key) AS keys,
-    json_object_agg(pending.key, content_rank) AS "contentIds"
+    json_object_agg(pending.key, content_id) AS "contentIds"
   FROM unnest($2::text[]) AS pending(key), LATERAL (
     SELECT mod_index, created_at,
-      CASE WHEN content_removed IS NULL THEN dense_rank() OVER (ORDER BY content COLLATE "C") END AS content_rank
+      CASE WHEN content_removed IS NULL THEN dense_rank() OVER (ORDER BY content COLLATE "C") END AS content_id
     FROM (
       SELECT mod_index, created_at, content, content_removed FROM config_revisions
       WHERE project_id = $1 AND key = pending.key COLLATE "C" AND mod_index <= $3
@@ -61,8 +61,7 @@ const lastChangesSql = `SELECT mod_index AS index, min(created_at) AS "createdAt
  */
 @Injectable()
 export class RestartSurvey implements OnModuleInit {
-  /** The pending configs that the last survey found, by project. */
-  #unreadKeys: ReadonlyMap<string, readonly string[]> = new Map();
+  #pendingKeysByProject: ReadonlyMap<string, readonly string[]> = new Map();
   /** On this node's monotonic clock, `registry.now`, as the start times in the registry are. */
   #surveyedAt: number | undefined;
 
@@ -70,8 +69,7 @@ export class RestartSurvey implements OnModuleInit {
     private readonly consensus: ConsensusService,
     private readonly history: History,
     private readonly network: PeerNetwork,
-    // Used only to send a request to all other nodes.
-    private readonly nodes: RolloutSurvey,
+    private readonly rolloutSurvey: RolloutSurvey,
     private readonly registry: ProcessRegistry,
     private readonly windows: LoggedWindows,
     private readonly logger: PinoLogger,
@@ -91,22 +89,22 @@ export class RestartSurvey implements OnModuleInit {
     const isDue = this.#surveyedAt === undefined || this.registry.now - this.#surveyedAt >= reportMs;
     if (!isSupported || !isDue) return [];
     this.#surveyedAt = this.registry.now;
-    const { responses } = await this.nodes.askPeers<readonly ProjectStarts[]>(startsMethod, {});
+    const { responses } = await this.rolloutSurvey.askPeers<readonly ProjectStarts[]>(startsMethod, {});
     const views = [...this.#localStarts(), ...responses.flatMap(([, response]) => response)];
-    const unreadKeys = new Map<string, readonly string[]>();
+    const found = new Map<string, readonly string[]>();
     for (const [projectId, ofProject] of groupBy(views, (view) => view.projectId)) {
       const keys = distinctKeysOf(ofProject);
       const hasRecentStart = ofProject.some((view) => view.hasRecentStart) || this.#findTurns(projectId).length > 0;
       // Nodes can still list the processes of a deleted project.
-      if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) unreadKeys.set(projectId, keys);
+      if (keys.length > 0 && hasRecentStart && state.of(projects).get(projectId)) found.set(projectId, keys);
     }
-    this.#unreadKeys = unreadKeys;
-    return [...unreadKeys.keys()];
+    this.#pendingKeysByProject = found;
+    return [...found.keys()];
   }
 
   /** Returns the pending configs of a project that `findProjects` has returned. */
-  unreadKeysOf(projectId: string): readonly string[] {
-    return this.#unreadKeys.get(projectId) ?? [];
+  pendingKeysOf(projectId: string): readonly string[] {
+    return this.#pendingKeysByProject.get(projectId) ?? [];
   }
 
   /**
@@ -117,7 +115,7 @@ export class RestartSurvey implements OnModuleInit {
     const apps = findPendingApps(evidence);
     const turns = this.#findTurns(projectId);
     const keys = new Set([
-      ...apps.flatMap(({ readTimes }) => [...readTimes.keys()]),
+      ...apps.flatMap(({ readTimesByPendingKey }) => [...readTimesByPendingKey.keys()]),
       ...turns.flatMap(({ changes }) => changes.map(({ key }) => key)),
     ]);
     if (keys.size === 0) return [];
@@ -133,9 +131,7 @@ export class RestartSurvey implements OnModuleInit {
     }
   }
 
-  /**
-   * Returns one entry for each app. Turns are stored in the log, so their times are on the clock of `consensus.now`.
-   */
+  /** Returns one entry for each app. Turns are in the log, so their times are on the clock of `consensus.now`. */
   #findTurns(projectId: string): readonly RecentTurns[] {
     return findRecentTurns(loadProjectTurns(this.consensus.state, projectId), this.consensus.now);
   }

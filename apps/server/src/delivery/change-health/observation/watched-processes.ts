@@ -6,10 +6,10 @@
 // - `unreadKeys` are the configs that are pending in a process, which needs a restart to use them.
 // Times are in milliseconds, on this node's monotonic `ProcessRegistry.now`.
 import { Injectable } from '@nestjs/common';
+import { instanceKeyOf } from '../../instances/instance';
 import type { InstanceIdentity } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
-import { instanceKeyOf } from '../../judging/process.rules';
 import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
 import { toProcess } from '../../rollouts/conductor/process-records';
 import { followedUntil } from '../rule/evidence.rules';

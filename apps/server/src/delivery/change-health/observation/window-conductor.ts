@@ -209,7 +209,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     // The survey covers only the configs that have changed before it starts.
     const { appliedIndex } = this.consensus;
     const changes = this.changes.of(projectId);
-    const evidence = await this.survey.collect(projectId, this.restarts.unreadKeysOf(projectId));
+    const evidence = await this.survey.collect(projectId, this.restarts.pendingKeysOf(projectId));
     const restarts = await this.restarts.findRestarts(projectId, evidence);
     const { ledger, writes, transitions } = stepWindow({
       window: row && windowOf(row),

@@ -21,7 +21,7 @@ import type { Follower, KnownProcess } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
 import type { HealthEventDto } from '../../read/watch/watch-events.dto';
 import { appsOf } from '../../rollouts/rule/progress.rules';
-import { changesOf, maxOfferedKeyBytes, maxOfferedKeys, offeredKeysOf } from '../rule/noted-changes';
+import { windowChangesOf, maxOfferedKeyBytes, maxOfferedKeys, offeredKeysOf } from '../rule/noted-changes';
 import { counterPeriods, reportMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
 import { windowRecorded } from '../log/health.events';
@@ -221,7 +221,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #buildOffer(projectId: string, previous?: Offer): Offer | undefined {
     const window = this.windows.openIn(projectId);
     if (!window) return undefined;
-    const changes = changesOf(window, this.changes.of(projectId));
+    const changes = windowChangesOf(window, this.changes.of(projectId));
     const keys = this.changes.keysOf(projectId);
     const newChanges = changes.filter(({ index }) => !previous || index > previous.change.index);
     return {

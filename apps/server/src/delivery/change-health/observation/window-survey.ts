@@ -58,8 +58,7 @@ export class WindowSurvey implements OnModuleInit {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly network: PeerNetwork,
-    /** Used only to query the nodes, and for this node's status. No rollout is involved. */
-    private readonly nodes: RolloutSurvey,
+    private readonly rolloutSurvey: RolloutSurvey,
     private readonly windows: LoggedWindows,
     private readonly changes: RecentChanges,
     private readonly registry: ProcessRegistry,
@@ -80,7 +79,7 @@ export class WindowSurvey implements OnModuleInit {
     const query = { scopes, now: this.consensus.now };
     const own = this.#localFollowing(query);
     if (own.every((following) => following === 'followed')) return own;
-    const { responses, unreachable } = await this.nodes.askPeers<readonly Following[]>(followersMethod, query);
+    const { responses, unreachable } = await this.rolloutSurvey.askPeers<Following[]>(followersMethod, query);
     return own.map((following, position) => {
       const views = [following, ...responses.map(([, response]) => response[position])];
       if (views.includes('followed')) return 'followed';
@@ -88,13 +87,10 @@ export class WindowSurvey implements OnModuleInit {
     });
   }
 
-  /**
-   * Returns the processes that follow a recently changed config, or one of `unreadKeys`: the configs that some process
-   * uses only after a restart. `hasGap` in the result means that reports may be missing.
-   */
-  async collect(projectId: string, unreadKeys: readonly string[]): Promise<WindowEvidence> {
+  /** Returns the processes that follow a recently changed config, or one that is pending in some process. */
+  async collect(projectId: string, pendingKeys: readonly string[]): Promise<WindowEvidence> {
     const { now } = this.consensus;
-    const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...unreadKeys])], now };
+    const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...pendingKeys])], now };
     const subset = await this.#askForProcesses(query);
     const processes = mergeProcessViews(subset.views);
     const hasGap = subset.hasGap || this.#hasJustTakenOver(projectId);
@@ -116,7 +112,7 @@ export class WindowSurvey implements OnModuleInit {
   #hasJustTakenOver(projectId: string): boolean {
     const window = this.windows.openIn(projectId);
     // How long this node has been the leader. If it no longer is, it counts as new.
-    const leadershipMs = this.nodes.leadershipMs() ?? 0;
+    const leadershipMs = this.rolloutSurvey.leadershipMs() ?? 0;
     if (!window || leadershipMs >= newLeaderMs) return false;
     const leaderSince = this.consensus.now - leadershipMs;
     // A window that began under this leader has missed no reports.
@@ -125,7 +121,7 @@ export class WindowSurvey implements OnModuleInit {
 
   /** A view is one node's record of one process. `isComplete` means that no node left a process out. */
   async #askForProcesses(query: ProcessesQuery) {
-    const { nodes, unreachable, starting } = await this.nodes.askAll(processesMethod, query, () =>
+    const { nodes, unreachable, starting } = await this.rolloutSurvey.askAll(processesMethod, query, () =>
       this.#localProcesses(query),
     );
     return {
@@ -142,7 +138,7 @@ export class WindowSurvey implements OnModuleInit {
       // A process counts if it has followed the configs at any time since the change, even if it has ended. The
       // tolerance allows for the error in converting between the clocks.
       if (this.processes.isFollowed(projectId, keys, at + toRegistryClockMs - clockToleranceMs)) return 'followed';
-      return this.nodes.statusFor(projectId).isStarting ? 'uncertain' : 'unfollowed';
+      return this.rolloutSurvey.statusFor(projectId).isStarting ? 'uncertain' : 'unfollowed';
     });
   }
 
@@ -154,6 +150,6 @@ export class WindowSurvey implements OnModuleInit {
     const all = this.processes.list(projectId, keys);
     const requested = new Set(processKeys);
     const views = processKeys ? all.filter((view) => requested.has(processKeyOf(view))) : sampleProcesses(all);
-    return { ...this.nodes.statusFor(projectId), clock, views, isComplete: views.length === all.length };
+    return { ...this.rolloutSurvey.statusFor(projectId), clock, views, isComplete: views.length === all.length };
   }
 }

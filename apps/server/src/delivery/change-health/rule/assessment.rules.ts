@@ -63,11 +63,10 @@ export const cannotTell = (state: UndecidedState, doubt: Doubt): Assessment => (
 export function historiesOf(watch: Watch): ReadonlyMap<string, AppHistory> {
   const { index, windows } = watch;
   const affected = windows.flatMap((window) => {
-    // A window refers to an app by its position in `apps`.
-    const readerPositions = watchedKeysOf(window, watch).flatMap((watched) => watched.readers);
+    const appPositions = watchedKeysOf(window, watch).flatMap((watched) => watched.readers);
     return window.apps.filter(
       ({ failures, unreported }, position) =>
-        readerPositions.includes(position) ||
+        appPositions.includes(position) ||
         unreported?.includes(index) ||
         failures.some(({ suspects }) => suspects.includes(index)),
     );
@@ -143,17 +142,17 @@ function assessPriorFailure(
 
 const describeRecovery = (failure: Failure): string => (isOngoing(failure) ? '' : ' It has recovered since.');
 
-/** Returns the configs for which the app waits for a restart now or, if the watch is over, did so at its end. */
-function findWaitingKeys(app: string, watch: Watch): readonly string[] {
+/** Returns the configs that are pending in the app now or, if the watch is over, were at its end. */
+function findPendingKeys(app: string, watch: Watch): readonly string[] {
   const window = watch.windows.at(-1);
   if (!window) return [];
-  const isWaitingFor = ({ waiting }: WatchedKey): boolean => {
+  const isPending = ({ waiting }: WatchedKey): boolean => {
     if (!waiting?.apps.some((position) => window.apps[position]?.app === app)) return false;
     const hasEndedEarlier = waiting.endedAt !== undefined && waiting.endedAt < watch.until;
     return waiting.from <= watch.until && !hasEndedEarlier;
   };
   return watchedKeysOf(window, watch)
-    .filter(isWaitingFor)
+    .filter(isPending)
     .map(({ key }) => key);
 }
 
@@ -164,12 +163,12 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   const { isRunning, keys, at, until } = watch;
   const periods = history.flatMap(({ work }) => work);
   const { count, healthyMs } = sumCountedWork(periods, keys, { from: at, to: until });
-  const waitingKeys = findWaitingKeys(app, watch);
+  const pendingKeys = findPendingKeys(app, watch);
   // A process can report a little work before a node has told it which configs have changed, and so before it reports
   // one as pending. Work of up to three report intervals (`maxLiveAgeMs`) does not show that it has tried the change.
   const hasHardlyWorked = count < minSampleSize || healthyMs <= maxLiveAgeMs;
-  if (waitingKeys.length > 0 && hasHardlyWorked) {
-    const message = `${app} read ${listNames(waitingKeys)} only at startup, and has not tried this change. Restart it.`;
+  if (pendingKeys.length > 0 && hasHardlyWorked) {
+    const message = `${app} read ${listNames(pendingKeys)} only at startup, and has not tried this change. Restart it.`;
     // If the change was replaced, the app waits for the later one, and may well have tried this one.
     return cannotTell(undecidedStateOf(watch), findReplacement(watch) ?? { reason: 'not-read', message });
   }

@@ -69,7 +69,7 @@ const withoutSuspects = (failure: Failure): Failure => ({
  * would include a failure: one that is ongoing or suspected, or that ended in the ten minutes (`beforeMs`) that a
  * baseline covers.
  */
-export function carryOver(previous: HealthWindow, startedAt: number): readonly WatchedApp[] {
+export function carryOverBaselines(previous: HealthWindow, startedAt: number): readonly WatchedApp[] {
   // Only a roll-over keeps failures and suspicions. After a closed window, the app went unobserved.
   const isRollOver = previous.closedAt === null;
   return previous.apps.flatMap((app) => {

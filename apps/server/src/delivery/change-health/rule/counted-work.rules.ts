@@ -13,9 +13,9 @@ import type { Period, WorkPeriod } from './window.rules';
 
 const maxWorkPeriods = 40;
 /** Limits the characters of all `unreadKeys` in an app's periods, because the periods are stored in the log. */
-const maxUnreadKeyLength = 4_000;
+const maxPendingKeyLength = 4_000;
 
-const joinUnreadKeys = ({ unreadKeys = [] }: Pick<WorkPeriod, 'unreadKeys'>): string => unreadKeys.join('\n');
+const joinPendingKeys = ({ unreadKeys = [] }: Pick<WorkPeriod, 'unreadKeys'>): string => unreadKeys.join('\n');
 
 /** Adds a step in which the app worked well. Processes with different pending configs get separate periods. */
 export function recordWork({ app, window, watchedSince }: AppContext, { goodWork }: StepWork): readonly WorkPeriod[] {
@@ -28,10 +28,10 @@ export function recordWork({ app, window, watchedSince }: AppContext, { goodWork
   const recordedUntil = Math.max(earliestStart, ...app.work.map(({ to }) => to));
 
   const work = [...app.work];
-  for (const [joinedKeys, reports] of groupBy(goodWork, joinUnreadKeys)) {
+  for (const [joinedKeys, reports] of groupBy(goodWork, joinPendingKeys)) {
     const count = reports.reduce((sum, report) => sum + report.count, 0);
     const to = Math.max(recordedUntil, ...reports.map(({ at }) => at));
-    const position = work.findLastIndex((period) => joinUnreadKeys(period) === joinedKeys);
+    const position = work.findLastIndex((period) => joinPendingKeys(period) === joinedKeys);
     const last = work[position];
     if (last && last.from >= earliestStart && canExtend(last, to, app.work)) {
       work[position] = { ...last, to, count: last.count + count };
@@ -59,8 +59,8 @@ function keepNewest(work: readonly WorkPeriod[]): readonly WorkPeriod[] {
   const kept: WorkPeriod[] = [];
   let keyLength = 0;
   for (const period of newestFirst) {
-    keyLength += joinUnreadKeys(period).length;
-    if (period.unreadKeys === undefined || keyLength <= maxUnreadKeyLength) kept.unshift(period);
+    keyLength += joinPendingKeys(period).length;
+    if (period.unreadKeys === undefined || keyLength <= maxPendingKeyLength) kept.unshift(period);
   }
   return kept;
 }

@@ -25,7 +25,7 @@ export interface Link {
 /** A project or environment in which the change took effect. */
 export interface HealthScope extends WindowHistory {
   readonly projectId: string;
-  /** Set if the project is a consumer that the caller sees only as the owner of the shared configs. */
+  /** Set if the project is a consumer, and the caller has access only to the project whose configs it links. */
   readonly link?: Link | undefined;
   /** The configs that the change wrote in this project. */
   readonly keys: readonly string[];
@@ -66,7 +66,7 @@ interface Finding extends Assessment {
 const rankOf = (state: HealthState): number => healthStates.indexOf(state);
 /**
  * The most urgent state comes first, then the shortest time of good work. In a tie, an app that waits for a restart
- * (`not-read`) explains the result best.
+ * (`not-read`) explains the result best. The sort is stable, so the order of the findings decides any other tie.
  */
 const byPrecedence = (a: Finding, b: Finding): number =>
   rankOf(a.state) - rankOf(b.state) ||
@@ -193,7 +193,7 @@ function withBlindSpot(apps: readonly Finding[], watch: Watch): readonly Finding
   const blindSpot = findBlindSpot(watch);
   if (!blindSpot) return apps;
   // A less likely suspect stays `unknown` even while its watch runs. Its own finding explains that better than the
-  // blind spot, and so comes first.
+  // blind spot, so it is listed first, which wins a tie in `byPrecedence`.
   const isLessLikely = apps.some(({ failure }) => failure?.lessLikely?.includes(watch.index));
   const state = isLessLikely ? 'unknown' : undecidedStateOf(watch);
   const unproven = { ...cannotTell(state, blindSpot), watch };

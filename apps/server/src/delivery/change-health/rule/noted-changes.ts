@@ -52,7 +52,7 @@ function thinOut(changes: readonly NotedChange[]): NotedChange[] {
  * Returns the changes of a window, oldest first: those from the log index `watchesFrom` on. The window itself stores
  * `lastChange`, so that one is included even if this node has forgotten it.
  */
-export function changesOf(window: HealthWindow, noted: readonly NotedChange[]): readonly NotedChange[] {
+export function windowChangesOf(window: HealthWindow, noted: readonly NotedChange[]): readonly NotedChange[] {
   const { lastChange, watchesFrom } = window;
   const earlier = noted.filter(({ index }) => index >= watchesFrom && index < lastChange.index);
   return [...earlier, lastChange, ...noted.filter(({ index }) => index > lastChange.index)];

@@ -25,18 +25,20 @@ export const isPendingIn = ({ unreadKeys }: WatchedProcess, keys: readonly strin
   unreadKeys?.some((key) => keys.includes(key)) ?? false;
 
 /**
- * Returns whether an older process of the same instance ran for this one's whole life, as with a cron job. Such a
- * process is no restart of the instance. A new worker of a pool (a supervisor, such as gunicorn) is exempt, because it
- * replaces an earlier worker.
+ * A side process, such as a cron job, is no restart of its instance, because an older process ran for its whole life.
+ * A new worker of a pool (a supervisor, such as gunicorn) is no side process, because it replaces an earlier worker.
  */
-export const isBesideOlder = (process: WatchedProcess, others: readonly WatchedProcess[]): boolean =>
+export const isSideProcess = (process: WatchedProcess, others: readonly WatchedProcess[]): boolean =>
   !process.pool &&
   others.some(
     ({ instance, startedAt, lastSeenAt }) =>
       instance === process.instance && startedAt < process.startedAt && lastSeenAt >= process.lastSeenAt,
   );
 
-/** Takes the processes of one app. Returns the pending configs by instance, for the instances that have any. */
+/**
+ * Takes the processes of one app, and returns the configs of each pending instance. By `pendingKeysOf`, a config is
+ * pending in an instance if it is in one process that works or takes turns, or else in all its services.
+ */
 export function pendingByInstance(processes: readonly WatchedProcess[]): ReadonlyMap<string, readonly string[]> {
   const pending = new Map<string, readonly string[]>();
   if (!processes.some(({ unreadKeys }) => unreadKeys?.length)) return pending;
@@ -46,7 +48,7 @@ export function pendingByInstance(processes: readonly WatchedProcess[]): Readonl
         unreadKeys: process.unreadKeys,
         doesWork: doesWork(knownCountersOf(process)),
         takesTurns: process.takesTurns,
-        isLongRunning: isLongRunning(process),
+        isService: isLongRunning(process),
         watched: { has: (key) => followsAny(process, [key]) },
       })),
     );
@@ -56,37 +58,33 @@ export function pendingByInstance(processes: readonly WatchedProcess[]): Readonl
 }
 
 /**
- * Returns the configs for which an app waits for a restart. While none of its processes is established, as in the
- * middle of a restart, the processes that have ended decide.
+ * Returns the pending configs of an app. While none of its processes is established, as in the middle of a restart, the
+ * processes that have ended decide.
  */
-export function waitingKeysOf(processes: readonly WatchedProcess[]): ReadonlySet<string> {
+export function pendingKeysOfApp(processes: readonly WatchedProcess[]): ReadonlySet<string> {
   // A process is established after two report intervals, by which time it has reported its pending configs.
   const established = processes.filter(
     ({ isConnected, startedAt, lastSeenAt }) => isConnected && lastSeenAt - startedAt >= 2 * reportMs,
   );
-  const waiting = established.length > 0 ? established : processes.filter(({ unreadKeys }) => unreadKeys?.length);
-  return new Set([...pendingByInstance(waiting).values()].flat());
+  const deciding = established.length > 0 ? established : processes.filter(({ unreadKeys }) => unreadKeys?.length);
+  return new Set([...pendingByInstance(deciding).values()].flat());
 }
 
 /**
  * Leaves out the pending processes that seem to have been stopped in order to restart. Many send no goodbye then, and
  * so look like crashes. That is no evidence against a change that they never read.
  */
-export function withoutRestartedAway({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
+export function withoutStoppedForRestart({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
   const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
-  const wasRestarted = (process: WatchedProcess): boolean => {
-    const { isConnected, startedAt, lastSeenAt, unreadKeys = [], takesTurns } = process;
-    if (isConnected || unreadKeys.length === 0) return false;
+  const mayHaveCrashed = (process: WatchedProcess): boolean => {
     // Any later process of the app that started in the window counts, because a replacement can have another name.
-    const hasSuccessor = lastStartAt > Math.max(startedAt, window.startedAt);
-    const isUnreplaced = !hasSuccessor && now - lastSeenAt >= replacementMs;
-    // An unreplaced process stays in, to count as a crash. One that takes turns does not: its absence only blocks
-    // further restarts.
-    if (isUnreplaced && !takesTurns) return false;
-    // A change that the process could use without a restart may have crashed it.
-    return !hasEndedAfterLiveChange(process, changes);
+    const hasSuccessor = lastStartAt > Math.max(process.startedAt, window.startedAt);
+    // An agent that takes turns needs no successor: it outlives its service, and a failed restart shows in its turn.
+    const needsSuccessor = !process.takesTurns && now - process.lastSeenAt >= replacementMs;
+    return (needsSuccessor && !hasSuccessor) || hasEndedAfterLiveChange(process, changes);
   };
-  return processes.filter((process) => !wasRestarted(process));
+  const hasEndedPending = ({ isConnected, unreadKeys = [] }: WatchedProcess) => !isConnected && unreadKeys.length > 0;
+  return processes.filter((process) => !hasEndedPending(process) || mayHaveCrashed(process));
 }
 
 /**

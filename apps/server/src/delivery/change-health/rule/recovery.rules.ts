@@ -24,7 +24,7 @@ import { findMissing, holdersOf, findLatestLost } from './ended-processes.rules'
 import type { WatchedProcess } from './evidence.rules';
 import { priorFailureShare } from './failed-work.rules';
 import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
-import { isBesideOlder, isPendingIn } from './pending.rules';
+import { isPendingIn, isSideProcess } from './pending.rules';
 import { failureReportsOf, provesFailure, runningOf } from './reported-failures.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
@@ -141,9 +141,8 @@ function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, pro
     .filter(({ change }) => afterRestart.includes(change.index))
     .some(({ change }) => {
       const predating = established.filter(({ startedAt }) => startedAt < change.at);
-      // A cron job that runs alongside an old process has the new value, but is no restart of the service.
       const hasRestarted = established.some(
-        (process) => process.startedAt > change.at && !isBesideOlder(process, processes),
+        (process) => process.startedAt > change.at && !isSideProcess(process, processes),
       );
       return !hasRestarted && predating.some((process) => isPendingIn(process, change.keys));
     });

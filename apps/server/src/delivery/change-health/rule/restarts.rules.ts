@@ -16,7 +16,7 @@ import type { PoolStarts } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import { isBesideOlder, isPendingIn, pendingByInstance } from './pending.rules';
+import { isPendingIn, isSideProcess, pendingByInstance } from './pending.rules';
 import { isInRollout } from './rollout-holders.rules';
 import { findUndoneChanges } from './undos.rules';
 import type { PastChange, UndoneChange } from './undos.rules';
@@ -28,8 +28,8 @@ export interface PendingApp {
   readonly app: string;
   /** The processes that have just started. */
   readonly starts: readonly WatchedProcess[];
-  /** For each pending config, when the processes in which it is pending read it, which is when they started. */
-  readonly readTimes: ReadonlyMap<string, readonly number[]>;
+  /** When the pending processes read the old value, which is when they started. */
+  readonly readTimesByPendingKey: ReadonlyMap<string, readonly number[]>;
   /** Whether a process may run with the candidate of a halted rollout, which makes it pending without a change. */
   readonly hasHeldCandidate: boolean;
 }
@@ -45,10 +45,7 @@ interface ConfigHistory {
 const maxRestartKeys = 500;
 const maxMarks = 200;
 
-/**
- * Returns the processes that have started recently, apart from side processes such as cron jobs. A side process is one
- * that an older process of its instance has outlived so far (`isBesideOlder`).
- */
+/** Returns the processes that have started recently, apart from side processes such as cron jobs. */
 function findStarts(processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] {
   const byInstance = groupBy(processes, ({ instance }) => instance);
   return processes.filter((process) => {
@@ -57,7 +54,7 @@ function findStarts(processes: readonly WatchedProcess[], now: number): readonly
     const hadTimeToReport = !process.isConnected || ageMs >= reportMs;
     // A start with a rollout's candidate does not try the published value.
     if (!hadTimeToReport || ageMs > maxOpeningDelayMs || isInRollout(process, now)) return false;
-    return !isBesideOlder(process, byInstance.get(process.instance) ?? []);
+    return !isSideProcess(process, byInstance.get(process.instance) ?? []);
   });
 }
 
@@ -79,7 +76,7 @@ function withoutSuccessors(processes: readonly WatchedProcess[]): readonly Watch
   return processes.filter((process) => pending.includes(process) || !isSuccessor(process));
 }
 
-function findReadTimes(processes: readonly WatchedProcess[]): PendingApp['readTimes'] {
+function findReadTimes(processes: readonly WatchedProcess[]): PendingApp['readTimesByPendingKey'] {
   const originals = [...groupBy(processes, ({ instance }) => instance).values()].flatMap(withoutSuccessors);
   const pendingKeys = pendingByInstance(originals);
   const reads = originals.flatMap((process) => {
@@ -96,28 +93,27 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
     if (!ofApp.some(({ unreadKeys }) => unreadKeys?.length)) return [];
     const starts = findStarts(ofApp, now);
     if (starts.length === 0) return [];
-    const readTimes = findReadTimes(ofApp);
+    const readTimesByPendingKey = findReadTimes(ofApp);
     const hasHeldCandidate = ofApp.some(
       ({ unreadKeys, heldCandidateAt }) => unreadKeys?.length && heldCandidateAt !== null,
     );
-    return readTimes.size > 0 ? [{ app, starts, readTimes, hasHeldCandidate }] : [];
+    return readTimesByPendingKey.size > 0 ? [{ app, starts, readTimesByPendingKey, hasHeldCandidate }] : [];
   });
 }
 
 /**
- * Returns whether a change of a config is new to a pending process. That is so for all changes that followed its start,
- * and always for the newest one, because a process can start with older values from its cache.
+ * A change is pending in a process if it followed its start. So is the newest one, because a process can start with
+ * older values from its cache. With changes at 1:00, 2:00 and 3:00, a process from 1:30 lacks the last two.
  */
-function isUnread({ readTimes, hasHeldCandidate }: PendingApp, config: ConfigHistory, change: PastChange): boolean {
-  // Set only if `change` is an undo.
-  const undoneChange = config.undone.find(({ undo }) => undo === change)?.change;
+function isChangePending(app: PendingApp, config: ConfigHistory, change: PastChange): boolean {
+  const undoneByChange = config.undone.find(({ undo }) => undo === change)?.change;
   // The exception for the newest change does not apply after a halted rollout, whose candidate may be the only reason
   // why the config is pending.
-  const mayBeMissingFromCache = !hasHeldCandidate && config.newest === change;
-  const times = readTimes.get(config.key) ?? [];
+  const mayBeMissingFromCache = !app.hasHeldCandidate && config.newest === change;
+  const times = app.readTimesByPendingKey.get(config.key) ?? [];
   return times.some((readAt) => {
     // An undo is nothing new to a process that had not read the undone change either.
-    if (undoneChange && readAt <= undoneChange.at) return false;
+    if (undoneByChange && readAt <= undoneByChange.at) return false;
     return readAt < change.at || mayBeMissingFromCache;
   });
 }
@@ -130,21 +126,22 @@ const wasUndoneBy = (at: number, { undone }: ConfigHistory, change: PastChange):
  * configs, oldest first. A start uses no change that was undone before it.
  */
 export function toRestarts(pendingApp: PendingApp, history: readonly PastChange[]): readonly Restart[] {
-  const { app, starts, readTimes } = pendingApp;
-  const configs = Array.from(readTimes.keys(), (key): ConfigHistory => ({
+  const { app, starts, readTimesByPendingKey } = pendingApp;
+  const configs = Array.from(readTimesByPendingKey.keys(), (key): ConfigHistory => ({
     key,
     newest: history.findLast(({ keys }) => keys.includes(key)),
     undone: findUndoneChanges(key, history),
   }));
   const restarts = history.flatMap((change) => {
     const { index, at } = change;
-    const unread = configs.filter((config) => change.keys.includes(config.key) && isUnread(pendingApp, config, change));
-    const keys = unread.map(({ key }) => key);
+    const changed = configs.filter(({ key }) => change.keys.includes(key));
+    const pending = changed.filter((config) => isChangePending(pendingApp, config, change));
+    const keys = pending.map(({ key }) => key);
     // A start uses the change if it follows the change, and has not loaded an older value, as from its cache.
     const times = starts
       .filter((start) => at < start.startedAt && !isPendingIn(start, keys))
       .map(({ startedAt }) => startedAt)
-      .filter((startedAt) => unread.some((config) => !wasUndoneBy(startedAt, config, change)));
+      .filter((startedAt) => pending.some((config) => !wasUndoneBy(startedAt, config, change)));
     if (times.length === 0) return [];
     return { app, change: { index, at, keys }, at: Math.min(...times), lastAt: Math.max(...times) };
   });

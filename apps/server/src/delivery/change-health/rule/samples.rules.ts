@@ -111,12 +111,12 @@ function toGoodWork(newWork: readonly NewWork[], { window, processes }: AppConte
     // configs apply, unless it has inherited its values from an agent.
     const isIndependentWorker = Boolean(process.pool) && !instancesWithAgent.has(process.instance);
     const pendingInInstance = isIndependentWorker ? [] : (pending.get(process.instance) ?? []);
-    return [{ at, count, unreadKeys: unreadKeysOf(process, pendingInInstance, window) }];
+    return [{ at, count, unreadKeys: pendingWindowKeysOf(process, pendingInInstance, window) }];
   });
 }
 
 /** Returns the window's changed configs that are pending in the process or its instance, or undefined if none is. */
-function unreadKeysOf(
+function pendingWindowKeysOf(
   { report, unreadKeys = [] }: WatchedProcess,
   pendingInInstance: readonly string[],
   window: HealthWindow,

@@ -25,7 +25,7 @@ import {
 } from './failed-work.rules';
 import type { Track } from './failed-work.rules';
 import { affectsWholeApp, hasEndedProcesses } from './failure-kinds.rules';
-import { withoutRestartedAway } from './pending.rules';
+import { withoutStoppedForRestart } from './pending.rules';
 import { stepStreaks, withRecoveries } from './recovery.rules';
 import type { Streaks } from './recovery.rules';
 import { findReportedFailures } from './reported-failures.rules';
@@ -67,7 +67,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): { app: Watched
   // The processes that have restarted with a change form a group, so that the others do not dilute their failures.
   const context = { ...input, app: withBaseline(input), processes: groupRestarted(input, poolStarts) };
   // The view is the input of the rules in ../../judging. It omits the processes that were merely stopped to restart.
-  const view = toAppView({ ...context, processes: withoutRestartedAway(context) }, poolStarts);
+  const view = toAppView({ ...context, processes: withoutStoppedForRestart(context) }, poolStarts);
   const lastReadIndex = context.readChanges.at(-1)?.index ?? previous.lastReadIndex;
   const step = {
     ...takeSamples(context, previous.lastReports),

@@ -7,7 +7,7 @@
 import { doesWork } from '../../instances/process-kinds.rules';
 import { earliestOf } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
-import { knownCountersOf, waitingKeysOf } from './pending.rules';
+import { knownCountersOf, pendingKeysOfApp } from './pending.rules';
 import { reportMs } from './window.rules';
 import type { NotedChange, WatchedKey } from './window.rules';
 
@@ -15,19 +15,18 @@ import type { NotedChange, WatchedKey } from './window.rules';
 export interface KeyUse {
   /** When the app began to show signs of a failure, or undefined if it shows none. */
   readonly signsSince: number | undefined;
-  /** The configs for which it waits for a restart. */
-  readonly waitingKeys: ReadonlySet<string>;
+  readonly pendingKeys: ReadonlySet<string>;
   /** The configs that its working processes read only at startup. */
   readonly startupKeys: ReadonlySet<string>;
 }
 
 export function toKeyUse(processes: readonly WatchedProcess[], signsSince: number | undefined): KeyUse {
-  const waitingKeys = waitingKeysOf(processes);
+  const pendingKeys = pendingKeysOfApp(processes);
   // Only processes that do work count, because a supervisor reads at startup even if its workers do not.
   const reported = processes
     .filter((process) => doesWork(knownCountersOf(process)))
     .flatMap(({ report }) => report?.startupKeys ?? []);
-  return { signsSince, waitingKeys, startupKeys: new Set(reported) };
+  return { signsSince, pendingKeys, startupKeys: new Set(reported) };
 }
 
 /**
@@ -41,12 +40,11 @@ export function stepKey(
   changes: readonly NotedChange[],
   now: number,
 ): WatchedKey {
-  const { key, readers } = watched;
-  // `readers` has the positions of the apps that use the config.
-  const signsSince = earliestOf(readers.map((position) => uses[position]?.signsSince));
+  const { key, readers: appPositions } = watched;
+  const signsSince = earliestOf(appPositions.map((position) => uses[position]?.signsSince));
   const isReadAtStartup = watched.isReadAtStartup ?? uses.some(({ startupKeys }) => startupKeys.has(key));
-  const waitingApps = uses.flatMap(({ waitingKeys }, position) => (waitingKeys.has(key) ? [position] : []));
-  const waiting = stepWaiting(watched, waitingApps, now);
+  const pendingApps = uses.flatMap(({ pendingKeys }, position) => (pendingKeys.has(key) ? [position] : []));
+  const waiting = stepPendingPeriod(watched, pendingApps, now);
   if (signsSince === undefined && !isReadAtStartup) return { ...watched, waiting };
 
   // Each change of the config but the first replaces an earlier one.
@@ -61,7 +59,7 @@ export function stepKey(
 }
 
 /** Begins or continues the period in which `apps` wait for a restart, or ends it if none waits any more. */
-function stepWaiting({ waiting }: WatchedKey, apps: readonly number[], now: number): WatchedKey['waiting'] {
+function stepPendingPeriod({ waiting }: WatchedKey, apps: readonly number[], now: number): WatchedKey['waiting'] {
   if (apps.length > 0) return { from: waiting?.from ?? now, apps };
   const hasJustEnded = waiting !== undefined && waiting.endedAt === undefined;
   return hasJustEnded ? { endedAt: now, ...waiting } : waiting;

@@ -6,10 +6,10 @@
 // window to the log only when it opens or closes, when a verdict changes, and at a checkpoint every two minutes.
 import { groupBy } from '../../../common/group-by';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
-import { carryOver, openApp } from './baseline.rules';
+import { carryOverBaselines, openApp } from './baseline.rules';
 import { clockToleranceMs, earliestOf, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import { changesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
+import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { selectUntried, withRestarts, withTriedRestarts } from './restarts.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
@@ -31,6 +31,7 @@ export interface WindowLedger {
   readonly window: HealthWindow;
   /** When this leader began to observe the project. */
   readonly watchedSince: number;
+  /** The working data of each app, such as its last reports. It is never logged, so a new leader starts without it. */
   readonly apps: ReadonlyMap<string, AppLedger>;
 }
 
@@ -155,7 +156,7 @@ function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evi
     closedAt: null,
     lastChange: first,
     keys: [],
-    apps: previous ? carryOver(previous, first.at) : [],
+    apps: previous ? carryOverBaselines(previous, first.at) : [],
     gaps: [],
     restartMarks: previous?.restartMarks,
   };
@@ -164,17 +165,17 @@ function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evi
 }
 
 /**
- * Returns the next window, which measures the apps' normal behavior again. It keeps watching the changes whose ten
- * minutes are still running.
+ * Returns the next window, which keeps watching the changes whose ten minutes are still running. It measures the apps'
+ * baselines again, except for those that fail, seem to, or have just recovered (`carryOverBaselines`).
  */
-function rollOver(window: HealthWindow, { changes: noted, appliedIndex, evidence }: StepInput): HealthWindow {
+function rollOver(window: HealthWindow, { changes, appliedIndex, evidence }: StepInput): HealthWindow {
   const { processes, now } = evidence;
-  const apps = carryOver(window, now);
+  const apps = carryOverBaselines(window, now);
   const restarts = window.restarts?.filter(({ lastAt }) => now - lastAt < watchMs);
   // The ID must grow. If no change has followed the first one, the current log index serves instead.
   const id = window.lastChange.index > window.id ? window.lastChange.index : appliedIndex;
   const empty = { ...window, id, startedAt: now, openedAt: now, keys: [], apps, gaps: [], restarts };
-  return withFollowers(empty, changesOf(window, noted), processes);
+  return withFollowers(empty, windowChangesOf(window, changes), processes);
 }
 
 /** Adds the changed keys that some process follows, the apps of those processes, and which keys they use. */
@@ -200,9 +201,8 @@ function withFollowers(
   const usedKeysByApp = apps.map(({ app }) => findUsedKeys(app, processesByApp.get(app) ?? [], restarts));
   const followedKeys = [...followed].map((key): WatchedKey => {
     const known = knownKeys.get(key);
-    // A config's readers are stored as positions in `apps`.
-    const readers = usedKeysByApp.flatMap((used, position) => (used.has(key) ? [position] : []));
-    return { ...known, key, readers: [...new Set([...(known?.readers ?? []), ...readers])] };
+    const appPositions = usedKeysByApp.flatMap((used, position) => (used.has(key) ? [position] : []));
+    return { ...known, key, readers: [...new Set([...(known?.readers ?? []), ...appPositions])] };
   });
   const olderKeys = window.keys.filter(({ key }) => !followed.has(key));
   const keys = [...followedKeys, ...olderKeys].slice(0, maxKeys);
@@ -211,13 +211,12 @@ function withFollowers(
   return { ...window, apps, keys, lastChange };
 }
 
-/** An app uses the configs that its processes have read or failed on, and those that it has restarted for. */
+/** An app uses the configs that its processes have read, even at startup, or failed on, and those it restarted for. */
 function findUsedKeys(
   app: string,
   processes: readonly WatchedProcess[],
   restarts: readonly Restart[],
 ): ReadonlySet<string> {
-  // A pending config (`unreadKeys`) counts too, because the process read it at startup.
   const reported = processes.flatMap(({ report, failures, unreadKeys = [] }) => [
     ...unreadKeys,
     ...(report?.used ?? []),
@@ -242,10 +241,11 @@ function selectReadChanges(
 }
 
 /** Judges each app of the window, and then updates what is known about each changed config. */
-function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidence: WindowEvidence): WindowLedger {
+function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], evidence: WindowEvidence): WindowLedger {
   const { watchedSince } = ledger;
   const { now } = evidence;
-  const changes = changesOf(ledger.window, noted);
+  // This drops the project's recent changes that precede the window, and adds the window's last one if it is missing.
+  const changes = windowChangesOf(ledger.window, recent);
   const window = withFollowers(ledger.window, changes, evidence.processes);
   const processesByApp = groupBy(evidence.processes, ({ app }) => app);
   const judged = window.apps.map((app, position) => {
@@ -261,8 +261,8 @@ function stepLedger(ledger: WindowLedger, noted: readonly NotedChange[], evidenc
     return { ...result, use: toKeyUse(processes, signsSince) };
   });
   const uses = judged.map(({ use }) => use);
-  const allChanges = withEarlierChanges(changes, window);
-  const keys = window.keys.map((watched) => stepKey(watched, uses, allChanges, now));
+  const changesWithEarlier = withEarlierChanges(changes, window);
+  const keys = window.keys.map((watched) => stepKey(watched, uses, changesWithEarlier, now));
   return {
     window: withTriedRestarts({ ...observeUntil(window, now), keys, apps: judged.map(({ app }) => app) }),
     watchedSince,

@@ -143,7 +143,7 @@ export interface WatchedKey {
   readonly key: string;
   /** The positions in the window's `apps` of the apps that use the config. */
   readonly readers: readonly number[];
-  /** The first and the last time that its value was replaced while a reader showed signs of a failure. */
+  /** The first and the last time that its value was replaced while such an app showed signs of a failure. */
   readonly replacedDuringSigns?: Period | undefined;
   /** Set if an app does its work with the value that it read at startup. */
   readonly isReadAtStartup?: true | undefined;
@@ -153,8 +153,8 @@ export interface WatchedKey {
    */
   readonly replacedUntried?: { readonly from: number; readonly belowIndex: number } | undefined;
   /**
-   * The period in which apps waited for a restart to use the config. It has no `endedAt` while they still do. `apps`
-   * has their positions in the window's `apps`, as of the last step in which any waited.
+   * The period in which the config was pending in some apps. It has no `endedAt` while it still is. `apps`
+   * has their positions in the window's `apps`, as of the last step of that period.
    */
   readonly waiting?: { readonly from: number; readonly endedAt?: number; readonly apps: readonly number[] } | undefined;
 }

@@ -1,13 +1,13 @@
 // Finds the rollouts in which projects take part as consumers.
 import { projects } from '../../../access/projects/projects.table';
-import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
+import { everLinkedOwnersOf } from '../../../content/secret-values/secret.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { consumersOf } from '../rule/consumers.rules';
 
 /** Returns the other projects from which one of these links configs, or once did. */
 export function ownersLinkedBy(state: StateView, projectIds: readonly string[]): readonly string[] {
-  const ownerIds = new Set(projectIds.flatMap((projectId) => secretSourcesOf(state, projectId)));
+  const ownerIds = new Set(projectIds.flatMap((projectId) => everLinkedOwnersOf(state, projectId)));
   return [...ownerIds].filter((id) => !projectIds.includes(id) && state.of(projects).get(id));
 }
 

@@ -2,7 +2,7 @@
 // and in each consumer, which is a project that links it. The rollout names a consumer's app `CONSUMER:APP`, whereas
 // the app's instances call it `APP`. A `RolloutPart` translates between the two.
 // `RolloutEntity` is a rollout's stored row, and `Progress` its parsed state (see ../rule/progress.rules.ts).
-import { secretSourcesOf } from '../../../content/secret-values/secret.rules';
+import { everLinkedOwnersOf } from '../../../content/secret-values/secret.rules';
 import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
 import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
@@ -90,9 +90,7 @@ export function hasFailingHolders({ rollout, progress, consumerName }: RolloutPa
 
 /** Returns the project's part in its own rollouts and in those of the configs that it links, including halted ones. */
 export function listParts(state: StateView, projectId: string): readonly RolloutPart[] {
-  // Despite its name, this returns every project from which this one has ever linked a config.
-  const linkedOwnerIds = secretSourcesOf(state, projectId);
-  return [projectId, ...linkedOwnerIds]
+  return [projectId, ...everLinkedOwnersOf(state, projectId)]
     .flatMap((ownerId) => [...state.of(rollouts).list('byProject', [ownerId])])
     .flatMap((rollout) => findPart(state, rollout, projectId) ?? []);
 }

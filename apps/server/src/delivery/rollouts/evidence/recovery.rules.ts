@@ -7,7 +7,8 @@
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
-import { instanceKeyOf, isPending, isSilent, nameOf, processKeyOf } from '../../judging/process.rules';
+import { instanceKeyOf } from '../../instances/instance';
+import { isPending, isSilent, nameOf, processKeyOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { Work } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';

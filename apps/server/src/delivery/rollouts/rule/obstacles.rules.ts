@@ -170,19 +170,19 @@ function findMissingRestart(rollout: Progress, apps: readonly RolloutAppView[]):
   if (!rollout.requireWork && !lacksReader(rollout, apps)) return undefined;
   const restartedHoldersOf = (view: RolloutAppView): readonly ObservedProcess[] =>
     findReaders(view).filter((reader) => !isPending(reader));
-  // An app waits if it has pending holders, and no holder that uses the whole change can vouch for it yet.
-  const waitingApps = apps
+  // An app is pending if it has pending holders, and no holder that uses the whole change can vouch for it yet.
+  const pendingApps = apps
     .filter(({ app }) => app.pendingHolders !== undefined)
     .filter((view) => !restartedHoldersOf(view).some((holder) => canVouch(holder, view)));
-  const [first] = waitingApps;
+  const [first] = pendingApps;
   if (!first) return undefined;
 
-  const unrestartedApps = waitingApps.filter((view) => restartedHoldersOf(view).length === 0);
+  const unrestartedApps = pendingApps.filter((view) => restartedHoldersOf(view).length === 0);
   // While a restart is unfinished, asking for another could take down the last working instance.
   const restarting = unrestartedApps.flatMap(({ app }) => fullNamesOf(app, app.restartingHolders));
   if (restarting.length > 0) return { cause: 'health', waitingFor: describeRestartingHolders(restarting) };
   const names = unrestartedApps.flatMap(({ app }) => fullNamesOf(app, app.pendingHolders));
-  // Each waiting app has a restarted holder, which only needs more time.
+  // Each pending app has a restarted holder, which only needs more time.
   if (names.length === 0) {
     const waitingFor = `No instance of ${first.app.app} has been healthy for a whole stage since it read the change.`;
     return { cause: 'health', waitingFor };

@@ -2,8 +2,7 @@
 // can show that it works.
 //
 // A process that reads a config only at startup keeps its old value when it becomes a holder. It is pending until it
-// restarts, and proves nothing about the change. A cron job on the same instance does read the change, but runs other
-// code, so it proves nothing about the service either.
+// restarts, and proves nothing about that config. Nor does a cron job on the same instance, which runs other code.
 //
 // ../../judging/process.rules.ts defines the other states, such as current, live and healthy. A `RolloutAppView` (see
 // ./evidence.rules.ts) has the stored progress of one app, and its processes. Times are on the leader's clock.
@@ -31,9 +30,8 @@ const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.value
 /** Takes the processes of one instance, and returns whether the instance as a whole needs a restart. */
 function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: RolloutAppView): boolean {
   const lastPendingStartAt = Math.max(...processes.filter(isPending).map(({ startedAt }) => startedAt));
-  // A process that started after the pending ones may be a slow cron job, which must not pass a stage. It counts as
-  // long-running only once it has outlasted both a stage and its startup. The older processes always count.
-  const countsAsLongRunning = ({ startedAt }: ObservedProcess): boolean => {
+  // A process that started after the pending ones may be a slow cron job, which must not pass a stage.
+  const isService = ({ startedAt }: ObservedProcess): boolean => {
     const hasStartedAfterPending = startedAt > lastPendingStartAt;
     const hasLastedWholeStage = now - startedAt >= Math.max(startupMs, rollout.stageMs);
     return !hasStartedAfterPending || hasLastedWholeStage;
@@ -41,9 +39,9 @@ function isInstancePending(processes: readonly ObservedProcess[], { rollout, now
   const summaries = processes.map((process) => ({
     unreadKeys: reportOf(process)?.unreadKeys,
     doesWork: reportsWork(process),
-    isLongRunning: countsAsLongRunning(process),
+    isService: isService(process),
   }));
-  // An instance is pending if one of its working processes is pending, or if all its long-running ones are.
+  // An instance is pending if one of its working processes is pending, or if all its services are.
   return pendingKeysOf(summaries).length > 0;
 }
 
@@ -66,10 +64,9 @@ export function findPendingHolders(view: RolloutAppView): readonly string[] {
  */
 export function findRestartingHolders({ processes, now }: RolloutAppView): readonly string[] {
   const holders = processes.filter(({ role }) => role === 'holder');
-  // A cron job ends by itself, so only the stop of a service counts as a restart. A process is long-running if it has
-  // run for a minute, or is a worker of a supervisor.
-  const isService = (process: ObservedProcess): boolean => reportsWork(process) || isLongRunning(process);
-  const stopped = holders.filter((holder) => isPending(holder) && !isLive(holder, now) && isService(holder));
+  // A cron job ends by itself, so its end is no restart. Long-running means a minute old, or a supervisor's worker.
+  const isMeantToStay = (process: ObservedProcess): boolean => reportsWork(process) || isLongRunning(process);
+  const stopped = holders.filter((holder) => isPending(holder) && !isLive(holder, now) && isMeantToStay(holder));
   const running = new Set(instancesOf(holders.filter((holder) => isLive(holder, now) && isHealthy(holder))));
   return instancesOf(stopped)
     .filter((instance) => !running.has(instance))
@@ -94,7 +91,11 @@ export function findReaders({ app, processes, now }: RolloutAppView): readonly O
   );
 }
 
-/** Returns whether a reader is enough proof that the app uses the change. */
+/**
+ * Returns whether a reader is enough proof that the app uses the change. A partly pending one can be: if a change sets
+ * `timeout`, which it uses immediately, and `poolSize`, which needs a restart, the stage passes and the instance is
+ * listed as untried. Only `requireWork` then holds the stage for a restart (`findMissingRestart`, obstacles.rules.ts).
+ */
 export function canVouch(reader: ObservedProcess, { rollout, app }: RolloutAppView): boolean {
   const needsRestartForEveryConfig = reportOf(reader)?.areAllUnread;
   if (needsRestartForEveryConfig) return false;

@@ -8,7 +8,8 @@
 // ../../turns/rule/turn.rules.ts defines turns, and ../../judging/process.rules.ts the fields of a process. As in the
 // latter, a holder here is a process that has the change. Times are on the cluster's clock, `consensus.now`.
 import { listNames } from '../../../common/problems/list-names';
-import { instanceKeyOf, instancesOf, isCurrentHolder, isPending, nameOf, reportOf } from '../../judging/process.rules';
+import { instanceKeyOf } from '../../instances/instance';
+import { instancesOf, isCurrentHolder, isPending, nameOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import { describeCause } from '../../turns/rule/progress.rules';
 import { hasReportedFailure } from '../../turns/rule/turn.rules';
