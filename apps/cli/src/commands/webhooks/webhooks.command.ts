@@ -118,19 +118,24 @@ const createCommand = (): Command =>
       ),
     );
 
-/** A server before 0.7.0 rejects the health events that `--chat` preselects. Events that the user named are never dropped. */
+/** The kinds of events that `--chat` preselects and older servers reject, newest first: from 0.9.0, and from 0.7.0. */
+const newerEventPrefixes = ['restarts.', 'health.'];
+
+/** Retries `--chat` without the events that the server is too old for. Events that the user named are never dropped. */
 async function createWebhook(
   api: Api,
   project: Project,
   body: Pick<CreateOptions, 'events'>,
+  droppablePrefixes: readonly string[] = body.events === chatEventTypes ? newerEventPrefixes : [],
 ): Promise<ApiSchemas['CreatedWebhookDto']> {
   try {
     return await api.change('POST', webhooksPath(project), body);
   } catch (error) {
     const hasUnknownEvents = error instanceof ApiError && error.errors.some(({ pointer }) => pointer === '/events');
-    if (!hasUnknownEvents || body.events !== chatEventTypes) throw error;
-    const events = chatEventTypes.filter((type) => !type.startsWith('health.'));
-    return api.change('POST', webhooksPath(project), { ...body, events });
+    const [newestPrefix, ...olderPrefixes] = droppablePrefixes;
+    if (!hasUnknownEvents || newestPrefix === undefined) throw error;
+    const events = body.events?.filter((type) => !type.startsWith(newestPrefix));
+    return createWebhook(api, project, { ...body, events }, olderPrefixes);
   }
 }
 
