@@ -6,6 +6,11 @@ package guardian
 // Each instance has a rank in a rollout: a hash of the rollout's ID and the instance's name. The nodes announce a cut
 // for each app, which is the highest rank that takes part. The client compares its rank with the cut. The last stage
 // sets Everyone, which picks all instances.
+//
+// The announced cut is not the cut in the server's cuts.rules.ts, above which the controls lie. A node decides the role
+// itself, and sends the rollout only to the instances that take part, with the highest possible rank as the cut. So a
+// control passes the comparison too. It excludes an instance only with a node of release 0.4.0, which sends the stored
+// cut.
 
 import (
 	"encoding/json"

@@ -3,6 +3,10 @@
 A candidate is a new value that a rollout tries. Each instance has a rank in a rollout: a hash of the rollout's ID and
 the instance's name. The event has a cut for each app: the highest rank that is picked, as a holder or as a control.
 Its `reportCut` is the highest rank that reports regularly. In the last stage, `everyone` is picked.
+
+The event's `cut` is not the cut in the server's cuts.rules.ts, above which the controls lie. A node decides the role
+itself, and sends the rollout only to holders and controls, with the highest possible rank as `cut`. Both therefore
+pass the comparison. It excludes an instance only with a node of release 0.4.0, which sends the stored cut.
 """
 
 import json

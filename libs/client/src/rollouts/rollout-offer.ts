@@ -5,6 +5,10 @@
 //
 // Each instance has a rank in a rollout: a hash of the rollout's ID and the instance's name. It is picked if its rank
 // is at most its app's cut, or if the rollout has reached 100% (`everyone`).
+//
+// The event's `cut` is not the cut in the server's cuts.rules.ts, above which the controls lie. A node decides the role
+// itself, and sends the rollout only to holders and controls, with the highest possible rank as `cut`. Both therefore
+// pass the comparison. It excludes an instance only with a node of release 0.4.0, which sends the stored cut.
 import { createHash } from 'node:crypto';
 import { jsonFields, jsonItems } from '../common/json-text';
 import type { Settings } from '../options/options';
@@ -64,7 +68,7 @@ interface CandidatesEvent {
 
 type InstanceName = Pick<Settings, 'app' | 'instance'>;
 
-/** Must equal the server's function, because the server derives the cuts from the same ranks. */
+/** Must equal the server's function, because a node of release 0.4.0 sends cuts that refer to its ranks. */
 export function rankOf(rolloutId: string, { app, instance }: InstanceName): number {
   const digest = createHash('sha256')
     .update(JSON.stringify([rolloutId, app, instance]))

@@ -48,9 +48,9 @@ const leaderTimeoutMs = 1_000;
  * Drives the windows, each of which observes a project's apps after its changes. ../rule/window.rules.ts defines the
  * terms. A project's row is its newest window, as stored in the log.
  *
- * The leader calls `perform` twice a second, which starts a pass over the projects. Every five seconds, a project's
- * step takes a survey (it collects the reports from all nodes), lets `stepWindow` judge it, and writes any result to
- * the log. Any node can call the `fetch` methods.
+ * The leader calls `perform` twice a second, which starts a pass over the projects. A project's step takes a survey (it
+ * collects the reports from all nodes), lets `stepWindow` judge it, and writes any result to the log. A project with an
+ * open window takes a step every five seconds. For the others, see `#isDue`. Any node can call the `fetch` methods.
  */
 @Injectable()
 export class WindowConductor implements LeaderTask, OnModuleInit {
@@ -171,6 +171,11 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     this.#term = term;
   }
 
+  /**
+   * A project without an open window has no state, so it is due in every pass that lists it. `findProjects` lists it at
+   * most every five seconds. `#findFollowed` lists it until a window opens or its changes are forgotten, which normally
+   * takes one step. While surveys have a gap, the steps repeat until `RecentChanges` drops the changes as too old.
+   */
   #isDue(projectId: string): boolean {
     const known = this.#stateByProject.get(projectId);
     return !known || this.consensus.now - known.surveyedAt >= reportMs;
@@ -198,11 +203,13 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
 
   async #step(projectId: string): Promise<void> {
     const row = this.#rowOf(projectId);
-    // Undefined unless the row is open.
-    const logged = this.windows.currentIn(projectId);
-    // An event such as a restore has ended the window, but its row is still open.
-    if (logged && logged.closedAt !== null) {
-      await this.#record(projectId, row, [logged], []);
+    // `currentIn` returns a window whenever the row is open. If the window was interrupted, it returns a closed copy,
+    // whereas `openIn` returns undefined. For example, a restored backup has an open row, but later verdicts may be
+    // lost. The same applies after a recovery or a database failover, and when change health is turned off.
+    const current = this.windows.currentIn(projectId);
+    if (current && current.closedAt !== null) {
+      // Writing the closed copy closes the row too.
+      await this.#record(projectId, row, [current], []);
       return;
     }
 
@@ -228,7 +235,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     const appsWithHaltedCandidate = findAppsWithHaltedCandidate(evidence);
     if (this.windows.openIn(projectId)) {
       this.#stateByProject.set(projectId, { ledger, surveyedAt, modIndex, hasGap, appsWithHaltedCandidate });
-    } else if (!logged && !hasGap) {
+    } else if (!current && !hasGap) {
       // No window was open before the step, and a complete survey has opened none, so these changes need none.
       this.#forgetChanges(projectId, appliedIndex);
     }

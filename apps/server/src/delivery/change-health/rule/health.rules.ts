@@ -192,11 +192,15 @@ function assessPublication(watch: Watch, scope: HealthScope, now: number): reado
 function withBlindSpot(apps: readonly Finding[], watch: Watch): readonly Finding[] {
   const blindSpot = findBlindSpot(watch);
   if (!blindSpot) return apps;
-  // A less likely suspect stays `unknown` even while its watch runs. Its own finding explains that better than the
-  // blind spot, so it is listed first, which wins a tie in `byPrecedence`.
+  // Suppose that an app works well after this change, and fails right after a later one. This change is then a less
+  // likely suspect, and no further good work can clear it, so `assessApp` returns `unknown` even while the watch runs.
+  // The blind spot must be `unknown` too, because `watching` would take precedence and hide that result.
   const isLessLikely = apps.some(({ failure }) => failure?.lessLikely?.includes(watch.index));
   const state = isLessLikely ? 'unknown' : undecidedStateOf(watch);
   const unproven = { ...cannotTell(state, blindSpot), watch };
+  // This replaces the app's state, reason, message and `healthyMs` (now zero). It keeps `source` and `isOptional`.
   const withheld = apps.map((app) => (app.state === 'no-harm-seen' ? { ...app, ...unproven } : app));
+  // The order is a priority: of the findings that tie in `byPrecedence`, the first gives the change its reason and
+  // message. That is normally the blind spot, but a less likely suspect is better explained by the app's finding.
   return isLessLikely ? [...withheld, unproven] : [unproven, ...withheld];
 }

@@ -59,12 +59,20 @@ function findStarts(processes: readonly WatchedProcess[], now: number): readonly
 }
 
 /**
- * Takes the processes of one instance, and leaves out those that have replaced its pending ones. They would hide that
- * the instance was pending. The workers of a supervisor have not replaced it, because they end with it.
+ * Takes the processes of one instance, and leaves out the successors of its pending processes, so that
+ * `pendingByInstance` sees the instance as it was before the restart. That function calls a config pending if it is
+ * pending in one process that works or takes turns, or else in all long-running processes.
+ *
+ * For example, an idle service is pending and restarts. Its successor has the new value, so with both processes the
+ * instance would not count as pending, and the restart would not be watched.
+ *
+ * The workers of a pending supervisor start after the supervisor, but also end with it, so they are not successors. If
+ * they read the config on every request, they rightly show that the instance never needed a restart.
  */
 function withoutSuccessors(processes: readonly WatchedProcess[]): readonly WatchedProcess[] {
   const pending = processes.filter(({ unreadKeys }) => unreadKeys?.length);
   if (pending.some(({ isConnected }) => isConnected)) return processes;
+  // Without a pending process, this is Infinity. No process starts after that, so all are kept.
   const firstStartAt = Math.min(...pending.map(({ startedAt }) => startedAt));
   const endedAt = Math.max(...pending.map(({ lastSeenAt }) => lastSeenAt));
   // A successor starts after the pending processes end or, in an overlapping deployment, clearly outlives them.
@@ -102,8 +110,10 @@ export function findPendingApps({ processes, now }: WindowEvidence): readonly Pe
 }
 
 /**
- * A change is pending in a process if it followed its start. So is the newest one, because a process can start with
- * older values from its cache. With changes at 1:00, 2:00 and 3:00, a process from 1:30 lacks the last two.
+ * Returns whether some process in which the config is pending lacks this change. With changes at 1:00, 2:00 and 3:00:
+ * - A process that started at 1:30 lacks the last two, because they followed its start.
+ * - A process that started at 3:30 and is still pending has loaded an older value, as from its cache. The age of that
+ *   value is unknown, so only the newest change (3:00) counts as missing.
  */
 function isChangePending(app: PendingApp, config: ConfigHistory, change: PastChange): boolean {
   const undoneByChange = config.undone.find(({ undo }) => undo === change)?.change;
@@ -219,9 +229,12 @@ export function groupRestarted({ processes, restarts }: AppContext, poolStarts: 
   return processes.map((process) => {
     const { pool, startedAt, takesTurns } = process;
     const usesChange = ({ change }: Restart): boolean => {
-      // An agent outlives the restarts of its service, so only its pending configs show what the service uses.
+      // An agent outlives the restarts of its service, so its start time does not show when the service read the
+      // config. The only evidence that the service has the change is that the agent no longer reports it as pending.
       if (takesTurns && startedAt <= change.at) return !isPendingIn(process, change.keys);
-      // A pending worker has inherited what its supervisor read when the pool started.
+      // A pending worker has inherited what its supervisor read when the pool started, so that time decides. Pending
+      // only means that it lacks the newest value: with changes at 1:00 and 3:00, a worker of a pool from 2:00 is
+      // pending because of the second change, but uses the first.
       const isInherited = pool !== undefined && isPendingIn(process, change.keys);
       const readAt = isInherited ? (poolStarts.get(pool) ?? startedAt) : startedAt;
       return readAt > change.at;
