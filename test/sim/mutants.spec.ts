@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseSync } from '@swc/core';
 import { mutants as modelMutants } from '../model/mutants';
 import { accessMutants } from '../properties/access-mutants';
 import { mutants as protectionMutants } from '../properties/protection-mutants';
@@ -25,8 +26,10 @@ describe.each<[string, readonly Mutant[]]>([
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
   });
 
-  it.each(mutants)('$name: matches the source exactly once', ({ file, find, replace }) => {
-    expect(readFileSync(join(root, file), 'utf8').split(find)).toHaveLength(2);
+  it.each(mutants)('$name: matches the source exactly once, and leaves valid syntax', ({ file, find, replace }) => {
+    const parts = readFileSync(join(root, file), 'utf8').split(find);
+    expect(parts).toHaveLength(2);
     expect(replace).not.toBe(find);
+    expect(() => parseSync(parts.join(replace), { syntax: 'typescript', decorators: true })).not.toThrow();
   });
 });

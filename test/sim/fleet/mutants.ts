@@ -33,7 +33,7 @@ export const fleetMutants: readonly FleetMutant[] = [
     '',
     'good: blamed another rollout',
   ),
-  without('the earlier loss rate', 'judging/loss-comparison.rules', 'app.earlierLossRate ?? 0', '0', crashLoop),
+  without('the earlier loss rate', 'judging/loss-comparison.rules', 'view.app.earlierLossRate ?? 0', '0', crashLoop),
   without(
     'the losses of controls',
     'judging/losses.rules',
