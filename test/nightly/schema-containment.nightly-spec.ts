@@ -93,19 +93,6 @@ describe('containment of hostile schemas', () => {
     await single.close();
   });
 
-  it('keeps a worker free for other schemas while many jobs of one schema are aborted', async () => {
-    const schema = bundle(hostilePattern);
-    expect(await codeOf(validator.validate(schema, hostileInput))).toBe('validation-cut-off');
-    const order: string[] = [];
-    const hostile = Array.from({ length: 4 }, () =>
-      codeOf(validator.validate(schema, hostileInput)).then(() => order.push('hostile')),
-    );
-    const other = validator.validate(bundle({ pattern: '^x$' }), 'x').then(() => order.push('other'));
-    await Promise.all([...hostile, other]);
-    // The hostile jobs queue on one worker, so the other job finishes on the second worker before they all do.
-    expect(order.indexOf('other')).toBeLessThan(order.length - 1);
-  });
-
   it('aborts a schema that uses too much memory', async () => {
     const small = new SchemaValidator({ compileLimitMs: 60_000, wallLimitMs: 60_000, maxHeapMb: 24 });
     const properties = Object.fromEntries(

@@ -14,8 +14,8 @@ const entry = workerEntry(
   join(__dirname, '..', '..', '..', '..', '..', 'test', 'support', 'common'),
   'cpu-load.worker',
 );
-const createPool = (wallLimitMs: number) =>
-  new WorkerPool<Job, number>({ entry, size: 1, wallLimitMs, maxWaiting: 10, maxHeapMb: 48 });
+const createPool = (wallLimitMs: number, size = 1) =>
+  new WorkerPool<Job, number>({ entry, size, wallLimitMs, maxWaiting: 10, maxHeapMb: 48 });
 
 /** Runs a short job, retrying if the machine was too busy. */
 const runShortJob = (pool: WorkerPool<Job, number>): Promise<unknown> =>
@@ -66,16 +66,22 @@ describe('WorkerPool', () => {
     expect(finished).toEqual(['flood', 'other', 'flood', 'flood']);
   });
 
+  it('keeps a thread free for other jobs once a job of a group has exceeded its limit', async () => {
+    const largerPool = createPool(280_000, 2);
+    const hostile = { group: 'hostile' };
+    await expect(largerPool.run([60_000], [20], hostile)).rejects.toThrow(JobLimitError);
+    // These sleep until the pool closes, so the other job can finish only if they do not get both threads.
+    const sleepingJobs = Promise.allSettled([1, 2].map(() => largerPool.run([-600_000], [60_000], hostile)));
+    await expect(largerPool.run([1], [60_000], { group: 'other' })).resolves.toBe(1);
+    await largerPool.close();
+    const stoppedByClose = { reason: { code: 'not-ready' } };
+    expect(await sleepingJobs).toMatchObject([stoppedByClose, stoppedByClose]);
+  });
+
   it('starts one thread ahead of its jobs, and no second one for the retry of an expired job', async () => {
     const { Worker } = threads;
     const createWorker = jest.spyOn(threads, 'Worker').mockImplementation((...args) => new Worker(...args));
-    const largerPool = new WorkerPool<Job, number>({
-      entry,
-      size: 2,
-      wallLimitMs: 280_000,
-      maxWaiting: 10,
-      maxHeapMb: 48,
-    });
+    const largerPool = createPool(280_000, 2);
     try {
       largerPool.warmUp();
       expect(createWorker).toHaveBeenCalledTimes(1);
