@@ -51,9 +51,12 @@ interface Audience {
   selected?: readonly HealthStream[] | undefined;
 }
 
-/** A reporter gets at most one event in this time for new changes, however many there are. */
+/** New changes are offered at this interval, however many there are. A recorded window is offered immediately. */
 const refreshIntervalMs = 1_000;
-/** A rollout has one control for every two holders that report, so three reporters for every two holders. */
+/**
+ * Estimates the reporters of rollouts. At its limits, an app has one control for every two holders that report. Early
+ * stages have more controls than that.
+ */
 const reportersPerHolder = 1.5;
 
 /**

@@ -105,7 +105,7 @@ function findFailuresBefore(change: NotedChange, context: AppContext): readonly 
 }
 
 /**
- * Returns whether the failure must have begun before the window. If a window begins with several quick changes, clients
+ * Returns whether the failure probably began before the window. If a window begins with several quick changes, clients
  * report only the seconds before the last one, and the earlier ones must not get the blame.
  */
 function precedesWindow({ signal, onsetAt, count }: PriorFailure, { app, window }: AppContext): boolean {
@@ -139,6 +139,7 @@ function forgetEndedRun(track: Track, { readChanges, window }: AppContext): Trac
   // Without a run, the episode is mere noise. If it stayed, the next failure would continue it, with diluted counts and
   // the longer wait for a verdict.
   if (!run) return { ...track, scorecard: withoutEpisode(scorecard, scorecard.holders.debt) };
+  // The work of this step is not counted yet, so the run is judged at the time of the previous step.
   if (!hasEnded(run, window.observedUntil)) return track;
 
   // `lastBadAt` is the time of a report, so the failed work can have ended up to one interval earlier.
@@ -207,7 +208,10 @@ export function inheritedSuspicionOf({ app, window, watchedSince, now }: AppCont
   return isLeaderNew && isFromEarlierLeader ? suspectedSince : undefined;
 }
 
-/** Moves the onset before a change at which the signal was already failing, unless that run is known to have ended. */
+/**
+ * Moves the onset before a change at which the signal was already failing, unless that run is known to have ended.
+ * Prior failures are summed over the whole app, so every group gets such a run, even one whose own work was good.
+ */
 function backdate(track: Track, { priorFailures }: TrackStep): Track {
   const { scorecard, run, endedAt } = track;
   const prior = priorFailures
@@ -219,7 +223,7 @@ function backdate(track: Track, { priorFailures }: TrackStep): Track {
   return onsetAt < run.onsetAt ? { ...track, run: { ...run, onsetAt } } : track;
 }
 
-/** Returns whether the last step added to a debt, however small it still is. */
+/** Returns whether the debt of a run reached a new peak in the last step, even if it is not suspicious yet. */
 export const isDeteriorating = ({ scorecard, run }: Track): boolean =>
   run !== undefined && scorecard.episode?.isWorsening === true;
 

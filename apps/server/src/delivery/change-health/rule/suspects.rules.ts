@@ -21,11 +21,12 @@ export function isSameKind(known: Failure, { failure }: Symptom): boolean {
 }
 
 /**
- * Returns whether the symptom may be an effect of a known failure. An outage shows in many signals, whereas one failing
- * job must not hide a change that breaks every response.
+ * Returns whether the symptom may be an effect of a known failure. Failing responses and ended processes (`isOutage`)
+ * show in many signals, whereas one failing job must not hide a change that breaks every response.
  */
 export function covers(known: Failure, symptom: Symptom): boolean {
   const isOutage = known.signal === 'responses' || hasEndedProcesses(known);
+  // Failed reloads and crashes that agents report on many instances (`isServiceOutage`) explain only more of the same.
   if (isServiceFailure(symptom.failure)) return isOutage || isServiceOutage(known);
   // No other failure explains a config that could not be parsed, or a listener that threw.
   if (symptom.failure.key !== undefined) return false;
@@ -39,7 +40,7 @@ export function findSuspects(symptom: Symptom, { failures }: WatchedApp): readon
   const possible = symptom.changes
     .filter(({ at }) => at <= onsetAt && onsetAt - at <= watchMs)
     .filter(({ at }) => !related.some((known) => wasFailingAt(known, at)));
-  // The changes before a recovery are suspects only of a relapse that no newer change explains.
+  // The changes before a recovery from any blamed failure, related or not, are suspects only if there is no newer one.
   const recoveryTimes = failures.filter(isBlamed).flatMap(({ recoveredAt }) => recoveredAt ?? []);
   const sinceRecovery = possible.filter(({ at }) => recoveryTimes.every((recoveredAt) => at > recoveredAt));
   const suspects = sinceRecovery.length > 0 ? sinceRecovery : possible;

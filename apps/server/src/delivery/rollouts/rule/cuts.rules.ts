@@ -26,8 +26,8 @@ const maxReportersPerApp = 200;
 export const maxReporters = 2_000;
 
 /**
- * Returns the most reporters that each app may have, which is also the most instances that a stage picks in it. The
- * limit for controls is half of that.
+ * Returns the most reporters that each app may have. A stage picks more instances than that only to give each group a
+ * holder. The limit for controls is half of it.
  */
 export const reporterLimitOf = (apps: readonly AppProgress[]): number =>
   Math.min(maxReportersPerApp, Math.floor(maxReporters / apps.length));

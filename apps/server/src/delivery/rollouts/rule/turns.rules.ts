@@ -23,8 +23,8 @@ import type { RolloutAppView, StageTurns } from './evidence.rules';
 export function toStageTurns({ turns, round }: AppTurns, attempt: number): StageTurns {
   const isRolloutChange = ({ index, rollout }: Change): boolean => rollout !== undefined && index === attempt;
   const rolloutTurns = turns.filter(({ changes }) => changes.some(isRolloutChange));
-  // `round` sums up the app's finished turns, and `proven` has the changes with which one has ended healthy. Turns for
-  // other changes must not extend the rollout's timeout, which runs from `lastFinishedAt`.
+  // `round` sums up the app's finished turns, and `proven` has the changes with which one has ended healthy. The
+  // rollout's timeout runs from `lastFinishedAt`, so the app's turns extend it only once one for the rollout has ended.
   const hasFinishedTurn = round.proven.some(isRolloutChange);
   return {
     restarting: instancesOf(rolloutTurns.filter((turn) => !isStopped(turn))),
