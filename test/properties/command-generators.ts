@@ -1,3 +1,4 @@
+import { anyJsonSchemaId } from '@config-guardian/values';
 import { beginSession } from '../../apps/server/src/access/auth/commands/begin-session.command';
 import { endSession } from '../../apps/server/src/access/auth/commands/end-session.command';
 import { purgeExpiredSessions } from '../../apps/server/src/access/auth/commands/purge-expired-sessions.command';
@@ -215,6 +216,12 @@ const schemaDeletion = (context: GeneratorContext) => {
   return { schemaId, ...context.schemaPrecondition(schemaId) };
 };
 
+/** Nodes propose hard deletions only below cluster version 3, and the built-in schema exists only from version 8. */
+const hardSchemaDeletion = (context: GeneratorContext) => {
+  const deletion = schemaDeletion(context);
+  return deletion.schemaId === anyJsonSchemaId ? { ...deletion, schemaId: 'nothing' } : deletion;
+};
+
 /** Each of these commands also gets a variant with a note: see `withNotes`. */
 const schemas: readonly ProposalGenerator[] = [
   generatorFor(createSchema, (context) => ({
@@ -237,7 +244,7 @@ const schemas: readonly ProposalGenerator[] = [
     };
     return { ...change, ...inspected, ...context.maybe('projectId', () => context.orNull(context.projectId)) };
   }),
-  generatorFor(hardDeleteSchema, schemaDeletion),
+  generatorFor(hardDeleteSchema, hardSchemaDeletion),
   generatorFor(deleteSchema, schemaDeletion),
 ];
 
