@@ -27,8 +27,7 @@ describeConsole('the console of a company with 25 services', () => {
     const patch = Object.entries(field).map(([name, value]) => ({ op: 'replace', path: `/${name}`, value }));
     const { defaultStages: stages } = (await world.asAdmin('get', `/v1/projects/${id}/safeguards`)).body;
     const items = [{ projectId: id, key, operation: 'patch', patch }];
-    // All clients share this process with the node, so its stalls and responses say nothing about a change.
-    const body = { title, items, stages, ignore: ['stalls', 'latency', 'refusals'], publishOnApproval: true };
+    const body = { title, items, stages, publishOnApproval: true };
     return (await world.as(company.person(author), 'post', '/v1/requests').send(body).expect(201)).body.id as string;
   }
 
@@ -44,9 +43,14 @@ describeConsole('the console of a company with 25 services', () => {
     const productionOf = (name: string): TestProject => company.service(name).production;
     haltedId = await request('ada', productionOf('messaging'), 'kafka', 'Compress with zstd', { compression: 'zstd' });
     await approve('grace', haltedId);
-    const hasRecovered = async () =>
-      (await world.asAdmin('get', `/v1/rollouts/${haltedId}`)).body.recovery?.state === 'recovered';
-    await eventually('the rollout has halted, and its holders work again', hasRecovered, haltTimeoutMs);
+    await eventually(
+      'the rollout has halted, and its holders work again',
+      async (seen) => {
+        const { state, reason, recovery } = (await world.asAdmin('get', `/v1/rollouts/${haltedId}`)).body;
+        return seen({ state, reason, recovery }).recovery?.state === 'recovered';
+      },
+      haltTimeoutMs,
+    );
     const express = { expressCheckout: true };
     await approve('margaret', await request('linus', productionOf('invoices'), 'features', 'Try express', express));
     await request('alan', productionOf('prices'), 'features', 'Turn on express checkout', express);

@@ -1,10 +1,17 @@
 import { readFileSync } from 'node:fs';
-import { connect } from '../../../libs/client/src';
 import type { LiveConfigs } from '../../../libs/client/src';
+import { connectWithRuntime, systemRuntime } from '../../../libs/client/src/connect';
+import { Outcomes } from '../../../libs/client/src/signals/outcomes';
 import type { RemoteWorld, Session, TestProject, TestSchema } from '../node/remote-world';
 
 interface Configs {
   readonly kafka: { readonly compression: string };
+}
+
+interface Client {
+  readonly app: string;
+  readonly config: LiveConfigs<Configs>;
+  readonly jobs: Outcomes;
 }
 
 export interface Service {
@@ -33,7 +40,7 @@ export class RunningCompany {
   readonly #teamIds = new Map<string, string>();
   readonly #people = new Map<string, Session>();
   readonly #services = new Map<string, Service>();
-  readonly #clients: { readonly app: string; readonly config: LiveConfigs<Configs> }[] = [];
+  readonly #clients: Client[] = [];
   readonly #timer = setInterval(() => this.#work(), jobIntervalMs);
 
   constructor(private readonly world: RemoteWorld) {}
@@ -117,14 +124,18 @@ export class RunningCompany {
   async #start({ name: app, production: { apiKey } }: Service): Promise<void> {
     for (let number = 0; number < instancesPerService; number++) {
       const options = { urls: [this.world.url], apiKey, app, instance: `${app}-${number}`, waitMs: 60_000, warn() {} };
-      this.#clients.push({ app, config: await connect<Configs>(options) });
+      // All clients share this process with the node. Its stalls and responses say nothing about their services, and
+      // would keep them from recovering on a busy machine, so they report only their jobs.
+      const jobs = new Outcomes(options.warn);
+      const config = await connectWithRuntime<Configs>(options, { ...systemRuntime, signalSource: jobs });
+      this.#clients.push({ app, config, jobs });
     }
   }
 
   #work(): void {
-    for (const { app, config } of this.#clients) {
+    for (const { app, config, jobs } of this.#clients) {
       const usesZstd = config.get('kafka').compression === 'zstd';
-      config.record('consume', !(app === 'fraud' && usesZstd));
+      jobs.record('consume', !(app === 'fraud' && usesZstd));
     }
   }
 }
