@@ -1,4 +1,7 @@
-import type { WatchedProcess } from '../../../apps/server/src/delivery/change-health/rule/evidence.rules';
+import type {
+  FailedRestart,
+  WatchedProcess,
+} from '../../../apps/server/src/delivery/change-health/rule/evidence.rules';
 import { healthOf } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
 import type { ChangeHealth } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
 import { NotedChanges } from '../../../apps/server/src/delivery/change-health/rule/noted-changes';
@@ -39,6 +42,7 @@ export class WatchedProject {
   errorShare = 0;
   hasCandidate = false;
   hasGap = false;
+  failedRestarts: readonly FailedRestart[] = [];
   ledger: WindowLedger | undefined;
   writeCount = 0;
   readonly processes: ScriptedProcess[] = [];
@@ -171,9 +175,9 @@ export class WatchedProject {
   }
 
   #step(): void {
-    const { now, window, ledger, hasGap } = this;
+    const { now, window, ledger, hasGap, failedRestarts } = this;
     const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
-    const evidence = { now, processes, hasGap };
+    const evidence = { now, processes, hasGap, failedRestarts };
     const restarts = findPendingApps(evidence).flatMap((app) => toRestarts(app, this.#changes));
     const changes = this.noted.list(now);
     const step = stepWindow({ window, ledger, changes, restarts, appliedIndex: this.#appliedIndex, evidence });

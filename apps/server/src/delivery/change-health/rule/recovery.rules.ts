@@ -20,7 +20,7 @@ import { noWork, sumWork } from '../../judging/work.rules';
 import { withRestartChanges } from './app-context.rules';
 import type { AppContext } from './app-context.rules';
 import { lowerBaseline } from './baseline.rules';
-import { findMissing, holdersOf, findLatestLost } from './ended-processes.rules';
+import { findEndedProcesses, findLatestLost, findMissing, holdersOf } from './ended-processes.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { priorFailureShare } from './failed-work.rules';
 import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
@@ -148,11 +148,22 @@ function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, pro
     });
 }
 
+/**
+ * A failed start can come with a crash loop, which is announced as a part of it. The recovery must then cover those
+ * crashes too, or they would be announced as a new failure right afterwards.
+ */
+function includesCrashes(failure: Failure, context: AppContext, view: AppView): boolean {
+  if (hasEndedProcesses(failure)) return true;
+  return isServiceFailure(failure) && findEndedProcesses(context, view).some(({ isConclusive }) => isConclusive);
+}
+
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
   if (hasOnlyPendingSurvivors(failure, context)) return undefined;
   // Only a failure to apply a config has a `key`.
-  if (failure.key !== undefined) return isApplied(failure, context) ? context.now : undefined;
-  if (hasEndedProcesses(failure)) return findRecoveryFromCrashes(context, view);
+  const concernsConfig = failure.key !== undefined;
+  if (concernsConfig && !isApplied(failure, context)) return undefined;
+  if (includesCrashes(failure, context, view)) return findRecoveryFromCrashes(context, view);
+  if (concernsConfig) return context.now;
   const streak = streaks.get(failure.signal);
   return streak?.isProven ? streak.since : undefined;
 }
@@ -174,8 +185,9 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   const justEnded = failures.filter((failure) => !app.failures.includes(failure));
   if (justEnded.length === 0) return app;
   const goodWork = justEnded.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
+  const haveCrashesEnded = justEnded.some((failure) => includesCrashes(failure, context, view));
   // This is the time from `findRecoveryFromCrashes`. Later losses count towards a new failure.
-  const lossesClearedAt = justEnded.some(hasEndedProcesses) ? now - reportMs : app.lossesClearedAt;
+  const lossesClearedAt = haveCrashesEnded ? now - reportMs : app.lossesClearedAt;
   // The baseline may include the failure, so the good work lowers it. A proven streak has enough events for that, and
   // needs no further minimum.
   const minCount = 1;

@@ -366,6 +366,25 @@ describe('reported failures', () => {
     expect(project.transitions).toMatchObject([{ failure: { key: 'limits', suspects: [later, earlier] } }]);
   });
 
+  it('announces one failure and one recovery if a failed restart leads to a crash loop', () => {
+    project.start('c');
+    const bad = project.publish();
+    project.run(5);
+    project.failedRestarts = [{ app: 'web', instance: 'a', key: 'checkout', kind: 'crash', at: project.now }];
+    let agent = project.processes[0]!;
+    for (let crash = 0; crash < 10; crash++) {
+      project.end(agent, { hasLeft: false });
+      project.run(5);
+      agent = project.start('a');
+      project.run(3);
+    }
+    project.failedRestarts = [];
+    publishWithErrors(0, 10);
+    expect(statesOf(bad)).toEqual(['worse']);
+    project.run(120);
+    expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'recovered' }]);
+  });
+
   it('sees no recovery, and blames no attempted fix, if an agent restarts while its service is unhealthy', () => {
     const bad = project.publish();
     for (const process of project.processes) process.failures = [{ key: 'checkout', kind: 'reload', at: project.now }];
