@@ -1,6 +1,7 @@
 // Computes baselines: the failure share (`badPerEvent`) and the throughput (`goodRate`) of each signal, such as
 // responses, before a change. signals.rules.ts compares later work with them. There are two sources:
-// - the app's baseline (`earlierShares` and `earlierRates`), which is taken once, before any process has the change;
+// - the app's baseline (`earlierShares` and `earlierRates`), which is taken before any process has the change, and
+//   lowered if that failure turns out to be over;
 // - each process's own counts from the ten minutes before it became a holder or control. That may be in a later stage
 //   of a rollout, when other processes already have the change.
 import type { Count } from '../instances/counters.rules';
@@ -10,7 +11,7 @@ import type { AppBaseline } from './trial.rules';
 /** Fewer events give no usable mean or rate. */
 export const minSampleSize = 20;
 /** An app was healthy before the change if its failure share was below this. */
-const healthyShare = 0.05;
+export const healthyShare = 0.05;
 /**
  * In a healthy app, this caps the failure share that a process takes from its own earlier counts. It is high enough to
  * excuse one faulty machine, and low enough that an outage still exceeds it.

@@ -207,6 +207,15 @@ describe('failing holders', () => {
     expect(play([{ ...failing(), earlierShare: 1 }], { apps }).kind).toBe('halt');
   });
 
+  it('are not excused by an outage before the rollout from which the controls have recovered', () => {
+    const afterOutage = (pod: Pod): Pod => ({ ...pod, earlierShare: 0.7 });
+    expect(play([failing(), control()].map(afterOutage))).toMatchObject({ kind: 'halt', at: 25 });
+    expect(play([failing(), control(failing())].map(afterOutage))).toMatchObject({
+      kind: 'pass',
+      untried: expect.arrayContaining(['failing-before']),
+    });
+  });
+
   it('halt with the windows of a released client', () => {
     expect(play([{ ...failing(), client: 'released' }, control()])).toMatchObject({ kind: 'halt', at: 20 });
   });

@@ -36,7 +36,7 @@ import {
 import type { InstanceName, ObservedProcess } from '../../judging/process.rules';
 import type { SuspiciousScorecard } from '../../judging/scorecard.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
-import { takeBaselineIfMissing } from './app-baseline.rules';
+import { takeBaselineIfMissing, withoutEndedFailures } from './app-baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { joinEarly, maxApps, newApp } from './cuts.rules';
@@ -156,9 +156,11 @@ function judgeApp(observed: RolloutAppView, scorecards: readonly StageScorecard[
 
 /** Takes the view from before `joinWorkers`, because each worker has its own counts. */
 function summarizeCounts(view: RolloutAppView): Partial<AppProgress> {
-  // The failure shares and the throughput from before the change are measured once, and then kept.
+  // The failure shares and the throughput from before the change are measured once, and then stored.
   const storedBaseline: AppBaseline = view.app;
-  const { earlierShares, earlierRates } = takeBaselineIfMissing(view) ?? storedBaseline;
+  const baseline = takeBaselineIfMissing(view) ?? storedBaseline;
+  const { earlierRates } = baseline;
+  const earlierShares = withoutEndedFailures(baseline, view.processes);
   // Records which signals have had enough data, so that a finished rollout can name the others.
   const measured = findMeasured(view);
   return { earlierShares, earlierRates, ...measured, hiddenOutcomes: listHiddenOutcomes(view.app, view.processes) };
