@@ -7,7 +7,7 @@ import sys
 import unittest
 
 from .process_case import EXIT_ON_SIGTERM, ProcessCase
-from .scripted_node import ScriptedNode, until
+from .scripted_node import TIMEOUT, ScriptedNode, until
 
 # The guide shows this for builds.
 BUILD_OR_CONNECT = 'config = from_values(PLACEHOLDERS) if os.environ.get("IMAGE_BUILD") else connect(app="shop")'
@@ -170,7 +170,8 @@ class RqTest(LibraryCase):
             Worker([queue]).work(burst=True)
             assert job.return_value() == "first"
         """
-        self.finish(self.start(script))
+        # With or without the SDK, a stopping worker waits a minute if its pub/sub thread has just begun another poll.
+        self.finish(self.start(script), timeout=TIMEOUT + 60)
 
     def test_a_work_horse_that_inherits_the_client_is_not_lost(self) -> None:
         self.run_job("import jobs")
