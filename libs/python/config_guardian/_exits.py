@@ -5,6 +5,7 @@ instance is listed as lost, which counts against a recent change.
 """
 
 import atexit
+import gc
 import signal
 import sys
 import time
@@ -66,7 +67,18 @@ def call_at_exit(action: Callable[[bool], object], pid: int) -> None:
 def _find_running_frames() -> dict[tuple[object, str], FrameType]:
     """Returns the stack frames of all threads, by the names of their module and function."""
     frames: dict[tuple[object, str], FrameType] = {}
-    for top_frame in sys._current_frames().values():
+    for top_frame in _find_top_frames():
         for frame, _line in traceback.walk_stack(top_frame):
             frames[frame.f_globals.get("__name__"), frame.f_code.co_name] = frame
     return frames
+
+
+def _find_top_frames() -> list[FrameType]:
+    """Pauses the garbage collector, which can deadlock Python 3.11 in `_current_frames` (CPython issue 106883)."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        return list(sys._current_frames().values())
+    finally:
+        if was_enabled:
+            gc.enable()
