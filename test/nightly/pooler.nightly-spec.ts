@@ -14,7 +14,9 @@ describeUnless(withoutPgBouncer, 'a node behind PgBouncer in transaction mode', 
 
   it("writes, reads history and searches, with both reused sessions and new ones that have the database's defaults", async () => {
     const database = await createTestDatabase();
-    await setUnusualDefaults(database);
+    // The migrations override the timeouts only after their BEGIN. On a busy machine, a short one can end the session
+    // in between, and the node then logs a retry. pgbouncer-settings.slow-spec.ts tests the short timeouts.
+    await setUnusualDefaults(database, 60_000);
     const reusingPooler = await PgBouncer.inFrontOf(database.url, 'transaction');
     const reconnectingPooler = await PgBouncer.inFrontOf(database.url, 'transaction', { opensSessionEachTime: true });
     const [first, second] = (await Promise.all(
