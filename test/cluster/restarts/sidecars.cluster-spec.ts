@@ -108,6 +108,10 @@ it('a failed reload reaches one service, although a waiting agent is restarted a
       await waitingAgent.waitForOutput('Cannot ask for a turn');
       expect(await isReady(waitingAgent)).toBe(true);
       await node.start();
+      // The first project gives the turns, and cannot tell whether an agent has the second one's latest value. So the
+      // fix must wait until their streams of the second project are back.
+      await sidecars.publish('still broken ');
+      for (const name of names) await eventually(() => sidecars.shell.read(`${name}.txt`) === 'still broken ');
       expect([sidecars.loadedBy(restarted), sidecars.loadedBy(waiting)]).toEqual(['hello hi ', 'hello hi ']);
 
       await sidecars.publish('hi ');
