@@ -46,7 +46,7 @@ const neverRejected = new Set([
 const neverApplied = new Set(['outcome.reject@1']);
 
 /** Where the golden log ended in the newest release, and that release's cluster version. */
-const released = { lastIndex: 701, clusterVersion: 8 };
+const released = { lastIndex: 727, clusterVersion: 9 };
 
 const lines = goldenLines();
 const entries = lines.filter(isEntry);
