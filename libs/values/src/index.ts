@@ -138,6 +138,7 @@ export type { ContentWrite } from './warnings/content-risks';
 export { findFlagRisks } from './warnings/flag-risks';
 export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
 export type { HaltedConfig } from './warnings/halted-repeats';
+export { maskChange, maskHunk, maskPasswords, passwordMask } from './warnings/mask-passwords';
 export { looksLikePassword } from './warnings/password-patterns';
 export { findBlockedIncludes, findSkippedKeys, isMissingInBase } from './warnings/promotion-risks';
 export type { PromotionOmissions, SkipReason } from './warnings/promotion-risks';
