@@ -36,6 +36,11 @@ const esmOnly = [
   'oidc-provider',
   'jose',
   'toml-eslint-parser',
+  '@exodus',
+  'p-queue',
+  'p-timeout',
+  'd3-array',
+  'internmap',
 ];
 const shared = {
   // A shared id gives all projects one transform cache.
