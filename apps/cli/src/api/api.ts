@@ -95,13 +95,7 @@ export class Api {
 
   /** Previews what a deletion would remove. */
   async previewDeletion<Body>(path: string): Promise<Body> {
-    // Older nodes ignore `dryRun`. `If-Match: "0"` never matches, so they do not delete anything either.
-    const request = {
-      method: 'DELETE',
-      path: `${path}?dryRun=true`,
-      headers: { 'If-Match': '"0"' },
-      timeoutMs: requestTimeoutMs,
-    };
+    const request = { method: 'DELETE', path: `${path}?dryRun=true`, timeoutMs: requestTimeoutMs };
     return this.#withProgress(() => this.#sendWithRetries<Body>(request));
   }
 

@@ -58,7 +58,6 @@ export class Instance {
         random: random.next,
         log: silentLog,
         cluster: {
-          acceptsTurns: true,
           isConnected: true,
           ask: (ask, onReply) => cluster.ask(identity, ask, onReply),
           report: (result, onDone) => cluster.report(identity, result, onDone),

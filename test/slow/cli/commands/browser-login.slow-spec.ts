@@ -1,19 +1,15 @@
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import { createServer } from 'node:http';
-import type { AddressInfo, Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { connect } from 'node:net';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { eventually } from '../../../support/common/eventually';
 import { ScriptedProxy } from '../../../../libs/client/test/scripted-proxy';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import type { Session, World } from '../../../support/node/world';
-import { relayedHeaders } from '../../../support/http/gateway';
 
 let world: World;
 let ada: Session;
@@ -184,19 +180,6 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
         ['Password:', `${ada.password}\r`],
       ] as const;
 
-    it('if the cluster does not support browser login', async () => {
-      const { shell, variables } = createDesktop();
-      const olderNode = await startOlderNode();
-      try {
-        const url = `http://127.0.0.1:${(olderNode.address() as AddressInfo).port}`;
-        expect(await shell.onTerminal(['login', url], passwordAnswers(), variables)).toMatchObject(loggedIn());
-        expect(() => shell.read('opened')).toThrow('ENOENT');
-      } finally {
-        olderNode.close();
-        olderNode.closeAllConnections();
-      }
-    });
-
     it('over plain HTTP to another machine, where the console does not allow sign-in', async () => {
       const { shell, variables } = createDesktop();
       const proxy = await ScriptedProxy.start();
@@ -208,20 +191,3 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
     });
   });
 });
-
-/** Starts a proxy that hides the browser login route, like an older node. */
-async function startOlderNode(): Promise<Server> {
-  const relay = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    const { method = '', url = '', headers } = request;
-    const callback = await fetch(world.url + url.replace('/auth/exchange', '/auth/of-a-later-release'), {
-      method,
-      headers: { 'Content-Type': headers['content-type'] ?? '' },
-      body: await text(request),
-    });
-    response.writeHead(callback.status, relayedHeaders(callback));
-    response.end(await callback.text());
-  };
-  const server = createServer((request, response) => void relay(request, response));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return server;
-}

@@ -24,11 +24,6 @@ export class ConnectedCluster implements TurnCluster {
     this.#commandHash = createHash('sha256').update(program).digest('hex').slice(0, 16);
   }
 
-  /** True until a node shows that the cluster is too old to give turns. */
-  get acceptsTurns(): boolean {
-    return this.getClient()?.turns.isAccepted ?? true;
-  }
-
   /** `ageMs` is the time since a node last confirmed that the values are current. */
   get isConnected(): boolean {
     const client = this.getClient();

@@ -177,7 +177,6 @@ export class ServiceTurns implements ReloadGate {
 
   /** `error` is undefined if the health probe succeeded. */
   onProbe(error: string | undefined): void {
-    this.#warnAboutOlderCluster();
     if (error === undefined) {
       // A probe that began before the last start may have reached the old process.
       if (this.agent.health.wasGoodAfter(this.#lastStartAt)) this.#taker.onProbe('good');
@@ -243,11 +242,5 @@ export class ServiceTurns implements ReloadGate {
   #recordStart(values: TurnValues): void {
     this.#lastStartAt = performance.now();
     this.#taker.onStarted(values);
-  }
-
-  #warnAboutOlderCluster(): void {
-    const warning =
-      'Ignoring --max-unavailable until all nodes run 0.9.0 or later. A change may restart all instances at once.';
-    this.agent.log.warnIfNew('older cluster', this.#cluster.acceptsTurns ? [] : [warning]);
   }
 }

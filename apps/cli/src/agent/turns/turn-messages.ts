@@ -54,8 +54,6 @@ export type TurnReply = TurnResponse | { readonly status: 'error'; readonly reas
  * canceled, but never before it returns. Callbacks let a simulator drive the turns without an event loop.
  */
 export interface TurnCluster {
-  /** False if the cluster is too old to give turns. */
-  readonly acceptsTurns: boolean;
   /** Whether a node has recently confirmed that the agent's values are current. */
   readonly isConnected: boolean;
   ask(ask: TurnAsk, onReply: (reply: TurnReply) => void): () => void;

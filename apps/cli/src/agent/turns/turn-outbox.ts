@@ -95,8 +95,6 @@ export class TurnOutbox {
   }
 
   #sendResult(buildResult: () => TurnResult): void {
-    // A cluster of a release without turns has no route for results, so the result is discarded.
-    if (!this.cluster.acceptsTurns) return this.#finishResult();
     this.#cancelCurrent = this.cluster.report(buildResult(), (isDelivered) => {
       if (isDelivered) return this.#finishResult();
       this.#sendAfter(this.#backoff.next());

@@ -4,7 +4,6 @@ import { type RestartDecision, type TurnOptions, TurnTaker } from './turn-taker'
 
 /** Holds each request until the test responds. */
 class ManualCluster implements TurnCluster {
-  acceptsTurns = true;
   isConnected = true;
   readonly results: TurnResult[] = [];
   openAsk: { readonly ask: TurnAsk; readonly onReply: (reply: TurnReply) => void } | undefined;
@@ -279,26 +278,6 @@ describe('without a reachable node', () => {
 });
 
 describe('without turns', () => {
-  it('an instance of an older cluster restarts after the random delay, and sends nothing', () => {
-    cluster.acceptsTurns = false;
-    change();
-    clock.advance(spreadMs / 2 - 1);
-    expect([decisions, taker.unreadKeys, cluster.openAsk]).toEqual([[], [], undefined]);
-    clock.advance(1);
-    expect(decisions).toEqual(['restart']);
-    taker.onStarted({ index: 2, candidates: [] });
-    taker.onProbe('good');
-    expect(cluster.results).toEqual([]);
-  });
-
-  it('an instance stops asking when its cluster turns out to be older', () => {
-    change();
-    cluster.acceptsTurns = false;
-    cluster.reply(unreachable);
-    clock.advance(spreadMs);
-    expect([decisions, cluster.openAsk]).toEqual([['restart'], undefined]);
-  });
-
   it('an instance that only has a ready port drains after the random delay', () => {
     create({ maxUnavailable: undefined });
     startServing();

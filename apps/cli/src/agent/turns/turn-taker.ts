@@ -126,7 +126,7 @@ export class TurnTaker {
     const { maxUnavailable } = this.options;
     // `#setHealth` calls this method again once the probes show whether the service is serving.
     if (this.#health === 'unknown') this.#phase = 'undecided';
-    else if (maxUnavailable === undefined || !this.deps.cluster.acceptsTurns) this.#spread();
+    else if (maxUnavailable === undefined) this.#spread();
     else if (this.#health === 'down') this.#restart();
     else this.#ask(keys, maxUnavailable);
   }
@@ -195,7 +195,7 @@ export class TurnTaker {
   }
 
   get #takesTurns(): boolean {
-    return this.options.maxUnavailable !== undefined && this.deps.cluster.acceptsTurns;
+    return this.options.maxUnavailable !== undefined;
   }
 
   get #isWaiting(): boolean {

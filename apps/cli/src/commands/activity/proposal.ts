@@ -5,7 +5,6 @@ import {
   shorten,
   splitByStages,
 } from '@config-guardian/values';
-import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { errorMessage, isPolicyError } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
@@ -171,17 +170,8 @@ async function fetchAllBatches(
 ): Promise<readonly Proposal[]> {
   const batches = [first];
   for (let batch = first; batch.hasMore; batches.push(batch)) {
-    // An older server either rejects the continuation, or ignores it and repeats the batch.
-    const next = await proposeRest?.(batch.items.at(-1)).catch((error: unknown) => {
-      if (!(error instanceof ApiError) || error.status !== 400) throw error;
-    });
-    if (!next || (next.items.length > 0 && withoutSeen(next, batches).items.length === 0))
-      return abortCommand(
-        'failed',
-        'No change request was opened: the changes do not fit in one, and this server cannot split them. Upgrade the ' +
-          'server, or roll the configs back one by one with cg rollback KEY --request.',
-      );
-    batch = next;
+    if (!proposeRest) abortCommand('failed', 'No change request was opened: the changes do not fit in one.');
+    batch = await proposeRest(batch.items.at(-1));
   }
   return batches.map((batch) => withoutSeen(batch, earlier));
 }

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { formatCount, placeholderNames } from '@config-guardian/values';
 import type { Api } from '../../api/api';
-import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas } from '../../api/api-schemas';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import { shortId } from '../change-requests/change-request';
 import { formatTime } from '../../terminal/time-arguments';
@@ -18,8 +18,7 @@ interface Options extends ChangeOptions {
   readonly split?: true;
 }
 
-/** Older servers send neither field. */
-type Page = WithOptional<ApiSchemas['ProposedReplacementDto'], 'partialMatches' | 'nextCursor'>;
+type Page = ApiSchemas['ProposedReplacementDto'];
 type PartialMatch = ApiSchemas['PartialMatchDto'];
 
 export const replaceCommand = (): Command =>
@@ -99,6 +98,7 @@ function mergePages(pages: readonly Page[]): Page {
     items: pages.flatMap(({ items }) => items),
     preview: pages.flatMap(({ preview }) => preview),
     hasMore: pages.at(-1)?.hasMore ?? false,
+    nextCursor: null,
     partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
     returningMatches: pages[0]?.returningMatches,
     ...(linkedConfigs.length > 0 && { linkedConfigs }),

@@ -1,20 +1,18 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
 import { describeDistanceFromOnset, formatCount } from '@config-guardian/values';
-import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api, Query } from '../../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { describePreviewedChange } from '../shared/describe-changes';
 import { shortId } from '../change-requests/change-request';
-import { ignoreUnsupported } from '../change-requests/failed-checks';
 import { printMessage } from '../../terminal/terminal-text';
 import { formatTime, parsePastTime, parseRangeEnd } from '../../terminal/time-arguments';
 import { describeMissingChanges } from '../shared/removed-content';
 import { loadUserNames } from '../shared/user-names';
 
-/** Older servers do not report the origin of a change. */
-type Activity = WithOptional<ApiSchemas['ActivityDto'], 'approvers' | 'requestedBy' | 'changeRequestId' | 'emergency'>;
+type Activity = ApiSchemas['ActivityDto'];
 type RolloutEntry = ApiSchemas['ActivityRolloutDto'];
 type Person = Readonly<Record<'id' | 'name', string | null>>;
 type NameOf = (person: Person) => string | null;
@@ -103,10 +101,12 @@ async function fetchLatest(api: Api, query: Query, maxItems: number) {
   let omitsDeletedProjects = false;
   for (let cursor: string | undefined; ;) {
     const limit = Math.min(200, maxItems - changes.length);
-    const pageQuery: Query = { ...query, limit, cursor };
-    const fetchPage = (rollouts?: true) =>
-      api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', { ...pageQuery, rollouts });
-    const page = (await fetchPage(true).catch(ignoreUnsupported)) ?? (await fetchPage());
+    const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', {
+      ...query,
+      limit,
+      cursor,
+      rollouts: true,
+    });
     changes.push(...page.items);
     active.push(...(page.activeRollouts ?? []));
     events.push(...(page.rolloutEvents ?? []));

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { pluralize } from '@config-guardian/values';
-import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas } from '../../api/api-schemas';
 import { type ChangeOptions, withChangeOptions } from '../change-requests/change-options';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
@@ -9,8 +9,7 @@ import { loadProjectLabels } from '../projects/project-labels';
 import { applyProposal } from './proposal';
 import type { Proposal } from './proposal';
 
-/** The server's plan for an undo. Older servers send only the items. */
-type UndoPlan = WithOptional<ApiSchemas['ProposedUndoDto'], 'reverts' | 'leftAlone'>;
+type UndoPlan = ApiSchemas['ProposedUndoDto'];
 
 export const undoCommand = (): Command =>
   withChangeOptions(

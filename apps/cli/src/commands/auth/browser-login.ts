@@ -19,19 +19,18 @@ export interface NewLogin {
 
 const approvalTimeoutMs = 5 * 60_000;
 const pollIntervalMs = 2_000;
-const routeNotFoundCode = 'route-not-found';
 
 /**
  * Logs in by having the user approve the login in the console. If this machine has no browser, the user opens the
- * console elsewhere and enters a code. Returns undefined if the cluster does not support browser login yet.
+ * console elsewhere and enters a code.
  */
 export async function logInWithBrowser(
   { out, targetFlags, env }: Context,
   server: Server,
   hasLocalBrowser: boolean,
-): Promise<NewLogin | undefined> {
+): Promise<NewLogin> {
   const attempt = new LoginAttempt(server);
-  if (!(await attempt.isSupported())) return undefined;
+  await attempt.requireReachable();
   const controller = new AbortController();
   const { signal } = controller;
 
@@ -88,14 +87,9 @@ class LoginAttempt {
     return `${this.server.url}/console/cg?${new URLSearchParams({ ...params, machine }).toString()}`;
   }
 
-  async isSupported(): Promise<boolean> {
-    try {
-      await this.#exchange();
-      return true;
-    } catch (error) {
-      if (error instanceof ApiError && error.code === routeNotFoundCode) return false;
-      throw error;
-    }
+  /** Fails on a wrong URL before a browser opens, because `fetchLogin` would retry it. */
+  async requireReachable(): Promise<void> {
+    await this.#exchange();
   }
 
   /**
@@ -107,8 +101,7 @@ class LoginAttempt {
       try {
         return await this.#exchange(callbackCode);
       } catch (error) {
-        // During a rolling upgrade, the load balancer may pick a node that does not have this route yet.
-        const isTransient = error instanceof ApiError && (error.isTemporary || error.code === routeNotFoundCode);
+        const isTransient = error instanceof ApiError && error.isTemporary;
         if (!isTransient && !(error instanceof ConnectionError)) throw error;
         await wait(pollIntervalMs, undefined, { signal });
       }

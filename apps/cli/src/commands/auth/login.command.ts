@@ -44,9 +44,9 @@ export const loginCommand = (): Command =>
         // The console only allows sign-in over HTTPS or on localhost.
         const usesPassword =
           options.email !== undefined || options.passwordStdin || isInsecure(url) || !process.stdin.isTTY;
-        const { email, tokens } =
-          (usesPassword ? undefined : await logInWithBrowser(context, server, options.browser && hasBrowser(env))) ??
-          (await logInWithPassword(server, options));
+        const { email, tokens } = usesPassword
+          ? await logInWithPassword(server, options)
+          : await logInWithBrowser(context, server, options.browser && hasBrowser(env));
         const project = projectFlag ?? sessions.get(profile)?.project;
         await sessions.update(profile, async () => ({ ...server, email, project, ...toStoredTokens(tokens) }));
         out.message(`Logged in to ${url} as ${email}.`);

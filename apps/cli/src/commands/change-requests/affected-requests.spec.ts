@@ -33,11 +33,10 @@ describe.each<[string, (context: ReturnType<typeof rejectingWith>) => Promise<un
   ['listPendingIfPossible', (context) => listPendingIfPossible(context)],
   ['confirmPartialUndo', (context) => confirmPartialUndo(context, () => ({ items: [item] }), {})],
 ])('%s', (_name, check) => {
-  it('warns about a rejected check, unless the server is too old for it', async () => {
-    const [failing, older] = [rejectingWith(500, 'internal'), rejectingWith(400, 'validation-failed')];
-    await Promise.all([failing, older].map(check));
+  it('warns about a rejected check', async () => {
+    const failing = rejectingWith(500, 'internal');
+    await check(failing);
     expect(failing.message.mock.calls).toEqual([[expect.stringMatching(/^Warning: Could not check .*: It failed/)]]);
-    expect(older.message).not.toHaveBeenCalled();
   });
 });
 

@@ -4,7 +4,7 @@ import { confirmRisks } from '../shared/risky-changes';
 import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
 import { confirmRevival, describeLostExpiries, warnAboutExpiries } from './expiry-warnings';
-import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
+import { warnAboutFailedCheck } from './failed-checks';
 import { formatTime } from '../../terminal/time-arguments';
 
 type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -58,10 +58,12 @@ export function warnAboutAffectedRequests(
 
 /** Returns the change requests that are still due to change a config at their scheduled time. */
 export async function findSchedules({ api }: Pick<Context, 'api'>, config: Required<Scope>) {
-  const active = await api
-    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...config, only: 'active' }, lookupRetryMs)
-    .catch(ignoreUnsupported);
-  return (active?.items ?? []).flatMap(({ id, title, state, publishAt, isBehind }) =>
+  const active = await api.get<ApiSchemas['PageOfRequestDto']>(
+    '/v1/requests',
+    { ...config, only: 'active' },
+    lookupRetryMs,
+  );
+  return active.items.flatMap(({ id, title, state, publishAt, isBehind }) =>
     publishAt !== null && !isBehind && (state === 'open' || state === 'approved') ? { id, title, publishAt } : [],
   );
 }
@@ -102,14 +104,14 @@ export async function reportStoppedSchedules(
   }
 }
 
-/** Returns the server's preview of the items, or nothing if it does not support them. */
+/** Returns the server's preview of the items. */
 export async function dryRunItems(
   { api }: Pick<Context, 'api'>,
   items: readonly ChangesetItem[],
 ): Promise<readonly ApiSchemas['DryRunItemDto'][]> {
   const body = { title: 'Preview', dryRun: true, items };
-  const result = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body).catch(ignoreUnsupported);
-  return result?.items ?? [];
+  const result = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body);
+  return result.items;
 }
 
 /** Like `dryRunItems`, for callers that only need warnings. Pass `risk` if strict mode depends on them. */
@@ -139,8 +141,10 @@ export async function checkPendingRequests(
 }
 
 export async function hasActiveRequests({ api }: Pick<Context, 'api'>, scope: Scope): Promise<boolean> {
-  const active = await api
-    .get<ApiSchemas['PageOfRequestDto']>('/v1/requests', { ...scope, only: 'active', limit: 1 }, lookupRetryMs)
-    .catch(ignoreUnsupported);
-  return Boolean(active?.items.length);
+  const active = await api.get<ApiSchemas['PageOfRequestDto']>(
+    '/v1/requests',
+    { ...scope, only: 'active', limit: 1 },
+    lookupRetryMs,
+  );
+  return active.items.length > 0;
 }

@@ -3,14 +3,6 @@ import { ApiError } from '../../api/api-error';
 import type { Context } from '../shared/command';
 import { type RiskOptions, refuseIfStrict } from '../shared/risky-changes';
 
-/** Older servers reject routes, parameters and operations that they do not know. */
-const unsupportedCodes: ReadonlySet<string> = new Set(['route-not-found', 'validation-failed', 'cluster-upgrading']);
-
-export function ignoreUnsupported(error: unknown): undefined {
-  if (error instanceof ApiError && unsupportedCodes.has(error.code)) return undefined;
-  throw error;
-}
-
 /** Returns an error handler that reports a rejected check for `subject`. Pass `risk` if strict mode depends on it. */
 export const warnAboutFailedCheck =
   ({ out }: Pick<Context, 'out'>, subject: string, risk?: RiskOptions) =>

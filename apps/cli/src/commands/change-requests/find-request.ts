@@ -1,6 +1,5 @@
 import type { Api } from '../../api/api';
 import { isId } from '../../api/api';
-import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
 import type { ChangeRequest, ChangeRequestDetails } from './change-request';
@@ -9,21 +8,8 @@ const pendingStates: readonly ChangeRequest['state'][] = ['open', 'approved', 'r
 
 /** Lists pending change requests, running temporary changes and unacknowledged emergency changes, newest first. */
 export async function listPending(api: Api, projectId?: string): Promise<readonly ChangeRequest[]> {
-  try {
-    const active = await api.list<ChangeRequest>('/v1/requests', { projectId, only: 'active' });
-    return active.filter(({ state, isLive, isSeen }) => pendingStates.includes(state) || isLive || !isSeen);
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 'validation-failed') return listByState(api, projectId);
-    throw error;
-  }
-}
-
-/** Older servers do not know `only`. */
-async function listByState(api: Api, projectId?: string): Promise<readonly ChangeRequest[]> {
-  const queries = [...pendingStates.map((state) => ({ state })), { waitingFor: 'me' }];
-  const lists = queries.map((query) => api.list<ChangeRequest>('/v1/requests', { projectId, ...query }));
-  const requestsById = new Map((await Promise.all(lists)).flat().map((request) => [request.id, request]));
-  return [...requestsById.values()].sort((request, other) => (request.createdAt > other.createdAt ? -1 : 1));
+  const active = await api.list<ChangeRequest>('/v1/requests', { projectId, only: 'active' });
+  return active.filter(({ state, isLive, isSeen }) => pendingStates.includes(state) || isLive || !isSeen);
 }
 
 /**

@@ -172,31 +172,14 @@ export async function createChangeRequest(
   const staging = await toRolloutFields(api, (draft.promotion ?? draft.items?.[0])?.projectId, options);
   const title = shorten(draft.title, maxTitleLength);
   const body = { ...draft, title, ...schedule, ...staging, confirm: options.confirm };
-  const send = (items = draft.items) => api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items });
-  const changeRequest = await send(draft.items?.map((item, position) => patches[position] ?? item)).catch(
-    async (error: unknown) => {
-      if (!patches.some(Boolean) || !rejectsPatches(error)) throw error;
-      const opened = await send();
-      if (publishAt !== undefined)
-        out.message(
-          'This cluster does not accept patches yet, so this change fails if the config changes before then.',
-        );
-      return opened;
-    },
-  );
+  const items = draft.items?.map((item, position) => patches[position] ?? item);
+  const changeRequest = await api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items });
   onOpened?.(changeRequest);
   await warnAboutMissingApprovers({ api, out }, changeRequest);
   if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);
   if (until !== undefined && changeRequest.state !== 'ended') out.message(`Expires on ${formatTime(until, timeZone)}.`);
   return changeRequest;
 }
-
-/** A cluster that is being upgraded reports that. An older server does not know the operation. */
-const rejectsPatches = (error: unknown): boolean =>
-  error instanceof ApiError &&
-  (error.code === 'cluster-upgrading' ||
-    (error.status === 400 &&
-      error.errors.some(({ pointer = '' }) => /^\/items\/\d+\/(?:operation|patch)$/.test(pointer))));
 
 export function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
   // `others` holds the IDs of the other change requests if the server had to split the change.

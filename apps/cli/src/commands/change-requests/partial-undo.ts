@@ -2,7 +2,7 @@ import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
 import { type RiskOptions, confirmRisks, formatWarning } from '../shared/risky-changes';
-import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
+import { warnAboutFailedCheck } from './failed-checks';
 
 interface Draft {
   readonly items?: readonly ApiSchemas['ChangesetItemRequestDto'][];
@@ -15,16 +15,14 @@ export async function confirmPartialUndo(
   buildDraft: BuildDraft,
   options: RiskOptions,
 ): Promise<void> {
-  const warnings = await findWarnings(api, buildDraft)
-    .catch(ignoreUnsupported)
-    .catch((error: unknown) => {
-      if (!(error instanceof ApiError) || error.isTemporary) throw error;
-      // The write that follows gets the same client errors, except for the size limit of a changeset.
-      if (error.status >= 500 || error.status === 413) warnAboutFailedCheck({ out }, 'a partial undo', options)(error);
-      return [];
-    });
-  const lines = warnings?.map((message) => formatWarning({ code: 'undo-incomplete', message }));
-  await confirmRisks(lines ?? [], options, 'Undo only this part?');
+  const warnings = await findWarnings(api, buildDraft).catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.isTemporary) throw error;
+    // The write that follows gets the same client errors, except for the size limit of a changeset.
+    if (error.status >= 500 || error.status === 413) warnAboutFailedCheck({ out }, 'a partial undo', options)(error);
+    return [];
+  });
+  const lines = warnings.map((message) => formatWarning({ code: 'undo-incomplete', message }));
+  await confirmRisks(lines, options, 'Undo only this part?');
 }
 
 /** The dry run validates everything a second time, so it is skipped in a project that is not protected. */

@@ -3,7 +3,7 @@ import type { Context } from '../shared/command';
 import type { RiskOptions } from '../shared/risky-changes';
 import { shortId } from './change-request';
 import type { ChangeRequest } from './change-request';
-import { ignoreUnsupported, warnAboutFailedCheck } from './failed-checks';
+import { warnAboutFailedCheck } from './failed-checks';
 import { listPending } from './find-request';
 import { formatTime } from '../../terminal/time-arguments';
 
@@ -11,9 +11,8 @@ type ReportContext = Pick<Context, 'api' | 'out'>;
 
 /** A server that cannot list change requests fails the command only if `risk` asks for strict mode. */
 export const listPendingIfPossible = async (context: ReportContext, projectId?: string, risk?: RiskOptions) =>
-  (await listPending(context.api, projectId)
-    .catch(ignoreUnsupported)
-    .catch(warnAboutFailedCheck(context, 'pending change requests', risk))) ?? [];
+  (await listPending(context.api, projectId).catch(warnAboutFailedCheck(context, 'pending change requests', risk))) ??
+  [];
 
 export const nameRequest = (request: ChangeRequest): string => `${shortId(request)} (${request.title})`;
 

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { defineCommand, asOfOption, withContext } from '../shared/command';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
@@ -35,13 +34,8 @@ export const compareCommand = (): Command =>
         const right = await currentProject();
         const other = otherName === undefined ? right : await findProjectOrEnvironment(api, right, otherName);
         const left = asOf === undefined ? other.id : `${other.id}@${asOf}`;
-        const compare = (markRemoved?: true) =>
-          api.list<ComparedConfig>('/v1/compare', { left, right: right.id, differing: true, markRemoved });
-        // Older servers reject the parameter, but never remove a version.
-        const differingConfigs = await compare().catch((error: unknown) => {
-          if (!(error instanceof ApiError) || error.code !== 'version-gone') throw error;
-          return compare(true);
-        });
+        const query = { left, right: right.id, differing: true, markRemoved: true };
+        const differingConfigs = await api.list<ComparedConfig>('/v1/compare', query);
         if (differingConfigs.length > 0) process.exitCode = exitCodes.differs;
         else {
           const asOfSuffix = asOf === undefined ? '' : ` as of ${asOf}`;

@@ -5,7 +5,7 @@ import { listNames } from '../change-requests/stages/rollout';
 
 /**
  * The running processes of a project's services. `lost` means that one disconnected without shutting down, and
- * `refused` means that its API key is now rejected. Older servers do not send `refused` or `pendingRestarts`.
+ * `refused` means that its API key is now rejected.
  */
 export type Instances = ApiSchemas['InstancesDto'];
 

@@ -11,7 +11,7 @@ type AppRestarts = ApiSchemas['AppRestartsDto'];
 
 const reportDelayMs = 2_500;
 
-/** Leaves out the apps whose turns only try a rollout's candidates. Older servers do not send `restarts`. */
+/** Leaves out the apps whose turns only try a rollout's candidates. */
 export const selectRestarts = ({ restarts = [] }: Pick<Instances, 'restarts'>): readonly AppRestarts[] =>
   restarts.filter(({ instances, changes }) => instances.length === 0 || changes.length > 0);
 

@@ -362,13 +362,13 @@ async function takesOverTemporaryValue(
   return preview !== undefined && preview.version !== null && preview.version !== preview.previousVersion;
 }
 
-/** An older server stores a template as an ordinary object, and so does a config that already has such data. */
+/** A config that already has `$template` fields as plain data stores a new template as plain data too. */
 function requireActiveTemplate({ key, hasTemplates }: StoredConfig, { template }: Options): void {
   if (template && !hasTemplates)
     abortCommand(
       'differs',
-      `The server stored the template in ${key} as plain data, so services get it unresolved. Templates need ` +
-        'release 0.4.0, and a config without "$template" fields from an earlier release.',
+      `The server stored the template in ${key} as plain data, so services get it unresolved. Remove its other ` +
+        '"$template" fields first.',
     );
 }
 

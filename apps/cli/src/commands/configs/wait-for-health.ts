@@ -6,7 +6,6 @@ import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
 import { formatProject } from '../activity/show-activity.command';
-import { ignoreUnsupported } from '../change-requests/failed-checks';
 import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
 import { type Context, parseDurationMs } from '../shared/command';
 import { listRevisions, type Revision } from '../shared/revisions';
@@ -52,8 +51,8 @@ export async function waitForHealth(
     const { health } = await retryDuringOutage(context, () => requireNotWorse(context, target));
     if (!health)
       cannotTell(target, [
-        'The change was not watched. That needs a connected SDK or agent of 0.7.0 or later with rollouts enabled,',
-        'a fully upgraded cluster, and CHANGE_HEALTH not set to false.',
+        'The change was not watched. That needs a connected SDK or agent with rollouts enabled,',
+        'and CHANGE_HEALTH not set to false.',
         'An agent also needs --health, --metrics or a command after --.',
       ]);
     const apps = await retryDuringOutage(context, () => fetchReaders(context, target));
@@ -128,8 +127,7 @@ function cannotTell({ label }: AwaitedVersion, reasons: readonly string[]): neve
 /** Returns the change that published the version. Fails if an app got worse after it, even if that has recovered. */
 export async function requireNotWorse({ api, targetFlags }: Context, target: AwaitedVersion): Promise<Change> {
   const query = { projectId: target.project.id, index: target.modIndex };
-  const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query).catch(ignoreUnsupported);
-  if (!page) cannotTell(target, ['This server does not watch changes. Upgrade all nodes to 0.7.0 or later.']);
+  const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query);
   const change = page.items[0] ?? cannotTell(target, ['The server has no record of this change.']);
   const { apps = [], suspects = [], lessLikely = [] } = change.health ?? {};
   const worseApps = apps.filter(({ state }) => state === 'worse' || state === 'recovered');

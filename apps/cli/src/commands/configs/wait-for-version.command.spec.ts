@@ -121,10 +121,6 @@ describe('describeRestarts', () => {
       '  jobs: c',
     ]);
   });
-
-  it('says nothing for an older server', () => {
-    expect(describeRestarts({}, 'db')).toEqual([]);
-  });
 });
 
 describe('hasWorkedFor', () => {

@@ -5,7 +5,7 @@ import { countInstances, formatApp, formatCount } from '@config-guardian/values'
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, Page } from '../../api/api-schemas';
-import { warnAboutFailedCheck, ignoreUnsupported } from '../change-requests/failed-checks';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
 import { describeRestarts, fetchInstances, type Instances } from './pending-restarts';
@@ -284,8 +284,8 @@ const maxHaltAgeMs = 24 * 3_600_000;
 
 /** Returns the config's rollouts that are in progress or were halted recently. */
 async function fetchUnfinishedRollouts(api: Api, projectId: string, key: string): Promise<readonly Rollout[]> {
-  const newest = await api.get<Page<RolloutSummary>>('/v1/rollouts', { projectId }).catch(ignoreUnsupported);
-  const unfinished = (newest?.items ?? [])
+  const newest = await api.get<Page<RolloutSummary>>('/v1/rollouts', { projectId });
+  const unfinished = newest.items
     .filter(({ state, keys }) => state !== 'finished' && keys.includes(key))
     .filter(({ endedAt }) => endedAt === null || Date.now() - Date.parse(endedAt) < maxHaltAgeMs);
   return Promise.all(unfinished.map(({ requestId }) => api.get<Rollout>(`/v1/rollouts/${requestId}`)));

@@ -84,7 +84,7 @@ export async function restoreAs<Item>(
 }
 
 /** Describes how to undo a deletion, if that is possible. */
-export function describeRestore(preview: DeletionPreview | undefined, command: string): string {
-  const until = preview?.restorableUntil;
+export function describeRestore(preview: DeletionPreview, command: string): string {
+  const until = preview.restorableUntil;
   return until ? ` To restore it before ${until}, run: cg ${command}` : '';
 }

@@ -9,7 +9,6 @@ it('lists what is deleted with a project, and how many instances use it', () => 
     'In use by 8 processes.',
     'There may be more: node-2 is unreachable or has just started.',
   ]);
-  expect(describeUsage(undefined, 'config')).toEqual(['This server cannot report usage.']);
 });
 
 it('reports that a config remains in the environments until the deletion is promoted', () => {

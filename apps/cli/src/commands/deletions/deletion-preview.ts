@@ -1,24 +1,12 @@
 import { formatCount, formatProcessCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
-import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { describeLeftovers } from './leftovers';
 
 /** The server's preview of what a deletion would remove. `instances` counts processes. */
 export type DeletionPreview = ApiSchemas['DeletionPreviewDto'];
-
-/** Returns undefined if the node runs an older release that does not support previews. */
-export async function previewDeletion(api: Api, path: string): Promise<DeletionPreview | undefined> {
-  try {
-    return await api.previewDeletion<DeletionPreview | undefined>(path);
-  } catch (error) {
-    const isUnsupported = error instanceof ApiError && ['validation-failed', 'version-conflict'].includes(error.code);
-    if (isUnsupported) return undefined;
-    throw error;
-  }
-}
 
 /**
  * Determines what a preview reports: service instances only use projects and configs, and only projects contain
@@ -27,11 +15,10 @@ export async function previewDeletion(api: Api, path: string): Promise<DeletionP
 export type ResourceKind = 'project' | 'config' | 'other';
 
 /** Describes what else is deleted with a resource, and how many processes use it. */
-export function describeUsage(preview: DeletionPreview | undefined, kind: ResourceKind): readonly string[] {
-  if (preview?.changeRequests)
+export function describeUsage(preview: DeletionPreview, kind: ResourceKind): readonly string[] {
+  if (preview.changeRequests)
     return [`${formatCount(preview.changeRequests, 'open change request')} cannot be published without it.`];
   if (kind === 'other') return describeUserImpact(preview);
-  if (!preview) return ['This server cannot report usage.'];
   const { configs, environments, unreachableNodes = [] } = preview;
   const warnings = unreachableNodes.map(describeUnreachableNode);
   if (kind === 'config')
@@ -55,8 +42,10 @@ export function describeUsage(preview: DeletionPreview | undefined, kind: Resour
 }
 
 /** Lists what a deleted user leaves behind. */
-export const describeUserImpact = (preview: DeletionPreview | undefined): readonly string[] =>
-  preview ? [...describeSoleAdmin(preview), ...describeLeftovers(preview.name, preview.leftovers)] : [];
+export const describeUserImpact = (preview: DeletionPreview): readonly string[] => [
+  ...describeSoleAdmin(preview),
+  ...describeLeftovers(preview.name, preview.leftovers),
+];
 
 function describeSoleAdmin(preview: DeletionPreview): readonly string[] {
   if (!preview.soleAdminOf) return [];
@@ -99,11 +88,8 @@ interface Deletion {
  * Returns the preview if `--yes` was passed. Otherwise fails with a description of what would be deleted and what uses
  * it.
  */
-export async function confirmDeletion(
-  api: Api,
-  { path, description, kind, yes }: Deletion,
-): Promise<DeletionPreview | undefined> {
-  const preview = await previewDeletion(api, path);
+export async function confirmDeletion(api: Api, { path, description, kind, yes }: Deletion): Promise<DeletionPreview> {
+  const preview = await api.previewDeletion<DeletionPreview>(path);
   if (!yes)
     abortCommand(
       'failed',

@@ -252,7 +252,7 @@ async function describeExpiringKeys(
   const writtenKeys = new Set(itemsOf(preview).map(({ key }) => key));
   const warnings: string[] = [];
   for (const key of keys.filter((each) => !writtenKeys.has(each))) {
-    const [compared] = (await compareFields(context, sides, key)) ?? [];
+    const [compared] = await compareFields(context, sides, key);
     if (!compared) continue;
     const selection = { key, named: [''], differing: compared.fields ?? [] };
     warnings.push(...(await describeRemainingExpiries(context, sides.target, selection, options)));

@@ -4,7 +4,6 @@ import type { ConfigPath } from '../../api/config-path';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import type { ChangeOptions } from '../change-requests/change-options';
-import { ignoreUnsupported } from '../change-requests/failed-checks';
 import type { ChangesetItem } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
 import { describeLink } from '../shared/linked-configs';
@@ -19,14 +18,14 @@ export interface Sides {
   readonly target: Project;
 }
 
-/** Compares one config, or all that differ. Returns undefined if the server is too old for that. */
+/** Compares one config, or all that differ. */
 export function compareFields(
   { api }: Context,
   { source, target }: Sides,
   key?: string,
-): Promise<readonly ApiSchemas['ComparedConfigDto'][] | undefined> {
+): Promise<readonly ApiSchemas['ComparedConfigDto'][]> {
   const query = { left: target.id, right: source.id, fields: true, key, differing: key === undefined };
-  return api.list<ApiSchemas['ComparedConfigDto']>('/v1/compare', query).catch(ignoreUnsupported);
+  return api.list<ApiSchemas['ComparedConfigDto']>('/v1/compare', query);
 }
 
 /** Returns the items that copy the fields at or below the paths, and the warnings that need a confirmation. */
@@ -40,9 +39,7 @@ export async function planFields(
   const items: ChangesetItem[] = [];
   const risks: string[] = [];
   for (const key of new Set(paths.map((path) => path.key))) {
-    const [config] =
-      (await compareFields(context, sides, key)) ??
-      abortCommand('failed', 'This server cannot promote single fields. Upgrade it, or copy the value with cg set.');
+    const [config] = await compareFields(context, sides, key);
     const { left, right, fields = [], omittedFields } = config ?? {};
     if (left?.source) abortCommand('failed', describeLink(key, left.source));
     if (right?.source && !left)

@@ -2,7 +2,7 @@ import { isAtOrBelow } from '@config-guardian/values';
 import type { Project } from '../../api/find-project';
 import { formatTime } from '../../terminal/time-arguments';
 import type { ChangeRequest } from '../change-requests/change-request';
-import { ignoreUnsupported, warnAboutFailedCheck } from '../change-requests/failed-checks';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { findRequest } from '../change-requests/find-request';
 import type { Context } from '../shared/command';
 import type { RiskOptions } from '../shared/risky-changes';
@@ -35,9 +35,9 @@ export async function describeRemainingExpiries(
   { key, named, differing }: Selection,
   options: RiskOptions,
 ): Promise<readonly string[]> {
-  const values = await listTemporaryValues(context, target.id, key)
-    .catch(ignoreUnsupported)
-    .catch(warnAboutFailedCheck(context, 'temporary values', options));
+  const values = await listTemporaryValues(context, target.id, key).catch(
+    warnAboutFailedCheck(context, 'temporary values', options),
+  );
   const isRequested = (pointer: string): boolean => named.some((path) => overlap(path, pointer));
   const isWritten = (pointer: string): boolean => differing.some((field) => overlap(field.pointer, pointer));
   return (values ?? [])

@@ -6,7 +6,6 @@ import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { formatProject, parseTimeRange } from '../activity/show-activity.command';
-import { ignoreUnsupported } from '../change-requests/failed-checks';
 import type { Context } from '../shared/command';
 import { defineCommand, defineGroup, parsePositiveInteger, withContext, withCsvOutput } from '../shared/command';
 import { loadUserNames } from '../shared/user-names';
@@ -52,7 +51,6 @@ async function listRecords(context: Context, options: Options): Promise<void> {
     INDEX: ({ index }) => index,
     TIME: ({ at }) => at,
     USER: await loadUserNames(api, records, userOf),
-    // Older servers send neither `places` nor `sentence`.
     PROJECT: ({ subject }) => subject.places?.map(formatPlace).join() ?? subject.projectId,
     OUTCOME: ({ outcome, code }) => code ?? outcome,
     ACTION: ({ sentence, subject, summary }) =>
@@ -86,8 +84,8 @@ async function fetchRecords(
     if (production) return list({ project: projectFlag, production });
     if (!me.isAdmin || (projectFlag === undefined && key !== undefined)) return listInCurrentProject();
     if (projectFlag === undefined) return list({});
-    // Only the server knows the names of deleted projects, and older servers do not take a name.
-    return (await list({ project: projectFlag }).catch(ignoreUnsupported)) ?? listInCurrentProject();
+    // Only the server knows the names of deleted projects.
+    return list({ project: projectFlag });
   };
   if (production && !me.isAdmin)
     abortCommand('failed', '--production needs a system administrator or an audit token. Use -p PROJECT/ENVIRONMENT.');

@@ -13,6 +13,7 @@ function describeNodes(leaderId: string | null, ...nodes: readonly Partial<Membe
     version: '0.5.0',
     matchIndex: 900,
     lastContactMs: 20,
+    encryption: { status: 'ok', detail: '', keys: [] },
     ...node,
   }));
   return describeCluster({ nodeId: 'n0', leaderId, commitIndex: 900, clusterVersion: 5, members } as Cluster);

@@ -1,10 +1,8 @@
 import { formatCount, nodeHealthOf } from '@config-guardian/values';
-import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas } from '../../api/api-schemas';
 import { formatTable } from '../../terminal/table';
 
-/** Older servers do not report the state of encryption keys. */
-type Member = WithOptional<ApiSchemas['MemberDto'], 'encryption'>;
-export type Cluster = Omit<ApiSchemas['ClusterDto'], 'members'> & { readonly members: readonly Member[] };
+export type Cluster = ApiSchemas['ClusterDto'];
 
 export const sharesDatabase = ({ members }: Cluster): boolean => members.every(({ raftAddress }) => raftAddress === '');
 
@@ -26,7 +24,7 @@ export function describeCluster(cluster: Cluster): readonly string[] {
     `Cluster version ${cluster.clusterVersion}. ${describeAvailability(cluster)}`,
     ...(cluster.clockWarning ? [cluster.clockWarning] : []),
     ...cluster.members.flatMap(({ id, encryption }) =>
-      encryption?.status === 'mismatch' || encryption?.status === 'cannot-decrypt' ? `${id}: ${encryption.detail}` : [],
+      encryption.status === 'mismatch' || encryption.status === 'cannot-decrypt' ? `${id}: ${encryption.detail}` : [],
     ),
   ];
 }

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { countInstances } from '@config-guardian/values';
 import type { Api } from '../../api/api';
-import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { qualifiedName } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
@@ -97,14 +96,8 @@ export async function confirmRevocation(
 ): Promise<void> {
   if (options.yes) return;
   await requireNoInstances(api, projectId, key);
-  const listed = await api
-    .get<ApiSchemas['ApiKeysDto']>(`/v1/projects/${projectId}/api-keys`)
-    .catch((error: unknown) => {
-      // Nodes before 0.5.0 do not list API keys.
-      if (error instanceof ApiError && error.code === 'route-not-found') return undefined;
-      throw error;
-    });
-  const use = listed?.items.find(({ name }) => name === key.name);
+  const listed = await api.get<ApiSchemas['ApiKeysDto']>(`/v1/projects/${projectId}/api-keys`);
+  const use = listed.items.find(({ name }) => name === key.name);
   if (!use?.recentlyUsed) return;
   const warning = `Warning: A client used ${key.label} within the last hour (${use.lastUsedAt}), and loses access immediately.`;
   await confirmRisks([warning], options, 'Revoke the key?');

@@ -15,9 +15,7 @@ export async function loadQualifiedNames(api: Api): Promise<(projectId: string) 
   const projectList = await api.list<Project>('/v1/projects', { include: 'environments' });
   const projects = new Map(projectList.map((project) => [project.id, project]));
   return (projectId) => {
-    const { name = projectId, parentId = null, parentName } = projects.get(projectId) ?? {};
-    // Older servers do not send `parentName`.
-    const prefix = parentName ?? (parentId === null ? undefined : projects.get(parentId)?.name);
-    return prefix === undefined ? name : `${prefix}/${name}`;
+    const { name = projectId, parentName } = projects.get(projectId) ?? {};
+    return parentName ? `${parentName}/${name}` : name;
   };
 }

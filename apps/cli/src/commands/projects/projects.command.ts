@@ -137,8 +137,7 @@ const deleteCommand = (): Command =>
         const project = await findProject(api, projectName);
         const description = project.parentId === null ? `project ${projectName}` : `environment ${projectName}`;
         const preview = await confirmDeletion(api, { path: projectPath(project), description, kind: 'project', yes });
-        // Older nodes do not know `include`, and reject deleting a project with environments anyway.
-        const query = preview && project.parentId === null ? { include: 'environments' } : {};
+        const query = project.parentId === null ? { include: 'environments' } : {};
         await api.change('DELETE', projectPath(project), undefined, query);
         out.message(
           `Deleted ${description}.${describeRestore(preview, `project restore ${project.id}${targetFlags}`)}`,

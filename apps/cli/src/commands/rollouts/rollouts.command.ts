@@ -22,7 +22,7 @@ import {
 } from '../change-requests/stages/follow-rollout';
 import { findLinkedRollout, listWithShared } from '../change-requests/stages/linked-rollouts';
 import type { Rollout } from '../change-requests/stages/rollout';
-import { describeEnd, describeRollout, rethrowIfUnsupported, rolloutId } from '../change-requests/stages/rollout';
+import { describeEnd, describeRollout, rolloutId } from '../change-requests/stages/rollout';
 import type { RolloutOptions } from '../change-requests/stages/rollout-options';
 import { detachOption, unstagedOption } from '../change-requests/stages/rollout-options';
 import { warnAboutRollout } from '../change-requests/stages/rollout-warnings';
@@ -55,7 +55,7 @@ const listCommand = (): Command =>
       withContext(async ({ api, out, projectFlag }, { active, limit }: { active?: true; limit: number }) => {
         const projectId = projectFlag === undefined ? undefined : (await findProject(api, projectFlag)).id;
         const query = { projectId, only: active && 'active', limit };
-        const { items, nextCursor } = await listWithShared(api, query).catch(rethrowIfUnsupported);
+        const { items, nextCursor } = await listWithShared(api, query);
         const projectLabels = await fetchProjectLabels(api);
         out.list(items, {
           ID: rolloutId,
@@ -146,7 +146,7 @@ async function fetchRolloutOf(
     await withExitNotice(context, [notice], () => awaitChangeRequest(context, request));
   }
   return context.api.get<Rollout>(`/v1/rollouts/${request.id}`).catch((error: unknown) => {
-    if (!(error instanceof ApiError) || error.code !== 'rollout-not-found') return rethrowIfUnsupported(error);
+    if (!(error instanceof ApiError) || error.code !== 'rollout-not-found') throw error;
     requireStages(request);
     const status = `The rollout has not started. Change request ${shortId(request)} is in the state "${request.state}".`;
     return abortCommand('failed', `${status} ${request.problem ?? ''}`.trim());
@@ -160,7 +160,7 @@ async function control(
   { note, emergency }: ControlOptions,
 ): Promise<Rollout> {
   const { id } = await findRequest(api, idOrPrefix);
-  return api.change<Rollout>('POST', `/v1/rollouts/${id}/${action}`, { note, emergency }).catch(rethrowIfUnsupported);
+  return api.change<Rollout>('POST', `/v1/rollouts/${id}/${action}`, { note, emergency });
 }
 
 /** An action that prints the rollout with `-o json`, and otherwise its new state. */

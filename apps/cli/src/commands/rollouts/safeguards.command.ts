@@ -167,8 +167,8 @@ async function applyChanges(api: Api, { id }: Project, current: Safeguards, chan
     stages,
     checks,
     sizeGuard,
-    // The server keeps this one if it is omitted, and older servers reject it.
-    requireWork: changes.requireWork === Boolean(current.requireWork) ? undefined : changes.requireWork,
+    // The server keeps this one if it is omitted.
+    requireWork: changes.requireWork,
   });
 }
 

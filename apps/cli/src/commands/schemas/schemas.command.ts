@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError, stripContentPrefix } from '../../api/api-error';
 import type { Context } from '../shared/command';
@@ -15,10 +15,9 @@ import type { Project } from '../../api/find-project';
 import { loadQualifiedNames } from '../projects/project-labels';
 import { findBaseProject } from '../environments/environments.command';
 
-/** A stored JSON Schema. Older servers do not send `projectId`. */
-type Schema = WithOptional<ApiSchemas['SchemaDto'], 'projectId'>;
+type Schema = ApiSchemas['SchemaDto'];
 
-/** The response to a write. Older servers do not send `warnings`. */
+/** The response to a write. */
 type WrittenSchema = Schema & { readonly warnings?: readonly ApiSchemas['ContentErrorDto'][] };
 
 const deletedSchemas: DeletedResourceType<Schema & DeletedResource> = {

@@ -30,7 +30,7 @@ export async function suggestStaging(
   project: Project,
   name: string,
 ): Promise<void> {
-  // A hint must not prevent a rotation, and older servers have no safeguards.
+  // A hint must not prevent a rotation.
   const [protection, safeguards] = await Promise.all([
     api.get<ApiSchemas['ProtectionDto']>(`/v1/projects/${project.id}/protection`).catch(() => undefined),
     api.get<ApiSchemas['SafeguardsDto']>(`/v1/projects/${project.id}/safeguards`).catch(() => undefined),

@@ -2,7 +2,6 @@ import { Option } from 'commander';
 import type { Command } from 'commander';
 import { ApiError } from '../../api/api-error';
 import type { Project } from '../../api/find-project';
-import { abortCommand } from '../../terminal/command-error';
 import { warnAboutMissingApprovers } from '../change-requests/approvers';
 import type { ChangeOptions } from '../change-requests/change-options';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
@@ -50,14 +49,7 @@ export async function requestRotation(
   const rolloutFields = await toRolloutFields(api, project.id, options);
   const path = `${secretsPath(project)}/${encodeURIComponent(name)}/rotations`;
   const body = { value, note, publishOnApproval, keepPrevious, ...rolloutFields };
-  const request = await api.change<ChangeRequestDetails>('POST', path, body).catch((error: unknown) => {
-    if (error instanceof ApiError && error.code === 'route-not-found')
-      abortCommand(
-        'failed',
-        'Nothing was changed: change requests for secrets need a server of release 0.6.0 or later.',
-      );
-    throw error;
-  });
+  const request = await api.change<ChangeRequestDetails>('POST', path, body);
   out.message((request.warnings ?? []).map(formatWarning));
   await warnAboutMissingApprovers(context, request);
   if (options.stages) {

@@ -1,14 +1,11 @@
-import type { ApiSchemas, Page, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas, Page } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { Project } from '../../api/find-project';
 import { configUrlPath } from './stored-config';
 
-/**
- * One version of a config. Older servers do not send `createdByName` and `schemaName`. `content` is present only if
- * requested, and is null for a deletion.
- */
-export type Revision = WithOptional<ApiSchemas['RevisionItemDto'], 'createdByName' | 'schemaName'>;
+/** One version of a config. `content` is present only if requested, and is null for a deletion. */
+export type Revision = ApiSchemas['RevisionItemDto'];
 
 interface RevisionQuery {
   /** The page size. */

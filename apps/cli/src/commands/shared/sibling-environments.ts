@@ -24,14 +24,13 @@ export async function listAllEnvironments(
   project: Pick<Project, 'id'>,
 ): Promise<readonly Project[]> {
   return context.api.list<Project>(`/v1/projects/${project.id}/environments`).catch((error: unknown) => {
-    const isUnavailable =
-      error instanceof ApiError && (error.status === 403 || error.status === 404 || error.code === 'cluster-upgrading');
+    const isUnavailable = error instanceof ApiError && (error.status === 403 || error.status === 404);
     if (!isUnavailable) throw error;
     return listEnvironments(context, project);
   });
 }
 
-/** Older servers do not report protection in lists. */
+/** Only lists of projects report protection. */
 export const formatProtected = ({ isProtected }: Project): string | null =>
   isProtected === undefined ? null : isProtected ? 'yes' : 'no';
 

@@ -1,5 +1,5 @@
 import { jsonText } from '@config-guardian/values';
-import type { ApiSchemas, Page, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas, Page } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
@@ -8,12 +8,11 @@ import type { Project } from '../../api/find-project';
 import { qualifiedName } from '../../api/find-project';
 import { loadUserNames } from './user-names';
 
-/** A config as returned in lists. Older servers do not send `updatedByName`. */
-export type ConfigItem = WithOptional<ApiSchemas['ConfigItemDto'], 'updatedByName'>;
+/** A config as returned in lists. */
+export type ConfigItem = ApiSchemas['ConfigItemDto'];
 
 /** A config on the server, with its content. */
-export type StoredConfig = WithOptional<ApiSchemas['ConfigDto'], 'updatedByName'> &
-  Pick<ConfigItem, 'permanentContent' | 'isTemporary'>;
+export type StoredConfig = ApiSchemas['ConfigDto'] & Pick<ConfigItem, 'permanentContent' | 'isTemporary'>;
 
 /** Whether the config has `$template` values that services receive unchanged. */
 export const holdsPlainData = (config: StoredConfig | undefined): boolean =>
@@ -49,7 +48,7 @@ export async function requireConfig(api: Api, project: Project, key: string): Pr
 export async function describeDeletion(api: Api, project: Project, key: string): Promise<string | undefined> {
   const query = { content: false, limit: 1 };
   try {
-    const { items } = await api.get<Page<WithOptional<ApiSchemas['RevisionItemDto'], 'createdByName'>>>(
+    const { items } = await api.get<Page<ApiSchemas['RevisionItemDto']>>(
       `${configUrlPath(project, key)}/revisions`,
       query,
     );

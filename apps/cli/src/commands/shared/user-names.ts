@@ -1,5 +1,4 @@
 import type { Api } from '../../api/api';
-import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 
 /** A user's ID and name in a response. The ID is null for the system, and the name is null for a deleted user too. */
@@ -16,13 +15,9 @@ export async function loadUserNames<Item>(
   const ids = [...new Set(items.map(userOf).flatMap(([id, name]) => (id && name === null ? id : [])))];
   const labels = new Map(ids.map((id) => [id, 'a deleted user']));
   for (let start = 0; start < ids.length; start += batchSize) {
-    const found = await api
-      .get<ApiSchemas['DeletedUserNamesDto']>('/v1/deleted-users', { ids: ids.slice(start, start + batchSize).join() })
-      .catch((error: unknown) => {
-        // Older servers do not have this route.
-        if (error instanceof ApiError && error.status === 404) return { items: [] };
-        throw error;
-      });
+    const found = await api.get<ApiSchemas['DeletedUserNamesDto']>('/v1/deleted-users', {
+      ids: ids.slice(start, start + batchSize).join(),
+    });
     for (const { id, name } of found.items) labels.set(id, `${name} (deleted)`);
   }
   return (item) => {

@@ -9,7 +9,6 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
 import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
-import { ignoreUnsupported } from '../change-requests/failed-checks';
 import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
 import { teamNameOf } from './find-team';
 import { giveTeamRole, giveTeamRoleEverywhere, listTeamRoles, takeTeamRole } from './team-roles';
@@ -144,7 +143,7 @@ const takeCommand = (): Command =>
         const environmentRoles = await listEnvironmentRoles(api, project, email);
         const rolePath = `${rolesPath(project)}/${current.userId}`;
         // Admins who remove themselves can no longer ask afterwards.
-        const leftovers = await api.get<Leftovers>(`${rolePath}/leftovers`).catch(ignoreUnsupported);
+        const leftovers = await api.get<Leftovers>(`${rolePath}/leftovers`);
         await api.change('DELETE', rolePath);
         const roles = environmentRoles.flatMap(({ name, role }) =>
           role === undefined ? [] : { projectLabel: `${project.name}/${name}`, role },

@@ -1,6 +1,5 @@
 // The parts of `cg role` that concern teams.
 import type { Api } from '../../api/api';
-import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
@@ -14,14 +13,8 @@ type TeamRole = ApiSchemas['TeamRoleDto'];
 
 const teamRolesPath = ({ id }: Project): string => `/v1/projects/${id}/team-roles`;
 
-/** Servers before release 0.8.0 have no teams. */
 export async function listTeamRoles(api: Api, project: Project): Promise<readonly TeamRole[]> {
-  try {
-    return (await api.get<ApiSchemas['PageOfTeamRoleDto']>(teamRolesPath(project))).items;
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 'route-not-found') return [];
-    throw error;
-  }
+  return (await api.get<ApiSchemas['PageOfTeamRoleDto']>(teamRolesPath(project))).items;
 }
 
 const findTeamRole = async (api: Api, project: Project, name: string): Promise<TeamRole | undefined> =>

@@ -4,7 +4,6 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
-import { ignoreUnsupported } from '../change-requests/failed-checks';
 import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import type { Context } from '../shared/command';
@@ -117,17 +116,15 @@ const removeCommand = (): Command =>
     );
 
 /** Returns what the user leaves behind in the team's projects. */
-async function fetchLeftovers(api: Api, userId: string, roles: TeamDetail['roles']): Promise<Leftovers | undefined> {
-  const all = await api.get<Leftovers>(`/v1/users/${userId}/leftovers`).catch(ignoreUnsupported);
+async function fetchLeftovers(api: Api, userId: string, roles: TeamDetail['roles']): Promise<Leftovers> {
+  const all = await api.get<Leftovers>(`/v1/users/${userId}/leftovers`);
   const isOfTeam = (item: { readonly projectId: string }): boolean =>
     roles.some(({ projectId }) => projectId === item.projectId);
-  return (
-    all && {
-      apiKeys: all.apiKeys.filter(isOfTeam),
-      webhooks: all.webhooks.filter(isOfTeam),
-      approverLists: all.approverLists.filter(isOfTeam),
-    }
-  );
+  return {
+    apiKeys: all.apiKeys.filter(isOfTeam),
+    webhooks: all.webhooks.filter(isOfTeam),
+    approverLists: all.approverLists.filter(isOfTeam),
+  };
 }
 
 const deleteCommand = (): Command =>

@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { type Api, isId } from '../../api/api';
-import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { promptFor, readLine } from '../../terminal/prompt';
 import type { ChangeRequest } from '../change-requests/change-request';
@@ -119,11 +118,7 @@ const deleteCommand = (): Command =>
 
 /** Lists the user's unpublished change requests, and what happens to them once the user is deleted. */
 async function describePendingRequests(api: Api, createdBy: string): Promise<readonly string[]> {
-  const active = await api.list<ChangeRequest>('/v1/requests', { createdBy }).catch((error: unknown) => {
-    // Older servers do not have this filter.
-    if (error instanceof ApiError && (!error.isTemporary || error.code === 'cluster-upgrading')) return [];
-    throw error;
-  });
+  const active = await api.list<ChangeRequest>('/v1/requests', { createdBy });
   const pending = active.filter(({ state, isLive }) => !isLive && state !== 'published' && state !== 'ended');
   const rollingOut = pending.filter(({ rollout }) => rollout?.state === 'running' || rollout?.state === 'paused');
   const list = (heading: string, requests: readonly ChangeRequest[]): readonly string[] =>

@@ -1,9 +1,8 @@
 import { chatEventTypes, webhookLabel } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
+import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
-import { ApiError } from '../../api/api-error';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { showOnce } from '../shared/new-secret';
 import type { Output } from '../shared/output';
@@ -14,8 +13,7 @@ import { confirmDeletion } from '../deletions/deletion-preview';
 import { allEnvironmentsOption, environmentsBelow } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 
-/** Older servers do not send `format`. */
-type Webhook = WithOptional<ApiSchemas['WebhookDto'], 'format'>;
+type Webhook = ApiSchemas['WebhookDto'];
 
 export const webhookCommand = (): Command =>
   defineGroup('webhook', "Manage a project's webhooks", [
@@ -105,7 +103,7 @@ const createCommand = (): Command =>
             .map(({ name }) => name)
             .join(', ');
           const body = { url, events, format, includeEnvironments, description };
-          const created = await createWebhook(api, project, body);
+          const created = await api.change<ApiSchemas['CreatedWebhookDto']>('POST', webhooksPath(project), body);
           await showSecret(out, created, targetFlags);
           out.message(
             `${webhookLabel(created)} will be notified of changes in ${project.name}${includeEnvironments ? ' and its environments' : ''}.`,
@@ -117,27 +115,6 @@ const createCommand = (): Command =>
         },
       ),
     );
-
-/** The kinds of events that `--chat` preselects and older servers reject, newest first: from 0.9.0, and from 0.7.0. */
-const newerEventPrefixes = ['restarts.', 'health.'];
-
-/** Retries `--chat` without the events that the server is too old for. Events that the user named are never dropped. */
-async function createWebhook(
-  api: Api,
-  project: Project,
-  body: Pick<CreateOptions, 'events'>,
-  droppablePrefixes: readonly string[] = body.events === chatEventTypes ? newerEventPrefixes : [],
-): Promise<ApiSchemas['CreatedWebhookDto']> {
-  try {
-    return await api.change('POST', webhooksPath(project), body);
-  } catch (error) {
-    const hasUnknownEvents = error instanceof ApiError && error.errors.some(({ pointer }) => pointer === '/events');
-    const [newestPrefix, ...olderPrefixes] = droppablePrefixes;
-    if (!hasUnknownEvents || newestPrefix === undefined) throw error;
-    const events = body.events?.filter((type) => !type.startsWith(newestPrefix));
-    return createWebhook(api, project, { ...body, events }, olderPrefixes);
-  }
-}
 
 const newSecretCommand = (): Command =>
   defineCommand('new-secret', "Rotate a webhook's signing secret and print the new one", [

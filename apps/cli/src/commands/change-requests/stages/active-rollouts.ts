@@ -1,7 +1,6 @@
 // A rollback restores published values only. The instances in a rollout keep its candidates until it is halted.
 import { abortCommand } from '../../../terminal/command-error';
 import { confirm } from '../../../terminal/prompt';
-import { ignoreUnsupported } from '../failed-checks';
 import type { RolloutContext } from './follow-rollout';
 import { type Rollout, type RolloutSummary, describeEnd, listNames, rolloutId } from './rollout';
 
@@ -11,8 +10,8 @@ export async function listActiveRollouts(
   projectId: string,
   key: string | undefined,
 ): Promise<readonly RolloutSummary[]> {
-  const active = await api.list<RolloutSummary>('/v1/rollouts', { projectId, only: 'active' }).catch(ignoreUnsupported);
-  return active?.filter(({ keys }) => key === undefined || keys.includes(key)) ?? [];
+  const active = await api.list<RolloutSummary>('/v1/rollouts', { projectId, only: 'active' });
+  return active.filter(({ keys }) => key === undefined || keys.includes(key));
 }
 
 export const describeActive = (rollout: RolloutSummary): string =>

@@ -1,4 +1,4 @@
-// Prints the evidence of a rollout. Servers before 0.6.0 send none.
+// Prints the evidence of a rollout.
 import { formatApp, formatLevel, formatSample, levelOf } from '@config-guardian/values';
 import type { MeasuredCounts } from '@config-guardian/values';
 import type { ApiSchemas } from '../../../api/api-schemas';

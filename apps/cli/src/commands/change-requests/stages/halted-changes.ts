@@ -9,7 +9,7 @@ import { confirmRisks, formatWarning } from '../../shared/risky-changes';
 import { configUrlPath, findConfig } from '../../shared/stored-config';
 import type { ChangeOptions } from '../change-options';
 import type { ChangeRequestDetails } from '../change-request';
-import { ignoreUnsupported, warnAboutFailedCheck } from '../failed-checks';
+import { warnAboutFailedCheck } from '../failed-checks';
 import type { RolloutContext } from './follow-rollout';
 import { applyChanges } from './apply-changes';
 import { type Rollout, type RolloutSummary, listNames, rolloutId } from './rollout';
@@ -83,8 +83,8 @@ async function listHalted(api: Api, writes: readonly PlannedWrite[]): Promise<re
   const projectIds = [...new Set(writes.map((write) => write.projectId))];
   // The server can filter by only one project.
   const query = { only: 'unfinished', projectId: projectIds.length === 1 ? projectIds[0] : undefined };
-  const rollouts = await api.list<RolloutSummary>('/v1/rollouts', query).catch(ignoreUnsupported);
-  return rollouts?.filter(({ state }) => state === 'halted') ?? [];
+  const rollouts = await api.list<RolloutSummary>('/v1/rollouts', query);
+  return rollouts.filter(({ state }) => state === 'halted');
 }
 
 /**

@@ -1,15 +1,11 @@
 // A member of a consumer can follow the rollout of a shared config, but cannot read its change request.
 import type { Api, Query } from '../../../api/api';
 import type { ApiSchemas } from '../../../api/api-schemas';
-import { ignoreUnsupported } from '../failed-checks';
 import type { RolloutSummary } from './rollout';
 
-/** Lists rollouts, including those of the shared configs that the projects link. Older servers have none of those. */
-export async function listWithShared(api: Api, query: Query): Promise<ApiSchemas['PageOfRolloutSummaryDto']> {
-  const fetchPage = (shared?: true) =>
-    api.get<ApiSchemas['PageOfRolloutSummaryDto']>('/v1/rollouts', { ...query, shared });
-  return (await fetchPage(true).catch(ignoreUnsupported)) ?? fetchPage();
-}
+/** Lists rollouts, including those of the shared configs that the projects link. */
+export const listWithShared = (api: Api, query: Query): Promise<ApiSchemas['PageOfRolloutSummaryDto']> =>
+  api.get('/v1/rollouts', { ...query, shared: true });
 
 /** Searches the latest rollouts for one that you see only as a member of a consumer. */
 export async function findLinkedRollout(api: Api, idOrPrefix: string): Promise<RolloutSummary | undefined> {

@@ -1,13 +1,11 @@
 // A rollout only updates existing configs. With --stages, `cg apply` and `cg promote` therefore make a change in up to
 // three phases, each a change request: creations, which the updates may refer to, then the rollout, then deletions.
 import { isDeepStrictEqual } from 'node:util';
-import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import { errorMessage } from '../../../api/policy-errors';
 import { abortCommand, CommandError, errorLinesOf } from '../../../terminal/command-error';
 import { type ChangeOptions, opensChangeRequest } from '../change-options';
 import { type ChangeRequestDetails, shortId } from '../change-request';
-import { warnAboutFailedCheck } from '../failed-checks';
 import { type RolloutContext, awaitChangeRequest, withExitNotice } from './follow-rollout';
 import { listNames } from './rollout';
 import { previewRollout, printWarnings } from './rollout-warnings';
@@ -80,10 +78,7 @@ export async function requirePossible(
       requireWork,
       unstaged,
     };
-    const preview = await previewRollout(context, change.projectId, body).catch((error: unknown) => {
-      if (!(error instanceof ApiError) || error.code !== 'route-not-found') throw error;
-      return warnAboutFailedCheck(context, 'obstacles to the rollout')(error);
-    });
+    const preview = await previewRollout(context, change.projectId, body);
     // A real run prints the warnings when it reaches the rollout.
     if ('dryRun' in options) printWarnings(context, preview);
   }

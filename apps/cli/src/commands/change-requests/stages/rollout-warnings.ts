@@ -10,13 +10,8 @@ export const previewRollout = ({ api }: Pick<Context, 'api'>, projectId: string,
   api.check(`/v1/projects/${projectId}/rollout-previews`, body);
 
 /** A scheduled change request gets no warning about its own schedule. */
-export function printWarnings(
-  { out }: Pick<Context, 'out'>,
-  preview: Preview | undefined,
-  ownRequestId?: string,
-): void {
-  // Servers before 0.6.0 send no warnings.
-  for (const { message, requestId } of preview?.warnings ?? [])
+export function printWarnings({ out }: Pick<Context, 'out'>, preview: Preview, ownRequestId?: string): void {
+  for (const { message, requestId } of preview.warnings)
     if (requestId === undefined || requestId !== ownRequestId) out.message(`Warning: ${message}`);
 }
 

@@ -1,9 +1,7 @@
 import { formatApp, formatCount } from '@config-guardian/values';
-import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import { shortId } from '../change-request';
 import { formatTime } from '../../../terminal/time-arguments';
-import { abortCommand } from '../../../terminal/command-error';
 import { describeAssessments, formatEvidenceTable } from './evidence';
 import { formatCheck, formatSeconds, formatStages } from './stages';
 
@@ -13,13 +11,6 @@ export type RolloutSummary = ApiSchemas['RolloutSummaryDto'];
 export const rolloutId = ({ requestId }: RolloutSummary): string => shortId({ id: requestId });
 
 export const hasEnded = ({ state }: RolloutSummary): boolean => state === 'finished' || state === 'halted';
-
-/** Rethrows an error, and explains it if the server is too old to have the route. */
-export function rethrowIfUnsupported(error: unknown): never {
-  if (error instanceof ApiError && error.code === 'route-not-found')
-    abortCommand('failed', 'This server does not support rollouts or safeguards. Upgrade it first.');
-  throw error;
-}
 
 const maxListedNames = 20;
 
@@ -90,8 +81,7 @@ export function describeEnd(
     const warning = untested ? 'Published untested. ' : '';
     if (unstaged)
       return [`${warning}Published ${listNames(keys)} without stages, because no instance could take part.`];
-    // Servers before 0.5.0 do not send this field.
-    const caveats = (rollout.untried ?? []).map(({ message }) => message);
+    const caveats = rollout.untried.map(({ message }) => message);
     const result = [
       `${warning}Rollout ${id} finished. Published ${listNames(keys)}.`,
       ...(untested ? [untested] : []),

@@ -24,7 +24,6 @@ import {
   describeEnd,
   describeRuleOptions,
   hasEnded,
-  rethrowIfUnsupported,
   rolloutId,
 } from './rollout';
 import type { RolloutOptions } from './rollout-options';
@@ -34,7 +33,7 @@ import { formatStages } from './stages';
 export type Safeguards = ApiSchemas['SafeguardsDto'];
 
 export const fetchSafeguards = (api: Api, projectId: string): Promise<Safeguards> =>
-  api.get<Safeguards>(`/v1/projects/${projectId}/safeguards`).catch(rethrowIfUnsupported);
+  api.get<Safeguards>(`/v1/projects/${projectId}/safeguards`);
 
 /** Returns the `stages`, `checks`, `ignore` and `requireWork` of a new change request. */
 export async function toRolloutFields(

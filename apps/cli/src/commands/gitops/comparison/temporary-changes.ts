@@ -3,7 +3,7 @@
 // Files hold only permanent values, or an apply after the expiry would restore the temporary ones.
 import { isSameJsonValue } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
-import { ignoreUnsupported, warnAboutFailedCheck } from '../../change-requests/failed-checks';
+import { warnAboutFailedCheck } from '../../change-requests/failed-checks';
 import type { Context } from '../../shared/command';
 import type { Output } from '../../shared/output';
 import type { RiskOptions } from '../../shared/risky-changes';
@@ -51,10 +51,8 @@ export async function findTemporaryDeletions(api: Api, comparison: Comparison): 
   const keys = [...plan.outdatedKeys, ...plan.conflicts.map(({ key }) => key), ...plan.keysDeletedOnBothSides];
   const absentKeys = new Set(keys.filter((key) => !serverConfigs.has(key)));
   if (absentKeys.size === 0) return absentKeys;
-  const deleted = await api
-    .list<ConfigItem>(`/v1/projects/${project.id}/configs`, { deleted: true })
-    .catch(ignoreUnsupported);
-  return new Set(deleted?.flatMap(({ key, isTemporary }) => (isTemporary && absentKeys.has(key) ? key : [])));
+  const deleted = await api.list<ConfigItem>(`/v1/projects/${project.id}/configs`, { deleted: true });
+  return new Set(deleted.flatMap(({ key, isTemporary }) => (isTemporary && absentKeys.has(key) ? key : [])));
 }
 
 export async function findTemporaryDeletionsOrWarn(

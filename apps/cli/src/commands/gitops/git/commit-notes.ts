@@ -32,7 +32,3 @@ export function formatRangeNote(base: string, head: string, note = ''): string {
 /** Returns the abbreviated base commit from a note of `formatRangeNote`. */
 export const parseRangeBase = (note: string | null): string | undefined =>
   /(?:^Since|, since) ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1];
-
-/** Returns the ID of a reopened change request's copy. A 0.4.0 node has no `reopenedAs`, and names it only in this note. */
-export const parseReopenedNote = (note: string | null): string | undefined =>
-  /^Reopened as the change request ([0-9a-f-]{36})\.$/.exec(note ?? '')?.[1];

@@ -2,7 +2,6 @@ import type { Api } from '../../../api/api';
 import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import type { ChangeRequest } from '../../change-requests/change-request';
-import { parseReopenedNote } from '../git/commit-notes';
 import type { GitFolder } from '../git/git-folder';
 import { PulledVersions } from './pulled-versions';
 
@@ -39,10 +38,9 @@ export async function readPulledVersions(
 
 /** Returns what a change request has changed, even if that has expired since, or `pending` if it can still be published. */
 async function fetchOutcome(api: Api, id: string): Promise<PublishedItems | 'pending'> {
-  const { state, isLive, reopenedAs, problem } = await api.get<ChangeRequest>(`/v1/requests/${id}`);
+  const { state, isLive, reopenedAs } = await api.get<ChangeRequest>(`/v1/requests/${id}`);
   // Reopening withdraws a change request and creates a copy with a new ID.
-  const copyId = reopenedAs ?? parseReopenedNote(problem);
-  if (state === 'withdrawn') return copyId === undefined ? [] : fetchOutcome(api, copyId);
+  if (state === 'withdrawn') return reopenedAs === undefined ? [] : fetchOutcome(api, reopenedAs);
   if (!wasPublished({ state, isLive })) return 'pending';
   return (await api.get<ApiSchemas['ChangesetDto']>(`/v1/changesets/${id}`)).items;
 }

@@ -7,7 +7,6 @@ import type { ApiSchemas } from '../../../api/api-schemas';
 import type { Api } from '../../../api/api';
 import { ApiError } from '../../../api/api-error';
 import type { ChangeRequest } from '../../change-requests/change-request';
-import { ignoreUnsupported } from '../../change-requests/failed-checks';
 import { type Revision, listRevisions } from '../../shared/revisions';
 import { type StoredConfig, configUrlPath } from '../../shared/stored-config';
 import type { Project } from '../../../api/find-project';
@@ -104,7 +103,7 @@ export class PulledMergeBase implements MergeBase {
     // The file was waiting for a temporary config with the same key to expire, and this deletion is that expiry.
     const followsPulledVersion = this.pulledVersions.versionOf(key) === deletion.version - 1;
     if (this.pulledVersions.isNewFile(key) && followsPulledVersion) return false;
-    const expiredChange = await this.#findExpiredChange(deletion).catch(ignoreUnsupported);
+    const expiredChange = await this.#findExpiredChange(deletion);
     if (!expiredChange) return true;
     // A temporary config has a file only if `cg apply --until` created the config. The first pull after the expiry
     // removes that file, so a file that appears later is new.

@@ -55,7 +55,7 @@ export function removeFile(directory: string, { name, path, isMapped }: LocalFil
 
 /**
  * Creates the file of a config that has none. Unless the user chose a format, templates become text files, and so do
- * multi-line strings if the directory has `.files.yaml`. Everything else is JSON, as pipelines of earlier releases expect.
+ * multi-line strings if the directory has `.files.yaml`. Everything else is JSON.
  */
 export function createFile(
   directory: string,
