@@ -685,7 +685,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        The stream also ends when the access token expires. Reconnect with a new one.
+        The stream also ends when the access token expires or its session ends. Reconnect with a new one.
       operationId: watchProject
       parameters:
         - $ref: "#/components/parameters/projectId"

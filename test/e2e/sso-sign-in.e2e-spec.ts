@@ -233,6 +233,16 @@ describe('browser-based CLI login', () => {
     expect(body.items.map(({ outcome }: { outcome: string }) => outcome)).toEqual(['applied', 'rejected']);
   });
 
+  it('does not outlive a new password, even if the user has logged in again', async () => {
+    const { code, exchange } = aCliLogin();
+    const user = await world.aUser();
+    await world.as(user, 'post', '/v1/auth/grants').send({ code, machine: 'laptop' }).expect(200);
+    const password = 'nine purple lanterns';
+    await world.asAdmin('patch', `/v1/users/${user.userId}`).send({ password }).expect(200);
+    await world.logIn(user.email, password);
+    expectProblem(await exchange(), 403, 'login-not-granted');
+  });
+
   it('expires after five minutes', async () => {
     const { code, exchange } = aCliLogin();
     await world.asAdmin('post', '/v1/auth/grants').send({ code, machine: 'laptop' }).expect(200);

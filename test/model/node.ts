@@ -2,6 +2,7 @@ import { Agent, request } from 'node:http';
 import { ChangeRequestScheduler } from '../../apps/server/src/changes/change-requests/publishing/change-request-scheduler';
 import { includesVersion, removedRangesOf } from '../../apps/server/src/content/configs/removed-versions.rules';
 import { ConsensusService } from '../../apps/server/src/storage/consensus/consensus.service';
+import { ExpiredSessionPurge } from '../../apps/server/src/access/auth/expired-session-purge';
 import { LogClock } from '../../apps/server/src/storage/consensus/log/log-clock';
 import { HistoryPruner } from '../../apps/server/src/changes/retention/history-pruner';
 import { adminEmail, adminPassword, aWorld } from '../support/node/world';
@@ -24,6 +25,8 @@ export class ControlledNode {
     Object.defineProperty(LogClock.prototype, 'now', { configurable: true, get: () => this.#now });
     // A background pass would prune at another step in each run of a seed.
     world.app.get(HistoryPruner).perform = () => Promise.resolve();
+    // Sequences share their sessions, although log time passes months during a run.
+    world.app.get(ExpiredSessionPurge).perform = () => Promise.resolve();
   }
 
   static async start(): Promise<ControlledNode> {

@@ -41,7 +41,7 @@ it("supports an account's lifecycle from registration to deletion", async () => 
   await world.asAdmin('patch', `/v1/users/${id}`).send({ isAdmin: true }).expect(200);
   await world.as(ada, 'get', '/v1/users').expect(200);
   await world.asAdmin('patch', `/v1/users/${id}`).send({ isAdmin: false }).expect(200);
-  expectProblem(await world.as(ada, 'get', '/v1/users'), 403, 'forbidden');
+  expectProblem(await world.as(ada, 'get', '/v1/users'), 401, 'unauthenticated');
   expectProblem(await refresh(ada.refreshToken), 401, 'unauthenticated');
 
   const { refreshToken } = await world.logIn(email, 'the second password');

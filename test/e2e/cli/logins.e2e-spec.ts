@@ -63,12 +63,12 @@ describe('a session', () => {
     expect(await shell.cg('whoami')).toMatchObject({ code: 0 });
   });
 
-  it('asks for a new login with exit code 4 once it has expired', async () => {
+  it('asks for a new login with exit code 4 once it has ended', async () => {
     await logIn();
     const session = JSON.parse(readFileSync(loginsFile(), 'utf8')).default;
     await world.http('post', '/v1/auth/logout').send({ refreshToken: session.refreshToken }).expect(204);
     writeFileSync(loginsFile(), JSON.stringify({ default: { ...session, expiresAt: 0 } }));
-    const err = `Your session has expired. Log in again: cg login ${world.url}\n`;
+    const err = `Your session has ended. Log in again: cg login ${world.url}\n`;
     expect(await shell.cg('whoami')).toEqual({ code: 4, out: '', err });
   });
 

@@ -30,6 +30,15 @@ describe("a project member's watch stream", () => {
     expect(stream.events).toHaveLength(1);
   });
 
+  it('ends with its session, and delivers no later change', async () => {
+    const stream = await open(viewer.accessToken);
+    expect(stream.status).toBe(200);
+    await world.http('post', '/v1/auth/logout').send({ refreshToken: viewer.refreshToken }).expect(204);
+    await world.aConfig(project, await world.aSchema());
+    await stream.ended();
+    expect(stream.events).toEqual([]);
+  });
+
   it('returns 404 for a non-member', async () => {
     const nonMember = await world.aUser();
     const stream = await open(nonMember.accessToken);

@@ -53,6 +53,8 @@ export class World extends RemoteWorld {
       ADMIN_PASSWORD: adminPassword,
       LOG_LEVEL: process.env['TEST_LOG_LEVEL'] ?? 'silent',
       ACCESS_TOKEN_TTL: `${accessTokenMs / 1000}s`,
+      // Tests move log time by weeks, and an access token ends with its session.
+      REFRESH_TOKEN_TTL: '365d',
       // On a busy machine, a request can exceed the default of ten seconds.
       REQUEST_TIMEOUT: '1m',
       SECRETS_KEYS: secretsKeys,

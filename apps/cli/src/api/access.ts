@@ -109,10 +109,7 @@ class SessionAccess implements Credentials {
     });
     const profileFlag = this.profile === 'default' ? '' : ` --profile ${this.profile}`;
     if (!renewed)
-      abortCommand(
-        'login-needed',
-        `Your session has expired. Log in again: cg login ${this.session.url}${profileFlag}`,
-      );
+      abortCommand('login-needed', `Your session has ended. Log in again: cg login ${this.session.url}${profileFlag}`);
     this.session = renewed;
     return true;
   }

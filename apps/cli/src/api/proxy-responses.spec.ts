@@ -57,6 +57,6 @@ it("says that a write may have been applied after a proxy's server error", async
 it('deletes a session that a node rejects', async () => {
   gateway.response = nodeProblem(401, 'unauthenticated');
   const api = await logIn();
-  await expect(api.open({ method: 'GET', path: '/v1/projects' })).rejects.toThrow('Your session has expired');
+  await expect(api.open({ method: 'GET', path: '/v1/projects' })).rejects.toThrow('Your session has ended');
   expect(sessions.get('default')).toBeUndefined();
 });

@@ -88,9 +88,7 @@ const passwordCommand = (): Command =>
       withContext(async ({ api, out }, email: string, { passwordStdin }: Options) => {
         const { id } = await findUser(api, email);
         await api.change('PATCH', `/v1/users/${id}`, { password: await readNewPassword(passwordStdin) });
-        out.message(
-          `Reset the password of ${email}, who must log in again. Existing access tokens stay valid until they expire.`,
-        );
+        out.message(`Reset the password of ${email}, who must log in again.`);
       }),
     );
 

@@ -126,8 +126,7 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
         ) : (
           'You will have to sign in again in every browser, including this one.'
         )}{' '}
-        Browsers are signed out immediately, and {isSsoUser ? 'so is the CLI' : 'the CLI when its access token expires'}
-        .
+        This takes effect immediately, also for the CLI. API tokens stay valid.
       </p>
       {!isSsoUser && (
         <PasswordInput

@@ -22,13 +22,11 @@ export interface AccessToken {
 export interface TokenSession {
   readonly familyId: string;
   readonly ttlMs: number;
-  /** Whether ending the session invalidates the token before it expires. */
-  readonly isBound?: boolean;
 }
 
 /**
- * Signs access tokens. The claims are sub (user ID), sid (session ID), bound (invalid once the session ends), iat, exp
- * and jti. Permissions are not in the token; they are read from the replicated state.
+ * Signs access tokens. The claims are sub (user ID), sid (session ID), iat, exp and jti. Permissions are not in the
+ * token; they are read from the replicated state.
  */
 @Injectable()
 export class AccessTokens {
@@ -38,12 +36,13 @@ export class AccessTokens {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'accessTokenTtlMs'>,
   ) {}
 
-  issue(userId: string, session?: TokenSession): AccessToken {
+  issue(userId: string, session: TokenSession): AccessToken {
     const { kid, secret } = this.secrets.signing;
-    const ttlMs = Math.min(this.settings.accessTokenTtlMs, session?.ttlMs ?? Infinity);
+    const ttlMs = Math.min(this.settings.accessTokenTtlMs, session.ttlMs);
     const expiresIn = Math.max(1, Math.floor(ttlMs / 1000));
     const accessToken = this.jwt.sign(
-      { ...(session && { sid: session.familyId }), ...(session?.isBound && { bound: true }) },
+      // During a rolling upgrade, nodes of 0.9.0 check the session only if the token has the claim `bound`.
+      { sid: session.familyId, bound: true },
       { ...accessTokenOptions, secret, keyid: kid, subject: userId, jwtid: randomUUID(), expiresIn },
     );
     return { accessToken, expiresIn };

@@ -14,7 +14,7 @@ import { parseReadConsistency, readParameters, rejectUnknownParameters } from '.
 import type { Permission, PermissionSubject } from '../../storage/consensus/command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { Credential } from './admin-authentication';
-import { AdminAuthentication } from './admin-authentication';
+import { AdminAuthentication, isApiTokenCredential } from './admin-authentication';
 import { requireActor } from '../users/users.permissions';
 import { requireOwnCertificate } from './own-certificate';
 import { RouteRulesCache } from './route-rules';
@@ -31,8 +31,8 @@ const maxStateAgeMs = 250;
  * immediately. Other requests wait for the read barrier and are authorized against the resulting state, so role
  * changes take effect immediately.
  *
- * A write that `apply` authorizes again skips the barrier if the local state already permits the write. The guard
- * never denies a permission without first waiting for the barrier.
+ * A write with an API token that `apply` authorizes again skips the barrier if the local state already permits it. The
+ * guard never denies a permission without first waiting for the barrier.
  */
 @Injectable()
 export class AccessGuard implements CanActivate {
@@ -97,8 +97,8 @@ export class AccessGuard implements CanActivate {
   }
 
   #isAllowedByRecentState(credential: Credential, permission: Permission, subject: PermissionSubject): boolean {
-    // `apply` checks users and roles, but not whether a session has ended.
-    if (this.authentication.isBoundToSession(credential) || this.consensus.stateAgeMs > maxStateAgeMs) return false;
+    // `apply` checks users, roles and API tokens, but not whether a session has ended.
+    if (!isApiTokenCredential(credential) || this.consensus.stateAgeMs > maxStateAgeMs) return false;
     try {
       this.consensus.checkPermission(permission, this.authentication.requireCaller(credential), subject);
       return true;

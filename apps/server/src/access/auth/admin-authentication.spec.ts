@@ -3,21 +3,20 @@ import type { Request } from 'express';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aConsensus } from '../../../../../test/support/storage/consensus';
 import { aMachineWithUsers, asRoot } from '../../../../../test/support/access/members';
-import { ssoFeature } from '../sso/sso.feature';
-import { linkAccount } from '../sso/commands/link-account.command';
+import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import type { JwtSecret } from '../../common/settings/settings';
-import type { ContextRequest } from '../../common/http/request-context';
 import { tokensFeature } from '../tokens/tokens.feature';
 import { updateUser } from '../users/commands/update-user.command';
 import { deleteUser } from '../users/commands/delete-user.command';
-import type { AuthRules } from '../../common/settings/login-settings';
+import { resetPassword } from '../users/commands/reset-password.command';
 import { AdminAuthentication } from './admin-authentication';
 import { AccessTokens, accessTokenOptions } from './access-tokens';
 import { AccessTokenSecrets } from './access-token-secrets';
 import { beginSession } from './commands/begin-session.command';
 import { endSession } from './commands/end-session.command';
+import { renewSession } from './commands/renew-session.command';
 import { JwtStrategy } from './jwt.strategy';
 
 const jwt = new JwtService({});
@@ -30,18 +29,17 @@ const tokensOf = (secrets: AccessTokenSecrets, accessTokenTtlMs = 900_000) =>
   new AccessTokens(jwt, secrets, { accessTokenTtlMs });
 const bearer = (token: string) => ({ headers: { authorization: `Bearer ${token}` } }) as Request;
 
-function aVerifier(...secrets: readonly JwtSecret[]) {
-  return verifierWith('standard', ...secrets);
-}
+const session = { familyId: 'family', ttlMs: 900_000 };
+const sessionPayload = { ...session, userId: 'adam', tokenHash: 'x', checkedPasswordHash: 'adam-hash' };
 
-function verifierWith(authRules: AuthRules, ...secrets: readonly JwtSecret[]) {
-  const machine = aMachineWithUsers(tokensFeature, ssoFeature);
+/** A node on which adam has the session `family`. */
+function aVerifier(...secrets: readonly JwtSecret[]) {
+  const machine = aMachineWithUsers(tokensFeature);
+  machine.run(beginSession, sessionPayload);
   const { consensus } = aConsensus(machine);
-  const authentication = new AdminAuthentication(new JwtStrategy(secretsOf(...secrets)), consensus, { authRules });
-  const barrier = jest.spyOn(consensus, 'barrier');
+  const authentication = new AdminAuthentication(new JwtStrategy(secretsOf(...secrets)), consensus);
   return {
     machine,
-    barrier,
     authenticate: async (token: string) =>
       authentication.requireCaller(await authentication.verify(bearer(token))).actorId,
     authentication,
@@ -51,12 +49,18 @@ function verifierWith(authRules: AuthRules, ...secrets: readonly JwtSecret[]) {
 const base64url = (value: object) => Buffer.from(JSON.stringify(value)).toString('base64url');
 
 describe('an access token', () => {
-  it('contains the subject, expiry, token ID and signing key ID', () => {
-    const { accessToken, expiresIn } = tokensOf(secretsOf(currentSecret, oldSecret)).issue('adam');
+  it('contains the subject, session, expiry, token ID and signing key ID', () => {
+    const { accessToken, expiresIn } = tokensOf(secretsOf(currentSecret, oldSecret)).issue('adam', session);
     const { header, payload } = jwt.decode(accessToken, { complete: true }) as { header: object; payload: never };
     const { iat, exp, jti, ...claims } = payload as { iat: number; exp: number; jti: string };
     expect(header).toEqual({ alg: 'HS256', typ: 'JWT', kid: '2026' });
-    expect(claims).toEqual({ sub: 'adam', iss: 'config-guardian', aud: 'config-guardian-api' });
+    expect(claims).toEqual({
+      sub: 'adam',
+      sid: 'family',
+      bound: true,
+      iss: 'config-guardian',
+      aud: 'config-guardian-api',
+    });
     expect(exp - iat).toBe(900);
     expect(expiresIn).toBe(900);
     expect(jti).toHaveLength(36);
@@ -64,11 +68,13 @@ describe('an access token', () => {
 
   it('authenticates its user', async () => {
     const { authenticate } = aVerifier(currentSecret);
-    await expect(authenticate(tokensOf(secretsOf(currentSecret)).issue('adam').accessToken)).resolves.toBe('adam');
+    await expect(authenticate(tokensOf(secretsOf(currentSecret)).issue('adam', session).accessToken)).resolves.toBe(
+      'adam',
+    );
   });
 
   it('stays valid after a rotation while its secret is still listed', async () => {
-    const { accessToken } = tokensOf(secretsOf(oldSecret)).issue('adam');
+    const { accessToken } = tokensOf(secretsOf(oldSecret)).issue('adam', session);
     await expect(aVerifier(currentSecret, oldSecret).authenticate(accessToken)).resolves.toBe('adam');
     await expect(aVerifier(currentSecret).authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
@@ -81,14 +87,14 @@ describe('an access token', () => {
 
   it('is rejected as soon as its user is deleted', async () => {
     const { machine, authenticate } = aVerifier(currentSecret);
-    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
+    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam', session);
     machine.run(deleteUser, { userId: 'adam', ifMatch: null }, asRoot);
     await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
   it('is cached after verification, but still rejected after expiry or user deletion', async () => {
     const { machine, authenticate } = aVerifier(currentSecret);
-    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
+    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam', session);
     await authenticate(accessToken);
     const verify = jest.spyOn(JwtStrategy.prototype, 'validate');
     await expect(authenticate(accessToken)).resolves.toBe('adam');
@@ -102,7 +108,13 @@ describe('an access token', () => {
     verify.mockRestore();
   });
 
-  const claims = { sub: 'adam', iss: accessTokenOptions.issuer, aud: accessTokenOptions.audience, exp: 4_000_000_000 };
+  const claims = {
+    sub: 'adam',
+    sid: 'family',
+    iss: accessTokenOptions.issuer,
+    aud: accessTokenOptions.audience,
+    exp: 4_000_000_000,
+  };
   const signed = (payload: object, options: object = {}) =>
     jwt.sign(payload, { secret: currentSecret.secret, keyid: currentSecret.kid, ...options });
   const forgedTokens: readonly (readonly [string, string])[] = [
@@ -115,6 +127,7 @@ describe('an access token', () => {
     ['another issuer', signed({ ...claims, iss: 'other' })],
     ['another audience', signed({ ...claims, aud: 'other' })],
     ['no subject', signed({ ...claims, sub: undefined })],
+    ['no session', signed({ ...claims, sid: undefined })],
     [
       'a numeric subject',
       `${base64url({ alg: 'HS256', kid: currentSecret.kid })}.${base64url({ ...claims, sub: 7 })}.x`,
@@ -133,7 +146,7 @@ describe('an access token', () => {
 
   it('is accepted only in the Authorization header', async () => {
     const { authentication } = aVerifier(currentSecret);
-    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
+    const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam', session);
     const request = { headers: {}, query: { access_token: accessToken }, body: { access_token: accessToken } };
     await expect(authentication.verify(request as unknown as Request)).rejects.toMatchObject({
       code: 'unauthenticated',
@@ -141,82 +154,35 @@ describe('an access token', () => {
   });
 });
 
-describe('a browser access token', () => {
-  it('is revoked as soon as its session ends, unlike an unbound token', async () => {
-    const { machine, authenticate } = aVerifier(currentSecret);
-    const session = { familyId: 'family', ttlMs: 900_000 };
-    const tokens = tokensOf(secretsOf(currentSecret));
-    const [browserToken, cliToken] = [
-      tokens.issue('adam', { ...session, isBound: true }),
-      tokens.issue('adam', session),
-    ];
-    const sessionPayload = { ...session, userId: 'adam', tokenHash: 'x', checkedPasswordHash: 'adam-hash' };
-    machine.run(beginSession, sessionPayload);
-    await expect(authenticate(browserToken.accessToken)).resolves.toBe('adam');
-    machine.run(endSession, { familyId: 'family' });
-    await expect(authenticate(browserToken.accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
-    await expect(authenticate(cliToken.accessToken)).resolves.toBe('adam');
-  });
-});
-
-it("revokes an SSO user's access token when the session ends, even outside the browser", async () => {
-  const { machine, authenticate } = verifierWith('standard', currentSecret);
-  const session = { familyId: 'family', userId: 'adam', tokenHash: 'x', ttlMs: 900_000 };
+describe("an access token's session", () => {
   const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam', session);
-  const account = { issuer: 'https://login.example.com', subject: 'adam', userId: 'adam' };
-  machine.run(linkAccount, { ...account, checkedPasswordHash: 'adam-hash', nextPasswordHash: 'random-hash' });
-  machine.run(beginSession, { ...session, checkedPasswordHash: 'random-hash' });
-  await expect(authenticate(accessToken)).resolves.toBe('adam');
-  machine.run(endSession, { familyId: 'family' });
-  await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
-});
-
-describe('an access token with AUTH_RULES=strict', () => {
-  const session = { familyId: 'family', ttlMs: 900_000 };
-  const sessionPayload = {
-    familyId: 'family',
-    userId: 'adam',
-    tokenHash: 'x',
-    checkedPasswordHash: 'adam-hash',
-    ttlMs: 1000,
+  const endings: Readonly<Record<string, (machine: MachineWithLog) => unknown>> = {
+    'a logout': (machine) => machine.run(endSession, { familyId: 'family' }),
+    'a reused refresh token': (machine) =>
+      machine.run(renewSession, { ...session, presentedHash: 'used', nextHash: 'next' }),
+    'a new password': (machine) =>
+      machine.run(updateUser, { userId: 'adam', passwordHash: 'new', ifMatch: null }, asRoot),
+    'reset-password': (machine) =>
+      machine.run(resetPassword, { userId: 'adam', passwordHash: 'new', nodeId: 'node-1' }),
   };
-  const { accessToken } = tokensOf(secretsOf(currentSecret)).issue('adam', session);
-  const unauthenticated = { code: 'unauthenticated' };
 
-  it('is revoked as soon as its session ends', async () => {
-    const { machine, authenticate } = verifierWith('strict', currentSecret);
-    await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
-    machine.run(beginSession, sessionPayload);
+  it.each(Object.entries(endings))('takes the token with it when %s ends it', async (_label, end) => {
+    const { machine, authenticate } = aVerifier(currentSecret);
     await expect(authenticate(accessToken)).resolves.toBe('adam');
+    end(machine);
+    await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
+  });
+
+  it('also limits a token without the claim bound, as a node of 0.9.0 issues it to cg', async () => {
+    const { machine, authenticate } = aVerifier(currentSecret);
+    const signing = { ...accessTokenOptions, secret: currentSecret.secret, keyid: currentSecret.kid, subject: 'adam' };
+    const released = jwt.sign({ sid: 'family' }, { ...signing, expiresIn: 900 });
+    await expect(authenticate(released)).resolves.toBe('adam');
     machine.run(endSession, { familyId: 'family' });
-    await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
+    await expect(authenticate(released)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
-  it('is revoked by a password change', async () => {
-    const { machine, authenticate } = verifierWith('strict', currentSecret);
-    machine.run(beginSession, sessionPayload);
-    machine.run(updateUser, { userId: 'adam', passwordHash: 'another', ifMatch: null }, asRoot);
-    await expect(authenticate(accessToken)).rejects.toMatchObject(unauthenticated);
-  });
-
-  it('is rejected if it has no session', async () => {
-    const { authenticate } = verifierWith('strict', currentSecret);
-    const { accessToken: sessionlessToken } = tokensOf(secretsOf(currentSecret)).issue('adam');
-    await expect(authenticate(sessionlessToken)).rejects.toMatchObject(unauthenticated);
-  });
-
-  it('waits for the read barrier before an unknown session is rejected', async () => {
-    const { machine, authentication, barrier } = verifierWith('strict', currentSecret);
-    barrier.mockImplementation(() => {
-      machine.run(beginSession, sessionPayload);
-      return Promise.resolve(machine.index);
-    });
-    const request = { ...bearer(accessToken), context: aContext() } as unknown as ContextRequest;
-    await expect(authentication.admit(request)).resolves.toBeUndefined();
-    expect(barrier).toHaveBeenCalledTimes(1);
-  });
-
-  it('expires no later than its session', () => {
+  it("limits the token's lifetime", () => {
     expect(tokensOf(secretsOf(currentSecret)).issue('adam', { ...session, ttlMs: 7_500 }).expiresIn).toBe(7);
   });
 });

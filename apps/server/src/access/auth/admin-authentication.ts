@@ -1,17 +1,13 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { TokenExpiredError } from '@nestjs/jwt';
 import type { Request } from 'express';
 import type { Caller } from '../../common/caller';
-import { SETTINGS } from '../../common/settings/settings';
-import type { Settings } from '../../common/settings/settings';
 import type { ContextRequest } from '../../common/http/request-context';
 import { linearizable } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { hasSsoAccount } from '../users/accounts.table';
 import { refreshFamilies } from '../users/refresh-families.table';
 import { requireActor } from '../users/users.permissions';
-import { users } from '../users/users.table';
 import { bearerToken, JwtStrategy, unknownSecretMessage } from './jwt.strategy';
 import { hashApiToken, isApiToken } from './api-token';
 import { runStrategy } from './run-strategy';
@@ -26,7 +22,8 @@ export interface ApiTokenCredential {
 /** The credential in the Authorization header: an access token with a valid signature, or an API token. */
 export type Credential = VerifiedToken | ApiTokenCredential;
 
-const isApiTokenCredential = (credential: Credential): credential is ApiTokenCredential => 'apiTokenHash' in credential;
+export const isApiTokenCredential = (credential: Credential): credential is ApiTokenCredential =>
+  'apiTokenHash' in credential;
 
 /** Authenticates requests to the admin API. */
 @Injectable()
@@ -37,7 +34,6 @@ export class AdminAuthentication {
   constructor(
     private readonly strategy: JwtStrategy,
     private readonly consensus: ConsensusService,
-    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'authRules'>,
   ) {}
 
   /** Calls the listener whenever an API token is accepted, possibly several times per request. */
@@ -56,10 +52,7 @@ export class AdminAuthentication {
     return this.#verifiedTokens.find(authorization) ?? (await this.#verify(request, authorization));
   }
 
-  /**
-   * Resolves the credential to its user in the current state. A session-bound access token also requires its session to
-   * exist.
-   */
+  /** Resolves the credential to its user in the current state. An access token also requires its session to exist. */
   requireCaller(credential: Credential): Caller {
     if (!isApiTokenCredential(credential)) {
       const { id } = requireActor(this.consensus.state, { actorId: credential.userId });
@@ -72,27 +65,12 @@ export class AdminAuthentication {
   }
 
   /**
-   * Returns false if this node does not know the API token, or the session that the access token is bound to. Either it
-   * was revoked, or it was just created on another node.
+   * Returns false if this node does not know the API token, or the access token's session. Either it was revoked, or it
+   * was just created on another node.
    */
   isKnown(credential: Credential): boolean {
     if (isApiTokenCredential(credential)) return this.consensus.isTokenKnown(credential.apiTokenHash);
-    if (!this.isBoundToSession(credential)) return true;
-    const { familyId } = credential;
-    return familyId !== null && this.consensus.state.of(refreshFamilies).get(familyId) !== undefined;
-  }
-
-  /**
-   * Returns true if the access token is valid only while its session exists. This applies to console tokens, to all
-   * tokens with AUTH_RULES=strict, to restored users (whose tokens from before the deletion would otherwise work
-   * again), and to SSO users (who must lose access along with their SSO account). Other tokens work until they expire,
-   * because scripts may log in and out in any order.
-   */
-  isBoundToSession(credential: Credential): boolean {
-    if (isApiTokenCredential(credential)) return false;
-    if (credential.isBound || this.settings.authRules === 'strict') return true;
-    const { state } = this.consensus;
-    return Boolean(state.of(users).get(credential.userId)?.returnedAt) || hasSsoAccount(state, credential.userId);
+    return this.consensus.state.of(refreshFamilies).get(credential.familyId) !== undefined;
   }
 
   /**
@@ -101,9 +79,7 @@ export class AdminAuthentication {
    */
   async admit(request: ContextRequest): Promise<void> {
     const credential = await this.verify(request);
-    const userExists =
-      isApiTokenCredential(credential) || this.consensus.state.of(users).get(credential.userId) !== undefined;
-    if (!userExists || !this.isKnown(credential)) await this.consensus.barrier(linearizable, request.context.deadline);
+    if (!this.isKnown(credential)) await this.consensus.barrier(linearizable, request.context.deadline);
     this.requireCaller(credential);
   }
 

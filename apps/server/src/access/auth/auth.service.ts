@@ -16,7 +16,6 @@ import { normalizeEmail, publicUser } from '../users/user.rules';
 import { requireActor } from '../users/users.permissions';
 import type { UserEntity } from '../users/user.entity';
 import { users } from '../users/users.table';
-import type { TokenSession } from './access-tokens';
 import { AccessTokens } from './access-tokens';
 import type { LoggedInDto, LoginDto, TokenPairDto } from './auth.dto';
 import { beginSession } from './commands/begin-session.command';
@@ -56,7 +55,7 @@ export class AuthService {
     this.#loginLimit = limits.perMinute('login', settings.rateLimitAdmin);
   }
 
-  async login({ email, password }: LoginDto, context: RequestContext, isBound = false): Promise<LoggedInDto> {
+  async login({ email, password }: LoginDto, context: RequestContext): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
     // Checked first, so that another user's certificate cannot be used to guess the password.
     requireOwnCertificate(context, normalizeEmail(email));
@@ -71,7 +70,7 @@ export class AuthService {
     await this.consensus.execute(beginSession, payload, context);
     // Record the user for the access log.
     context.actorId = user.id;
-    return { ...this.#issueTokens(user.id, token, { ttlMs, isBound }), user: publicUser(user) };
+    return { ...this.#issueTokens(user.id, token, ttlMs), user: publicUser(user) };
   }
 
   /** With SSO, password login can be restricted to administrators as a fallback for provider outages. */
@@ -82,26 +81,17 @@ export class AuthService {
     this.notices.send({ kind: 'password-used', userId: user.id, email: user.email, actorId: user.id, requestId });
   }
 
-  /**
-   * Builds the login response for a session that another command started. Set `isBound` for a browser, whose access
-   * tokens are revoked with the session.
-   */
-  toLoginResponse(
-    userId: string,
-    token: RefreshToken,
-    context: RequestContext,
-    { isBound }: { readonly isBound: boolean },
-  ): LoggedInDto {
+  /** Builds the login response for a session that another command started. */
+  toLoginResponse(userId: string, token: RefreshToken, context: RequestContext): LoggedInDto {
     context.actorId = userId;
-    const options = { ttlMs: sessionTtlMs(this.settings), isBound };
     return {
-      ...this.#issueTokens(userId, token, options),
+      ...this.#issueTokens(userId, token, sessionTtlMs(this.settings)),
       user: publicUser(requireActor(this.consensus.state, context)),
     };
   }
 
   refresh(refreshToken: string, context: RequestContext): Promise<TokenPairDto> {
-    return this.#renew(refreshToken, ({ family }) => mintRefreshToken(family), context, false);
+    return this.#renew(refreshToken, ({ family }) => mintRefreshToken(family), context);
   }
 
   /**
@@ -109,7 +99,7 @@ export class AuthService {
    * the other tabs out.
    */
   extend(refreshToken: string, context: RequestContext): Promise<TokenPairDto> {
-    return this.#renew(refreshToken, (token) => token, context, true);
+    return this.#renew(refreshToken, (token) => token, context);
   }
 
   /**
@@ -127,14 +117,13 @@ export class AuthService {
     if (!family || remainingMs <= 0) return undefined;
     requireOwnCertificate(context, this.consensus.state.of(users).get(family.userId)?.email ?? '');
     context.actorId = family.userId;
-    return this.#issueTokens(family.userId, token, { ttlMs: remainingMs, isBound: true });
+    return this.#issueTokens(family.userId, token, remainingMs);
   }
 
   async #renew(
     refreshToken: string,
     nextToken: (token: RefreshToken) => RefreshToken,
     context: RequestContext,
-    isBound: boolean,
   ): Promise<TokenPairDto> {
     const presented = await this.#findPresented(refreshToken, context);
     if (!presented)
@@ -149,7 +138,7 @@ export class AuthService {
     const { userId, reused } = (await this.consensus.execute(renewSession, payload, context)).result;
     if (reused) return this.#rejectReuse(userId, context);
     context.actorId = userId;
-    return this.#issueTokens(userId, next, { ttlMs, isBound });
+    return this.#issueTokens(userId, next, ttlMs);
   }
 
   /** Logins are rate limited here, because each one writes a log entry and no guard limits public routes. */
@@ -183,12 +172,8 @@ export class AuthService {
     return family && { token, family };
   }
 
-  #issueTokens(
-    userId: string,
-    { text, familyId }: RefreshToken,
-    options: Omit<TokenSession, 'familyId'>,
-  ): TokenPairDto {
-    const { accessToken, expiresIn } = this.accessTokens.issue(userId, { familyId, ...options });
+  #issueTokens(userId: string, { text, familyId }: RefreshToken, ttlMs: number): TokenPairDto {
+    const { accessToken, expiresIn } = this.accessTokens.issue(userId, { familyId, ttlMs });
     return { accessToken, refreshToken: text, tokenType: 'Bearer', expiresIn };
   }
 }

@@ -28,10 +28,9 @@ export class JwtStrategy extends PassportStrategy(Strategy, 'jwt') {
   }
 
   /** Only parses the claims. The caller checks in the state that the user and session still exist. */
-  validate({ sub, sid, bound, exp }: Readonly<Record<string, unknown>>): VerifiedToken | false {
-    if (typeof sub !== 'string') return false;
-    const familyId = typeof sid === 'string' ? sid : null;
-    return { userId: sub, familyId, isBound: bound === true, expiresAt: typeof exp === 'number' ? exp : 0 };
+  validate({ sub, sid, exp }: Readonly<Record<string, unknown>>): VerifiedToken | false {
+    if (typeof sub !== 'string' || typeof sid !== 'string') return false;
+    return { userId: sub, familyId: sid, expiresAt: typeof exp === 'number' ? exp : 0 };
   }
 }
 

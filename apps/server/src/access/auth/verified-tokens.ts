@@ -4,10 +4,8 @@ import { hash } from 'node:crypto';
 /** The claims of a verified access token. */
 export interface VerifiedToken {
   readonly userId: string;
-  /** The session that the token was issued for. Null for tokens issued by an earlier release. */
-  readonly familyId: string | null;
-  /** Whether ending the session invalidates the token. */
-  readonly isBound: boolean;
+  /** The session that the token was issued for, and with which it ends. */
+  readonly familyId: string;
   /** Expiry time, in seconds since the epoch. */
   readonly expiresAt: number;
 }
@@ -16,7 +14,7 @@ const maxEntries = 10_000;
 
 /**
  * Caches tokens whose signature and claims have been verified. The result cannot change, because the secrets are fixed
- * for the life of the process. Expiry and the user are still checked on each request. Keys are hashed, so that no token
+ * for the life of the process. Expiry, the user and the session are still checked on each request. Keys are hashed, so that no token
  * stays in memory.
  */
 export class VerifiedTokenCache {

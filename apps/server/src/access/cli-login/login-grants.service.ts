@@ -9,13 +9,23 @@ import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { grantLogin } from './commands/grant-login.command';
+import type { StateView } from '../../storage/consensus/state/state';
+import { refreshFamilies } from '../users/refresh-families.table';
+import { grantLogin, grantTtlMs } from './commands/grant-login.command';
 import { redeemLoginGrant } from './commands/redeem-login-grant.command';
+import type { LoginGrantEntity } from './login-grant.entity';
 import type { GrantedLoginDto, GrantLoginDto, TakeLoginDto } from './login-grants.dto';
 import { loginGrants } from './login-grants.table';
 
 const sha256 = (text: string): string => hash('sha256', text, 'hex');
 const codeLength = 15;
+
+/** A grant must not start a session after a new password, or signing out everywhere, has ended the one that gave it. */
+function hasOutlivedSessions(state: StateView, { userId, expiresAt }: LoginGrantEntity): boolean {
+  const grantedAtMs = Date.parse(expiresAt) - grantTtlMs;
+  const sessions = [...state.of(refreshFamilies).list('byUser', [userId])];
+  return sessions.every(({ createdAt }) => Date.parse(createdAt) > grantedAtMs);
+}
 
 /** Browser-based login for `cg`: a user who is signed in to the console authorizes the CLI, so it needs no password. */
 @Injectable()
@@ -38,12 +48,13 @@ export class LoginGrantsService {
   async exchange({ secret, answer }: TakeLoginDto, context: RequestContext): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
     const code = sha256(secret).slice(0, codeLength);
-    if (!this.consensus.state.of(loginGrants).get(code)) reject('login-not-granted');
+    const grant = this.consensus.state.of(loginGrants).get(code);
+    if (!grant || hasOutlivedSessions(this.consensus.state, grant)) reject('login-not-granted');
     const token = mintRefreshToken();
     const { familyId, tokenHash } = token;
     const session = { familyId, tokenHash, ttlMs: sessionTtlMs(this.settings) };
     const payload = { code, answerHash: answer === undefined ? null : sha256(answer), ...session };
     const { userId } = (await this.consensus.execute(redeemLoginGrant, payload, context)).result;
-    return this.auth.toLoginResponse(userId, token, context, { isBound: false });
+    return this.auth.toLoginResponse(userId, token, context);
   }
 }

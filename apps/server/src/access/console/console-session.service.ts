@@ -53,7 +53,7 @@ export class ConsoleSessionService {
   async begin(dto: LoginDto, request: ContextRequest, response: Response): Promise<ConsoleSession> {
     requireSameOrigin(request);
     const previousToken = this.refreshTokenOf(request);
-    const tokens = await this.auth.login(dto, request.context, true);
+    const tokens = await this.auth.login(dto, request.context);
     await this.replace(previousToken ?? null, tokens, request, response);
     return this.#toSession(tokens, request);
   }

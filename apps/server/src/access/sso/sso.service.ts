@@ -92,7 +92,7 @@ export class SsoService {
         { userId },
         'the identity provider issued no refresh token, so the sessions and API tokens of this user work only for 15 minutes after each sign-in. Allow the refresh_token grant and the offline_access scope for this client',
       );
-    return this.auth.toLoginResponse(userId, token, context, { isBound: true });
+    return this.auth.toLoginResponse(userId, token, context);
   }
 
   /**

@@ -34,8 +34,8 @@ export const requestProblems = {
     status: 401,
     title: 'Authentication required',
     explanation:
-      'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted ' +
-      'users are not accepted.',
+      'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. An access token ' +
+      'ends with its session, for example after a logout or a new password.',
   },
   'invalid-credentials': {
     status: 401,

@@ -68,7 +68,7 @@ export const loginSettings = {
     name: 'ACCESS_TOKEN_TTL',
     fallback: '15m',
     ...duration(1000, 86_400_000, 'from 1s to 1d'),
-    description: 'The lifetime of an access token.',
+    description: 'The lifetime of an access token. It ends earlier if its session ends.',
   }),
   refreshTokenTtlMs: required({
     name: 'REFRESH_TOKEN_TTL',

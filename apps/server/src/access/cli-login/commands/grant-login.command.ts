@@ -14,7 +14,7 @@ export interface GrantLogin {
   readonly machine: string;
 }
 
-const grantTtlMs = 5 * 60_000;
+export const grantTtlMs = 5 * 60_000;
 
 /** Lets a signed-in user authorize the CLI on their machine to start its own session. */
 export const grantLogin = defineCommand<GrantLogin, { readonly expiresAt: string }>({

@@ -71,7 +71,7 @@ export const MemberWatchRoute = () =>
         'For users and their tools. Services should watch with an API key instead. Available to all project members.',
         curlHint("/v1/projects/PROJECT_ID/watch -H 'Authorization: Bearer ACCESS_TOKEN'"),
         description,
-        'The stream also ends when the access token expires. Reconnect with a new one.',
+        'The stream also ends when the access token expires or its session ends. Reconnect with a new one.',
       ].join('\n\n'),
     }),
     EventStreamResponse(memberEvents, 'unauthenticated', 'token-expired', 'forbidden', 'project-not-found'),
