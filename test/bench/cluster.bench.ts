@@ -1,6 +1,6 @@
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
-import { buildRelease } from '../cluster/builds/released-build';
+import { buildRelease, previousRelease as release } from '../cluster/builds/released-build';
 import { createBenchDirectory } from './bench-directory';
 import { EtcdCluster } from './etcd-cluster';
 import { connections, HttpLoads } from './http-loads';
@@ -10,15 +10,14 @@ import { printStats, quantilesOf } from './load-run';
 import { BenchCluster } from './bench-cluster';
 
 /**
- * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster and with release 0.3.0. All use the same
- * documents, number of keep-alive connections and disk, and alternate within one run: once against the leader and once
+ * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster and with the previous
+ * release. All use the same documents, number of keep-alive connections and disk, and alternate within one run: once against the leader and once
  * spread over all nodes. Also measures a mixed admin load.
  * `npm run bench -- cluster [rounds seconds [load name filters]]`
  */
 const [rounds = '5', seconds = '5', ...filters] = process.argv.slice(2);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
-const release = '0.3.0';
 const names = {
   atLeader: 'config update, at the leader',
   spread: 'config update, spread over the nodes',

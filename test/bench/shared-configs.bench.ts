@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { buildRelease } from '../cluster/builds/released-build';
+import { buildRelease, previousRelease as release } from '../cluster/builds/released-build';
 import { eventually } from '../support/common/eventually';
 import { NodeProcess } from '../support/node/node-process';
 import { openClients, rawRequest, Watcher } from './bare-clients';
@@ -19,7 +19,6 @@ import type { LoadStats } from './load-run';
  * `npm run bench -- shared-configs [watchers consumers rounds]`
  */
 const [watcherCount = 4_000, consumerCount = 200, rounds = 7] = process.argv.slice(2).map(Number);
-const release = '0.7.0';
 const loadSeconds = 2;
 const minUnlinkedRatio = 0.95;
 const maxDeliveryRatio = 1.5;
@@ -97,7 +96,7 @@ async function compareUnlinked(released: Target, current: Target): Promise<boole
     );
   const [reads, updates] = [await compare('reads'), await compare('updates')];
   printTable(
-    ['unlinked configs, per second', release, 'with links', `ratio (goal: ${minUnlinkedRatio})`, 'p25', 'p75'],
+    ['unlinked configs, per second', release, 'this build', `ratio (goal: ${minUnlinkedRatio})`, 'p25', 'p75'],
     [
       ['reads', ...toCells(reads)],
       ['updates', ...toCells(updates)],

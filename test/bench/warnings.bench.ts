@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { buildRelease } from '../cluster/builds/released-build';
+import { buildRelease, previousRelease as release } from '../cluster/builds/released-build';
 import { NodeProcess } from '../support/node/node-process';
 import { createBenchDirectory } from './bench-directory';
 import { HealthProbe } from './health-probe';
@@ -9,14 +9,13 @@ import type { Target } from './http-target';
 import { median, quantilesOf } from './load-run';
 
 /**
- * Measures what warnings cost: the rate of plain updates beside the last release without warnings, and how much longer
+ * Measures what warnings cost: the rate of plain updates beside the previous release, and how much longer
  * a strict write of 1 MB delays reads than a plain one. `npm run bench -- warnings [rounds]`
  */
 const rounds = Number(process.argv[2] ?? 40);
 /** V8 keeps optimizing the update path long after the first requests. */
 const warmUpRounds = 16;
 const roundSeconds = 1;
-const release = '0.6.0';
 const minRateRatio = 0.95;
 const maxExtraDelayMs = 100;
 const print = (line: string): void => void process.stdout.write(`${line}\n`);

@@ -1,26 +1,25 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
-import { CommandLine } from '../support/cli/command-line';
 import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { itUnless } from '../support/runner/skip-reasons';
 import { replace } from '../support/changes/value-changes';
-import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
+import type { ReleasedBuild } from './builds/released-build';
+import { buildRelease, previousRelease, releasedBuilds, withoutRelease } from './builds/released-build';
 import { readActivity, readEvents, readHistories } from './change-requests/config-history';
 import { ProtectedProject } from './change-requests/protected-project';
-import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 
-const release = '0.3.0';
-const oldVersion = releasedBuilds[release].clusterVersion;
+const oldVersion = releasedBuilds[previousRelease].clusterVersion;
+/** This release stored the whole config to return to when a temporary change expires. */
+const releaseWithoutPatches = '0.3.0';
 const initial = { discount: 10, title: 'Menu' };
 const sale = { discount: 50, title: 'Menu' };
 
 let directory: string;
-let oldBuild: string | undefined;
 beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
@@ -31,8 +30,12 @@ interface Clock {
   readonly skipTo: (minute: number) => void;
 }
 
-function withOldCluster(work: (cluster: ClusterOfProcesses, clock: Clock) => Promise<void>, size = 3): Promise<void> {
-  oldBuild ??= buildRelease(release, directory);
+function withOldCluster(
+  release: ReleasedBuild,
+  size: number,
+  work: (cluster: ClusterOfProcesses, clock: Clock) => Promise<void>,
+): Promise<void> {
+  const oldBuild = buildRelease(release, directory);
   const clockFile = join(directory, 'clock');
   writeFileSync(clockFile, '0');
   const startMs = Date.now();
@@ -43,7 +46,7 @@ function withOldCluster(work: (cluster: ClusterOfProcesses, clock: Clock) => Pro
   const preload = join(__dirname, '..', 'support', 'preloads', 'adjustable-clock.cjs');
   const variables = { NODE_OPTIONS: `--require ${JSON.stringify(preload)}`, CLOCK_AHEAD_FILE: clockFile };
   return withCluster({ size, entryOf: () => oldBuild, variables }, async (cluster) => {
-    await waitForVersion(cluster, oldVersion);
+    await waitForVersion(cluster, releasedBuilds[release].clusterVersion);
     await work(cluster, clock);
   });
 }
@@ -115,12 +118,12 @@ async function storeRequests(project: ProtectedProject, clock: Clock, minute: nu
   return { minute, histories, timed, open, approved };
 }
 
-describe(`change requests that release ${release} stored`, () => {
+describe('change requests that a release stored', () => {
   itUnless(
-    withoutRelease(release),
+    withoutRelease(previousRelease),
     'keep their approvals, and are published and expire once each during a rolling upgrade with leader kills',
     () =>
-      withOldCluster(async (cluster, clock) => {
+      withOldCluster(previousRelease, 3, async (cluster, clock) => {
         const { admin } = cluster;
         const project = await ProtectedProject.create(cluster);
         const stored: Awaited<ReturnType<typeof storeRequests>>[] = [];
@@ -175,8 +178,8 @@ describe(`change requests that release ${release} stored`, () => {
       }),
   );
 
-  itUnless(withoutRelease(release), 'can be taken over, undone and expired early after the upgrade', () =>
-    withOldCluster(async (cluster, clock) => {
+  itUnless(withoutRelease(releaseWithoutPatches), 'can be taken over, undone and expired early without patches', () =>
+    withOldCluster(releaseWithoutPatches, 1, async (cluster, clock) => {
       const { admin } = cluster;
       const project = await ProtectedProject.create(cluster);
       const keys = ['taken', 'returned', 'undone', 'early'];
@@ -224,70 +227,8 @@ describe(`change requests that release ${release} stored`, () => {
       const activity = await readActivity(admin, project.id);
       const areUndone = ids.map((id) => activity.find(({ changesetId }) => changesetId === id)?.isUndone);
       expect(areUndone).toEqual([false, true, true, true]);
-    }, 1),
+    }),
   );
 });
 
 const lengthAtLeast = <Item>(list: readonly Item[], { length }: readonly Item[]) => list.length >= length && list;
-
-describe('cg, while the cluster version does not support patches,', () => {
-  itUnless(withoutRelease(release), `sends whole configs to nodes of release ${release} and to upgraded ones`, () =>
-    withOldCluster(async (cluster, clock) => {
-      const { admin } = cluster;
-      const { projectId, schemaId } = await createProject(admin, 'shop', []);
-      const { accessToken } = await admin.newTokens();
-      const user = new CommandLine({ CG_TOKEN: accessToken, CG_PROJECT: 'shop' });
-      const lunch = { discount: 10, title: 'Lunch' };
-
-      const useCg = async ({ url }: ClusterNode, key: string, minute: number): Promise<void> => {
-        const cg = async (...args: readonly string[]): Promise<string> => {
-          const { code, err } = await user.with({ CG_URL: url }, '', ...args);
-          expect({ args, code, err }).toMatchObject({ code: 0 });
-          return err;
-        };
-        const lastChange = async (): Promise<string> => String((await readActivity(admin, projectId))[0]?.index);
-        const path = `/v1/projects/${projectId}/configs`;
-        await admin.do('POST', path, { key, schemaId, content: initial });
-        await cg('set', `${key}#/discount`, '50', '--request');
-        const change = await lastChange();
-        await cg('set', `${key}#/title`, 'Lunch');
-        await cg('undo', change);
-        await cg('undo', await lastChange(), '--request');
-        const message = await cg(
-          'set',
-          `${key}#/discount`,
-          '20',
-          '--at',
-          clock.at(minute),
-          '--until',
-          clock.at(minute + 10),
-        );
-        expect(message).toContain('does not accept patches yet');
-        for (const [version, dueMinute] of [
-          [6, minute],
-          [7, minute + 10],
-        ] as const) {
-          clock.skipTo(dueMinute);
-          await eventually(async (seen) => seen(await admin.do('GET', `${path}/${key}`))['version'] === version);
-        }
-        const lunchAt = (discount: number) => ({ ...lunch, discount });
-        expect(await readHistories(admin, projectId, [key])).toEqual({
-          [key]: [initial, sale, lunchAt(50), lunch, lunchAt(50), lunchAt(20), lunchAt(50)],
-        });
-      };
-
-      try {
-        const [one, two] = cluster.nodes as [ClusterNode, ClusterNode];
-        await useCg(one, 'before', 30);
-        await upgrade(one);
-        await makeLeader(cluster, two);
-        await useCg(one, 'through-new', 60);
-        await makeLeader(cluster, one);
-        await useCg(two, 'through-old', 90);
-        await cluster.waitForConvergence();
-      } finally {
-        user.remove();
-      }
-    }),
-  );
-});

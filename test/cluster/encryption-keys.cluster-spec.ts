@@ -1,10 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { connect } from '../../libs/client/src';
 import { eventually } from '../support/common/eventually';
-import { itUnless } from '../support/runner/skip-reasons';
-import { fastDirectory } from '../support/postgres/postgres-directory';
-import { buildRelease, withoutRelease } from './builds/released-build';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
@@ -97,29 +92,4 @@ describe.each(sampleBySeed(Object.entries(engines)))('SECRETS_KEYS with CONSENSU
       await restart(first, b);
       expect(await project.read(first)).toBe('second');
     }));
-});
-
-itUnless(withoutRelease('0.3.0'), 'a rolling upgrade from 0.3.0 keeps secrets readable and writable', async () => {
-  const directory = mkdtempSync(join(fastDirectory(), 'config-guardian-keys-'));
-  try {
-    const entry = buildRelease('0.3.0', directory);
-    await withCluster({ size: 3, variables, entryOf: () => entry }, async (cluster) => {
-      const project = await SecretProject.create(cluster);
-      const [first] = threeNodesOf(cluster);
-      first.useBuild(undefined);
-      await restart(first, mistyped);
-      await untilKeyCheck(first, 'Cannot decrypt 1 secret');
-      expect(await project.put(first, 'poison')).toMatchObject({ status: 503 });
-      for (const node of cluster.nodes) {
-        node.useBuild(undefined);
-        await restart(node, `${b},${a}`);
-        await node.untilReady();
-        expect(await project.put(node, node.id)).toMatchObject({ status: 200 });
-        for (const reader of cluster.nodes) expect(await project.read(reader)).toBe(node.id);
-      }
-      await untilKeyCheck(first, 'Keys in use: "b".');
-    });
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
 });

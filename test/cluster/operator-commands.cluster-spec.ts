@@ -1,23 +1,28 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../support/common/eventually';
 import { itUnless } from '../support/runner/skip-reasons';
 import { OperatorCommand } from '../support/node/operator-command';
 import { fastDirectory } from '../support/postgres/postgres-directory';
-import { buildRelease, withoutRelease } from './builds/released-build';
+import { buildRelease, previousRelease, withoutRelease } from './builds/released-build';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 
+/** The name of each file starts with the timestamp that ends the name of its migration. */
+const migrationsOf = (checkout: string): string[] =>
+  readdirSync(join(checkout, 'migrations'))
+    .filter((file) => /^\d/.test(file))
+    .sort();
+
 describe('operator commands on one of three nodes', () => {
   itUnless(
-    withoutRelease('0.1.0'),
-    'downgrade an upgraded node to the first release while other nodes still run it',
+    withoutRelease(previousRelease),
+    'downgrade an upgraded node to the previous release while other nodes still run it',
     async () => {
       const builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
       try {
-        const first = buildRelease('0.1.0', builds);
-        await withCluster({ size: 3, entryOf: () => first }, async (cluster) => {
+        const released = buildRelease(previousRelease, builds);
+        await withCluster({ size: 3, entryOf: () => released }, async (cluster) => {
           const project = await createProject(cluster.admin, 'there-and-back', ['one', 'two']);
           const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
           const writers = await startWriters(cluster.admin, project, urls, { paceMs: 20 });
@@ -29,21 +34,17 @@ describe('operator commands on one of three nodes', () => {
           await Promise.all(writers.map((writer) => writer.next()));
           await node.stop();
 
-          node.useBuild(first);
-          await node.spawn();
-          await eventually('the first release exits', () => !node.isRunning);
-          const [, names = ''] = /migrated by a newer build \(([^)]*)\)/.exec(node.log) ?? [];
-          const newer = names.split(', ');
-          expect(newer.length).toBeGreaterThan(2);
-          for (const name of newer.reverse()) {
+          const newer = migrationsOf(process.cwd()).slice(migrationsOf(join(builds, previousRelease)).length);
+          for (const file of newer.reverse()) {
             const { code, output } = await new OperatorCommand(
               'migration-command',
               ['revert'],
               await node.environment(),
             ).ended;
-            expect({ code, output }).toEqual({ code: 0, output: expect.stringContaining(`Reverted ${name}.`) });
+            expect({ code, output }).toEqual({ code: 0, output: expect.stringContaining(`${parseInt(file)}.`) });
           }
 
+          node.useBuild(released);
           await node.start();
           await Promise.all(writers.map((writer) => writer.next()));
           expect(await stopAndVerify(writers)).toEqual([]);

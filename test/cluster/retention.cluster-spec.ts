@@ -1,14 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { newestClusterVersion } from '../../apps/server/src/common/release';
 import { eventually } from '../support/common/eventually';
-import { OperatorCommand } from '../support/node/operator-command';
-import { fastDirectory } from '../support/postgres/postgres-directory';
-import { describeUnless } from '../support/runner/skip-reasons';
 import { downloadBackup, tablesContaining } from '../support/storage/stored-values';
-import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
-import { adminEmail, adminPassword } from './clients/administrator';
 import { createProject } from './clients/workload';
 import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
@@ -172,60 +164,3 @@ it('an erased comment leaves no copy, even on a node that was down', () =>
     await expectErasedEverywhere(cluster);
     await expectEqualDatabases(cluster);
   }));
-
-describeUnless(withoutRelease('0.3.0'), 'a cluster that is being upgraded from 0.3.0', () => {
-  let builds: string;
-  beforeAll(() => void (builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
-  afterAll(() => rmSync(builds, { recursive: true, force: true }));
-
-  const waitForVersion = ({ admin }: ClusterOfProcesses, version: number): Promise<true> =>
-    eventually(async (seen) => seen((await admin.do('GET', '/v1/cluster'))['clusterVersion']) === version);
-
-  async function upgrade(node: ClusterNode): Promise<void> {
-    await node.stop();
-    node.useBuild(undefined);
-    await node.start();
-  }
-
-  it('takes backups with a password, and gets backup tokens, retention and erasure with its last node', () => {
-    const entry = buildRelease('0.3.0', builds);
-    return withCluster({ size: 3, entryOf: () => entry }, async (cluster) => {
-      const { admin } = cluster;
-      const [first, second, last] = cluster.nodes as [ClusterNode, ClusterNode, ClusterNode];
-      await waitForVersion(cluster, releasedBuilds['0.3.0'].clusterVersion);
-      const erase = await aLeak(cluster);
-      const [project] = (await admin.do('GET', '/v1/projects'))['items'] as [{ readonly id: string }];
-      const tokens = `/v1/users/${String((await admin.do('GET', '/v1/auth/me'))['id'])}/tokens`;
-      const backupToken = { name: 'nightly', scope: 'backup' };
-      const statusesOf = async ({ url }: ClusterNode) =>
-        [
-          await admin.send(url, 'POST', tokens, { body: backupToken }),
-          await admin.send(url, 'PUT', `/v1/projects/${project.id}/retention`, { body: { versions: 1, days: 0 } }),
-          await admin.send(url, 'POST', `/v1/projects/${project.id}/configs/db/erasures`, { body: { versions: [1] } }),
-        ].map((reply) => (reply.type === 'response' ? reply.status : reply.type));
-      const backUp = ({ url }: ClusterNode, credentials: Readonly<Record<string, string>>) => {
-        const args = ['--url', url, '--out', join(cluster.directory, 'backup.gz'), '--force'];
-        return new OperatorCommand('backup-command', args, credentials).ended;
-      };
-
-      for (const node of [first, second]) await upgrade(node);
-      await cluster.waitForConvergence();
-      expect(await statusesOf(first)).toEqual([503, 503, 503]);
-      // If the released node ignored the scope, it would create an unrestricted token.
-      expect(await statusesOf(last)).toEqual([400, 404, 404]);
-      expect(await admin.do('GET', tokens)).toMatchObject({ items: [] });
-      for (const node of [first, last])
-        expect(await backUp(node, { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword })).toMatchObject({
-          code: 0,
-        });
-
-      await upgrade(last);
-      await waitForVersion(cluster, newestClusterVersion);
-      const { token } = await admin.do('POST', tokens, backupToken);
-      expect(await backUp(last, { BACKUP_TOKEN: String(token) })).toMatchObject({ code: 0 });
-      await erase();
-      await expectErasedEverywhere(cluster);
-      await expectEqualDatabases(cluster);
-    });
-  });
-});

@@ -1,14 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { newestClusterVersion, release } from '../../apps/server/src/common/release';
-import { openChangeRequest } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { eventually } from '../support/common/eventually';
-import { itUnless } from '../support/runner/skip-reasons';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { writeNextRelease } from './builds/next-release';
-import type { ReleasedBuild } from './builds/released-build';
-import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
-import type { TestedProject } from './clients/config-client';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
@@ -16,7 +11,6 @@ import { withReplicas } from './database-engine/with-replicas';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
-import { sampleBySeed } from './seed';
 
 type Order = (cluster: ClusterOfProcesses) => Promise<readonly ClusterNode[]>;
 const followersFirst: Order = async (cluster) => [...(await cluster.followers()), await cluster.leader()];
@@ -67,7 +61,6 @@ async function upgrade(
   order: Order,
   from: number,
   to: number,
-  oldRelease: string = release,
 ): Promise<void> {
   const project = await createProject(cluster.admin, 'upgrade', ['one', 'two', 'three', 'four']);
   const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
@@ -82,18 +75,7 @@ async function upgrade(
     await node.start();
     await cluster.leader();
     await writeOthers(cluster, `beside-${node.id}`);
-    if (node !== nodes.at(-1)) {
-      const versions = await memberVersions(cluster, node);
-      expect(versions[nodes.at(-1)?.id ?? '']).toBe(oldRelease);
-      const isSupported = from >= releasedBuilds['0.2.0'].clusterVersion;
-      const expected = isSupported ? [201, 201, 201] : Array(3).fill('cluster-upgrading');
-      // oxlint-disable-next-line react/rules-of-hooks -- This function calls the API; it is not a React hook.
-      expect(await useSecondReleaseFeatures(cluster, node, project, `beside-${node.id}`)).toEqual(expected);
-      const supportsChangeRequests = from >= requestsSince;
-      expect(await requestChange(cluster, node, project, `by-asked-beside-${node.id}`)).toBe(
-        supportsChangeRequests ? 201 : 'cluster-upgrading',
-      );
-    }
+    if (node !== nodes.at(-1)) expect((await memberVersions(cluster, node))[nodes.at(-1)?.id ?? '']).toBe(release);
     await expectSame(cluster, writers);
   }
   await eventually('the cluster version is raised', async () => {
@@ -105,66 +87,6 @@ async function upgrade(
   await expectSame(cluster, writers);
   expect(await stopAndVerify(writers)).toEqual([]);
   await expectNewCommandUsed(cluster);
-  for (const node of cluster.nodes) {
-    // oxlint-disable-next-line react/rules-of-hooks -- This function calls the API; it is not a React hook.
-    expect(await useSecondReleaseFeatures(cluster, node, project, node.id)).toEqual([201, 201, 201]);
-    expect(await requestChange(cluster, node, project, `by-asked-${node.id}`)).toBe(201);
-  }
-  await promoteAll(cluster, project);
-}
-
-/**
- * Creates a changeset, an environment and an API token, none of which the first release supports. Returns each
- * response's status or problem code.
- */
-async function useSecondReleaseFeatures(
-  { admin }: ClusterOfProcesses,
-  node: ClusterNode,
-  { projectId, schemaId }: TestedProject,
-  name: string,
-): Promise<readonly unknown[]> {
-  const { id: userId } = await admin.do('GET', '/v1/auth/me');
-  const item = { projectId, schemaId, operation: 'create', key: `by-${name}`, content: {} };
-  const requests = [
-    ['/v1/changesets', { title: 'new', items: [item] }],
-    [`/v1/projects/${projectId}/environments`, { name }],
-    [`/v1/users/${String(userId)}/tokens`, { name }],
-  ] as const;
-  const results: unknown[] = [];
-  for (const [path, body] of requests) {
-    const reply = await admin.send(node.url, 'POST', path, { body });
-    results.push(reply.type === 'response' ? (reply.body['code'] ?? reply.status) : reply.type);
-  }
-  return results;
-}
-
-const requestsSince = openChangeRequest.since ?? 1;
-
-/** Opens a change request, and returns the response's status or problem code. */
-async function requestChange(
-  { admin }: ClusterOfProcesses,
-  { url }: ClusterNode,
-  { projectId, schemaId }: TestedProject,
-  key: string,
-): Promise<unknown> {
-  const items = [{ projectId, schemaId, operation: 'create', key, content: {} }];
-  const reply = await admin.send(url, 'POST', '/v1/requests', { body: { title: key, items } });
-  return reply.type === 'response' ? (reply.body['code'] ?? reply.status) : reply.type;
-}
-
-/** Promotes everything to each environment, through a different node each time. */
-async function promoteAll({ admin, nodes }: ClusterOfProcesses, { projectId }: TestedProject): Promise<void> {
-  const { items } = await admin.do('GET', `/v1/projects/${projectId}/environments`);
-  const environments = items as readonly { readonly id: string; readonly name: string }[];
-  expect(environments.map(({ name }) => name)).toEqual(expect.arrayContaining(nodes.map(({ id }) => id)));
-  for (const [position, { id }] of environments.entries()) {
-    const { url } = nodes[position % nodes.length] as ClusterNode;
-    const reply = await admin.send(url, 'POST', `/v1/projects/${id}/promotions`, { body: {} });
-    expect(reply).toMatchObject({ status: 200, body: { changesets: [{}], kept: [], ended: [] } });
-    const configs = await admin.do('GET', `/v1/projects/${id}/configs`);
-    const keys = (configs['items'] as readonly { readonly key: string }[]).map(({ key }) => key);
-    expect(keys).toEqual(expect.arrayContaining(environments.map(({ name }) => `by-${name}`)));
-  }
 }
 
 /** Checks that the new command version was used after the cluster version was raised, and not before. */
@@ -186,8 +108,7 @@ async function expectNewCommandUsed({ nodes: [node] }: ClusterOfProcesses): Prom
   expect(before.length).toBeGreaterThan(100);
   expect(since.length).toBeGreaterThan(10);
   expect(Number(since[0]?.['index'])).toBeGreaterThan(Number(raised?.['index']));
-  // The writers have updated all configs except those created by changesets.
-  const teams = await node.query(`SELECT DISTINCT team FROM configs WHERE key NOT LIKE 'by-%' ORDER BY team`);
+  const teams = await node.query(`SELECT DISTINCT team FROM configs ORDER BY team`);
   expect(teams).toEqual(['four', 'one', 'three', 'two'].map((key) => ({ team: `of ${key}` })));
 }
 
@@ -226,22 +147,6 @@ describe('a rolling upgrade of three nodes to a build with new columns and a new
       await upgrade(cluster, build, leaderFirst, newestClusterVersion, next);
       await expectOldBuildRefused(cluster);
     }));
-
-  const built = new Map<ReleasedBuild, string>();
-  const upgradeFrom = (release: ReleasedBuild, order: Order): Promise<void> => {
-    const entry = built.get(release) ?? buildRelease(release, builds);
-    built.set(release, entry);
-    return withCluster({ size: 3, entryOf: () => entry }, async (cluster) => {
-      const { clusterVersion: from } = releasedBuilds[release];
-      await atVersion(cluster, from);
-      await upgrade(cluster, writeNextRelease(builds), order, from, next, release);
-    });
-  };
-  const releases = Object.keys(releasedBuilds) as ReleasedBuild[];
-  const orders = { 'followers first': followersFirst, 'leader first': leaderFirst };
-  for (const release of [releases[0]!, releases.at(-1)!])
-    for (const [name, order] of sampleBySeed(Object.entries(orders)))
-      itUnless(withoutRelease(release), `works from release ${release}, ${name}`, () => upgradeFrom(release, order));
 });
 
 /** Restarts a node with its old build, which must fail. */

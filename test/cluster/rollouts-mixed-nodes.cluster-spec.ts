@@ -5,11 +5,11 @@ import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { RolloutHolder } from '../support/delivery/rollout-holder';
 import { describeUnless } from '../support/runner/skip-reasons';
-import { buildRelease, withoutRelease } from './builds/released-build';
+import { buildRelease, previousRelease as release, releasedBuilds, withoutRelease } from './builds/released-build';
 import { withCluster } from './processes/cluster-of-processes';
+import { waitForVersion } from './rollouts/mixed-builds';
 import { hasEnded, StagedProject } from './rollouts/staged-project';
 
-const release = '0.4.0';
 const stages = [10, 50, 100].map((percent) => ({ percent, seconds: 1 }));
 
 /** Rolls a good and a crashing change out to four instances that are connected to one node. */
@@ -56,7 +56,7 @@ describeUnless(withoutRelease(release), `a cluster with a node of release ${rele
   it('finishes a good rollout and halts a crashing one, whichever release leads', async () => {
     const releasedServer = buildRelease(release, directory);
     await withCluster({ size: 3, entryOf: (id) => (id === 'node-2' ? releasedServer : undefined) }, async (cluster) => {
-      await eventually(async () => (await cluster.admin.do('GET', '/v1/cluster'))['clusterVersion'] === 4);
+      await waitForVersion(cluster, releasedBuilds[release].clusterVersion);
       const staged = await StagedProject.create(cluster);
       for (const [leader, other] of [
         ['node-1', 'node-2'],

@@ -5,10 +5,10 @@ import { newestClusterVersion } from '../../apps/server/src/common/release';
 import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { describeUnless } from '../support/runner/skip-reasons';
-import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
+import { buildRelease, releasedBuilds, previousRelease as release, withoutRelease } from './builds/released-build';
 import { withCluster } from './processes/cluster-of-processes';
 import { engines } from './rollouts/engines';
-import { key, startAgent, upgrade, waitForVersion, withStagedProject } from './rollouts/mixed-builds';
+import { key, startAgent, waitForVersion, withStagedProject } from './rollouts/mixed-builds';
 import { hasEnded } from './rollouts/staged-project';
 import type { StagedProject } from './rollouts/staged-project';
 import { WebApp } from './rollouts/web-app';
@@ -18,8 +18,6 @@ import { hangTimeoutMs } from './timeout';
 
 jest.setTimeout(3 * hangTimeoutMs);
 
-/** This release reports failed responses and stalls over windows of time, instead of cumulative counters. */
-const release = '0.5.0';
 const currentLibrary = resolve('dist/libs/client');
 const allCurrent = { holder: currentLibrary, control: currentLibrary };
 const failedResponses = /responses failed with the change/;
@@ -61,43 +59,6 @@ async function rollOutToMixedApps(staged: StagedProject): Promise<void> {
   await currentErrors.expectHalt(comparedWithControl);
   // The agent starts last, because it follows every config and would take part in the other rollouts.
   await expectAgentRejection(staged);
-}
-
-async function upgradeDuringRollouts(staged: StagedProject): Promise<void> {
-  const { cluster } = staged;
-  const rollOutPaused = async (name: string, options: WebAppOptions): Promise<WebApp> => {
-    const app = await WebApp.rollOut(staged, name, options);
-    await staged.control(app.rolloutId, 'pause');
-    return app;
-  };
-  await waitForVersion(cluster, releasedBuilds[release].clusterVersion);
-  const [good, releasedErrors, currentErrors, failing] = await Promise.all([
-    rollOutPaused('good', { libraries: releasedControl }),
-    rollOutPaused('released-errors', { libraries: releasedHolder }),
-    rollOutPaused('current-errors', { libraries: releasedControl }),
-    // In a stage this long, the released leader waits for a minute before it halts.
-    WebApp.rollOut(staged, 'failing', { libraries: releasedHolder, fault: 'errors', firstStageSeconds: 300 }),
-  ]);
-  await staged.waitFor(failing.rolloutId, 'is failing', ({ waitingFor }) => failedResponses.test(waitingFor ?? ''));
-
-  const leader = await cluster.leader();
-  const followers = await cluster.followers();
-  const body = { ...staged.toRequest(key, longStage), ignore: ['refusals'] };
-  await upgrade(leader);
-  await leader.untilReady(hangTimeoutMs);
-  expect(await cluster.admin.send(leader.url, 'POST', '/v1/requests', { body })).toMatchObject({
-    status: 503,
-    body: { code: 'cluster-upgrading', detail: expect.stringContaining('every node runs release 0.6.0') },
-  });
-  for (const follower of followers) await upgrade(follower);
-  await waitForVersion(cluster, newestClusterVersion);
-  expect(await cluster.admin.do('POST', '/v1/requests', body)).toMatchObject({ ignore: ['refusals'] });
-
-  for (const app of [releasedErrors, currentErrors]) app.setFault('errors');
-  await staged.control(good.rolloutId, 'resume');
-  await good.expectFinish();
-  for (const app of [failing, releasedErrors, currentErrors]) await app.expectHalt(failedResponses);
-  await cluster.waitForConvergence();
 }
 
 /** The services connect to a node of one release, while a node of the other release leads. */
@@ -163,9 +124,6 @@ describeUnless(withoutRelease(release), `signals and release ${release}`, () => 
   describe.each(sampledEngines)('with %s', (_engine, withEngine) => {
     it('its library and agent halt bad changes in a mixed fleet, and let a good one finish', () =>
       withEngine((cluster) => withStagedProject(cluster, rollOutToMixedApps), { size: 1 }));
-
-    it('its rollouts finish or halt after a rolling upgrade, and signals cannot be ignored until then', () =>
-      withEngine((cluster) => withStagedProject(cluster, upgradeDuringRollouts), { entryOf: () => releasedServer }));
   });
 
   it('its nodes exchange signals with current nodes, whichever release leads', () =>

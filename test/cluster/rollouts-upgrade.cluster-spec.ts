@@ -7,7 +7,7 @@ import { connect } from '../../libs/client/src';
 import { eventually } from '../support/common/eventually';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { describeUnless } from '../support/runner/skip-reasons';
-import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
+import { buildRelease, releasedBuilds, previousRelease as release, withoutRelease } from './builds/released-build';
 import { engines } from './rollouts/engines';
 import {
   fragileKey,
@@ -25,8 +25,6 @@ import type { StagedProject } from './rollouts/staged-project';
 import { sampleBySeed } from './seed';
 import { hangTimeoutMs } from './timeout';
 
-/** Release 0.4.0 has rollouts without controls, and its clients decide from the cuts whether they hold a candidate. */
-const releases = ['0.4.0', '0.5.0', '0.6.0'] as const;
 const stages = [
   { percent: 10, seconds: 15 },
   { percent: 50, seconds: 2 },
@@ -90,8 +88,7 @@ async function expectHaltAfterOneCrash(staged: StagedProject, id: string, { frag
   });
 }
 
-/** Released clients are not asked to report after a change, so they must not count as silent. */
-async function expectHealthFromNewClients(staged: StagedProject, { services }: MixedFleet): Promise<void> {
+async function expectHealthFromAllClients(staged: StagedProject, { services }: MixedFleet): Promise<void> {
   for (const { config } of services)
     config.on(key, () => {
       throw new Error('Unusable.');
@@ -99,7 +96,9 @@ async function expectHealthFromNewClients(staged: StagedProject, { services }: M
   const index = await staged.publish(key, { origin: 'emergency' }, 2);
   await eventually(() => services.every(({ config }) => config.version(key) === 3));
   await staged.waitForHealth(index, 'worse');
-  expect((await staged.healthOf(index))?.apps).toMatchObject([{ app: 'mixed', signal: 'listener', after: { all: 5 } }]);
+  expect((await staged.healthOf(index))?.apps).toMatchObject([
+    { app: 'mixed', signal: 'listener', after: { all: 10 } },
+  ]);
 }
 
 async function rollOutToMixedFleet(staged: StagedProject): Promise<void> {
@@ -160,38 +159,37 @@ async function upgradeDuringRollouts(staged: StagedProject): Promise<void> {
   await staged.control(good, 'resume');
   await expectFinish(staged, good, fleet);
   await expectHaltAfterOneCrash(staged, crashing, fleet);
-  await expectHealthFromNewClients(staged, fleet);
+  await expectHealthFromAllClients(staged, fleet);
   await cluster.waitForConvergence();
 }
 
-for (const release of releases)
-  describeUnless(withoutRelease(release), `rollouts and release ${release}`, () => {
-    beforeAll(() => {
-      directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
-      releasedServer = buildRelease(release, directory);
-      releasedDist = join(directory, release, 'dist');
-      connectReleased = (createRequire(__filename)(releasedFile('libs/client')) as { connect: typeof connect }).connect;
-    });
-    afterAll(() => rmSync(directory, { recursive: true, force: true }));
-
-    describe.each(sampleBySeed(Object.entries(engines)))('with %s', (_engine, withEngine) => {
-      it(
-        'its library and agent are holders and controls, and keep to the share in a growing app',
-        () => withEngine((cluster) => withStagedProject(cluster, rollOutToMixedFleet), { size: 1 }),
-        2 * hangTimeoutMs,
-      );
-
-      it(
-        'its rollouts survive a rolling upgrade, and then a good one finishes and a bad one halts',
-        () =>
-          withEngine(
-            async (cluster) => {
-              await waitForVersion(cluster, releasedBuilds[release].clusterVersion);
-              await withStagedProject(cluster, upgradeDuringRollouts);
-            },
-            { entryOf: () => releasedServer },
-          ),
-        2 * hangTimeoutMs,
-      );
-    });
+describeUnless(withoutRelease(release), `rollouts and release ${release}`, () => {
+  beforeAll(() => {
+    directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
+    releasedServer = buildRelease(release, directory);
+    releasedDist = join(directory, release, 'dist');
+    connectReleased = (createRequire(__filename)(releasedFile('libs/client')) as { connect: typeof connect }).connect;
   });
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+  describe.each(sampleBySeed(Object.entries(engines)))('with %s', (_engine, withEngine) => {
+    it(
+      'its library and agent are holders and controls, and keep to the share in a growing app',
+      () => withEngine((cluster) => withStagedProject(cluster, rollOutToMixedFleet), { size: 1 }),
+      2 * hangTimeoutMs,
+    );
+
+    it(
+      'its rollouts survive a rolling upgrade, and then a good one finishes and a bad one halts',
+      () =>
+        withEngine(
+          async (cluster) => {
+            await waitForVersion(cluster, releasedBuilds[release].clusterVersion);
+            await withStagedProject(cluster, upgradeDuringRollouts);
+          },
+          { entryOf: () => releasedServer },
+        ),
+      2 * hangTimeoutMs,
+    );
+  });
+});

@@ -1,23 +1,20 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { newestClusterVersion } from '../../apps/server/src/common/release';
 import { recordedUsers } from '../released/recorded-users';
 import { Release } from '../released/release';
 import { eventually } from '../support/common/eventually';
 import { itUnless } from '../support/runner/skip-reasons';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { writeNextRelease } from './builds/next-release';
-import type { ReleasedBuild } from './builds/released-build';
-import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
+import { buildRelease, previousRelease, releasedBuilds, withoutRelease } from './builds/released-build';
 import { overflowLog } from './clients/overflow-log';
 import { createProject } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
-import { newestRelease, olderReleases } from '../released/release-names';
-import { sampleBySeed } from './seed';
 
-/** The part of the log line that all releases share. */
 const snapshotLogLine = 'replaced by a snapshot';
 
 /** Starts the node and waits until it has the same data as the others. Returns whether it received a snapshot. */
@@ -44,67 +41,64 @@ async function discardSnapshots(cluster: ClusterOfProcesses): Promise<void> {
   }
 }
 
-describe.each([newestRelease, ...sampleBySeed(olderReleases)] as ReleasedBuild[])(
-  'the current build and release %s',
-  (release) => {
-    const builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
-    afterAll(() => rmSync(builds, { recursive: true, force: true }));
+const builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
+afterAll(() => rmSync(builds, { recursive: true, force: true }));
 
-    itUnless(
-      withoutRelease(release),
-      'exchange snapshots with joining nodes and with nodes behind the compacted log',
-      () => {
-        const old = buildRelease(release, builds);
-        const variables = { LOG_LEVEL: 'info', ADMIN_PASSWORD: recordedUsers.admin.password };
-        return withCluster({ size: 1, entryOf: () => old, variables }, async (cluster) => {
-          const joining = async (id: string, entry: string | undefined): Promise<ClusterNode> => {
-            const node = await cluster.join(id);
-            node.useBuild(entry);
-            return node;
-          };
-          const [one] = cluster.nodes as [ClusterNode];
-          // Writes rows of every kind. From now on a joining node needs a snapshot, because the log has no earlier
-          // entries.
-          await new Release(release).restoreInto(one.url);
-          await cluster.admin.logIn();
-          const project = await createProject(cluster.admin, 'snapshots', ['large']);
-          const config = { key: 'large', schemaId: project.schemaId, content: {} };
-          await cluster.admin.do('POST', `/v1/projects/${project.projectId}/configs`, config);
+/** An undefined entry point is the current build. */
+function exchangeSnapshots(old: string | undefined, next: string | undefined, clusterVersion: number): Promise<void> {
+  const variables = { LOG_LEVEL: 'info', ADMIN_PASSWORD: recordedUsers.admin.password };
+  return withCluster({ size: 1, entryOf: () => old, variables }, async (cluster) => {
+    const joining = async (id: string, entry: string | undefined): Promise<ClusterNode> => {
+      const node = await cluster.join(id);
+      node.useBuild(entry);
+      return node;
+    };
+    const [one] = cluster.nodes as [ClusterNode];
+    // Writes rows of every kind. From now on a joining node needs a snapshot, because the log has no earlier
+    // entries.
+    await new Release(previousRelease).restoreInto(one.url);
+    await cluster.admin.logIn();
+    const project = await createProject(cluster.admin, 'snapshots', ['large']);
+    const config = { key: 'large', schemaId: project.schemaId, content: {} };
+    await cluster.admin.do('POST', `/v1/projects/${project.projectId}/configs`, config);
 
-          // Only nodes with the old build can be the leader.
-          const two = await joining('node-2', old);
-          expect(await startsBySnapshot(cluster, two)).toBe(true);
-          const three = await joining('node-3', undefined);
-          expect(await startsBySnapshot(cluster, three)).toBe(true);
-          let version = 1;
-          const fallBehindCompaction = async (node: ClusterNode): Promise<void> => {
-            await node.kill();
-            await discardSnapshots(cluster);
-            version = await overflowLog(cluster.admin, project, 'large', version);
-          };
-          await fallBehindCompaction(three);
-          expect(await startsBySnapshot(cluster, three)).toBe(true);
+    // Only nodes with the old build can be the leader.
+    const two = await joining('node-2', old);
+    expect(await startsBySnapshot(cluster, two)).toBe(true);
+    const three = await joining('node-3', next);
+    expect(await startsBySnapshot(cluster, three)).toBe(true);
+    let version = 1;
+    const fallBehindCompaction = async (node: ClusterNode): Promise<void> => {
+      await node.kill();
+      await discardSnapshots(cluster);
+      version = await overflowLog(cluster.admin, project, 'large', version);
+    };
+    await fallBehindCompaction(three);
+    expect(await startsBySnapshot(cluster, three)).toBe(true);
 
-          // Only nodes with the new build can be the leader. It has columns that the release does not know.
-          const next = writeNextRelease(builds);
-          for (const node of [two, three]) {
-            await node.stop();
-            node.useBuild(next);
-            await node.start();
-          }
-          await cluster.waitForConvergence();
-          await fallBehindCompaction(one);
-          expect(await startsBySnapshot(cluster, one)).toBe(true);
-          await one.kill();
-          expect(await startsBySnapshot(cluster, await joining('node-4', old))).toBe(true);
+    // Only nodes with the new build can be the leader.
+    for (const node of [two, three]) {
+      await node.stop();
+      node.useBuild(next);
+      await node.start();
+    }
+    await cluster.waitForConvergence();
+    await fallBehindCompaction(one);
+    expect(await startsBySnapshot(cluster, one)).toBe(true);
+    await one.kill();
+    expect(await startsBySnapshot(cluster, await joining('node-4', old))).toBe(true);
 
-          await one.start();
-          await cluster.waitForConvergence();
-          expect(await cluster.admin.do('GET', '/v1/cluster')).toMatchObject({
-            clusterVersion: releasedBuilds[release].clusterVersion,
-          });
-        });
-      },
-    );
-  },
-);
+    await one.start();
+    await cluster.waitForConvergence();
+    expect(await cluster.admin.do('GET', '/v1/cluster')).toMatchObject({ clusterVersion });
+  });
+}
+
+describe('joining nodes and nodes behind the compacted log exchange snapshots', () => {
+  itUnless(withoutRelease(previousRelease), `between release ${previousRelease} and the current build`, () =>
+    exchangeSnapshots(buildRelease(previousRelease, builds), undefined, releasedBuilds[previousRelease].clusterVersion),
+  );
+
+  it('between the current build and one with more columns', () =>
+    exchangeSnapshots(undefined, writeNextRelease(builds), newestClusterVersion));
+});

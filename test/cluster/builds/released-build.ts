@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SkipReason } from '../../support/runner/skip-reasons';
 
-/** Every later release must work with the data of these releases, and with nodes that still run them. */
+/** Every later release must open the data of these releases. */
 export const releasedBuilds = {
   '0.1.0': { commit: 'c0fcd51', clusterVersion: 1 },
   '0.2.0': { commit: 'a8c85aed', clusterVersion: 2 },
@@ -13,8 +13,12 @@ export const releasedBuilds = {
   '0.6.0': { commit: '2bb64696', clusterVersion: 6 },
   '0.7.0': { commit: 'dc0586c1', clusterVersion: 7 },
   '0.8.0': { commit: '913d78af', clusterVersion: 8 },
+  '0.9.0': { commit: 'ed2031e6', clusterVersion: 9 },
 } as const;
 export type ReleasedBuild = keyof typeof releasedBuilds;
+
+/** Only the nodes and clients of this release must work alongside the current build. */
+export const previousRelease = Object.keys(releasedBuilds).at(-1) as ReleasedBuild;
 
 export function withoutRelease(name: ReleasedBuild): SkipReason {
   const { commit } = releasedBuilds[name];

@@ -8,7 +8,7 @@ import { withoutCondaTools } from '../../support/runner/conda-tools';
 import { eventually } from '../../support/common/eventually';
 import { queryOnce } from '../../support/postgres/postgres-directory';
 import { describeUnless } from '../../support/runner/skip-reasons';
-import { releasedBuilds, withoutRelease } from '../builds/released-build';
+import { previousRelease, releasedBuilds, withoutRelease } from '../builds/released-build';
 import { ControlPlane } from './control-plane';
 import { isReady, Kubelet } from './kubelet';
 import type { Pod } from './sandbox';
@@ -20,14 +20,12 @@ const skipReason =
   withoutCondaTools('kubernetes', 'etcd', 'kube-apiserver', 'kube-controller-manager', 'kubectl', 'bwrap') ??
   (existsSync(helm3) ? undefined : 'Helm 3 is not installed (run .ci/install kubernetes)') ??
   withoutSandbox() ??
-  withoutRelease('0.3.0') ??
-  withoutRelease('0.4.0');
+  withoutRelease(previousRelease);
 
 describeUnless(skipReason, 'the chart on a real API server', () => {
   const secret = { clusterSecret: 'only-for-these-tests', adminPassword: 'only-for-tests', postgresPassword: 'test' };
   const wait = '--wait --timeout 10m';
   const withUpdater = { updater: { enabled: true } };
-  const releases = ['0.3.0', '0.4.0'] as const;
   let plane: ControlPlane;
   let kubelet: Kubelet;
   let helmCommand: string;
@@ -36,10 +34,8 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
 
   beforeAll(async () => {
     plane = await ControlPlane.start();
-    for (const release of releases) {
-      const tree = `${releasedBuilds[release].commit}:helm/config-guardian`;
-      await plane.sh(`git archive --prefix ${release}/ ${tree} | tar -xC ${plane.directory}`);
-    }
+    const tree = `${releasedBuilds[previousRelease].commit}:helm/config-guardian`;
+    await plane.sh(`git archive --prefix previous/ ${tree} | tar -xC ${plane.directory}`);
   });
   afterAll(() => plane.stop());
 
@@ -56,7 +52,7 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
   });
   afterEach(() => kubelet.stop());
 
-  const chartOf = (release: (typeof releases)[number]) => join(plane.directory, release);
+  const previousChart = () => join(plane.directory, 'previous');
   const valuesFile = () => join(plane.directory, 'values.json');
   const helm = (args: string) => plane.sh(`${helmCommand} -n ${namespace} ${args}`, kubelet.signal);
   const kubectl = (args: string) => plane.sh(`kubectl -n ${namespace} ${args}`);
@@ -141,39 +137,32 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
       helmCommand = command;
     });
 
-    it('upgrades from 0.3.0 with the edit role, and rolls back', async () => {
+    it('upgrades from the previous release with the edit role, and rolls back', async () => {
       await useRole('edit');
-      await install(chartOf('0.3.0'));
+      await install(previousChart());
       await expectRollingUpdate(() => upgradeAndWaitFor('statefulset/config-guardian'));
       expect(await hasUpdater()).toBe(false);
       await expectRollingUpdate(() => helm(`rollback config-guardian ${wait}`));
     });
 
-    it('upgrades from 0.4.0, and keeps its updater', async () => {
-      await install(chartOf('0.4.0'));
+    it('upgrades from the previous release, and keeps its updater', async () => {
+      await install(previousChart(), withUpdater);
       await expectRollingUpdate(() => upgradeAndWaitFor('deployment/config-guardian-updater'));
     });
   });
 
-  it('upgrades from 0.3.0 with values that a new installation rejects', async () => {
-    const secretsKeys = `2026:${'0'.repeat(64)}`;
-    await install(chartOf('0.3.0'), { members: { count: 1, initial: 3 }, secret: { ...secret, secretsKeys } });
-    expect(await upgrade(wait)).toContain('secret.secretsKeys is ignored');
-  });
-
-  it("upgrades as the namespace's admin after 0.4.0 failed, and adds the updater with the README's permission", async () => {
+  it("upgrades as the namespace's admin, and adds the updater with the README's permission", async () => {
     await useRole('admin');
-    await install(chartOf('0.3.0'));
-    await expect(upgrade('', chartOf('0.4.0'))).rejects.toThrow('statefulsets/status');
+    await install(previousChart());
     await expectRollingUpdate(() => upgrade(wait));
     await runReadme('Permissions', 'ACCOUNT=--user=pipeline');
     await expectRollingUpdate(() => upgrade(`--set updater.enabled=true,config.LOG_LEVEL=debug ${wait}`));
     expect(await hasUpdater()).toBe(true);
   });
 
-  it.each(releases)('renders every value set of the %s chart', async (release) => {
+  it('renders every value set of the previous chart', async () => {
     await plane.sh(
-      `for values in ${chartOf(release)}/ci/*.yaml; do helm template config-guardian ${chart} -f $values >/dev/null; done`,
+      `for values in ${previousChart()}/ci/*.yaml; do helm template config-guardian ${chart} -f $values >/dev/null; done`,
     );
   });
 
@@ -193,8 +182,8 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
   describe('the readiness check', () => {
     const rejection = 'only 2 of 3 pods of config-guardian are ready';
 
-    it('rejects an upgrade from 0.3.0 until the pod is back', async () => {
-      const before = await install(chartOf('0.3.0'));
+    it('rejects an upgrade from the previous release until the pod is back', async () => {
+      const before = await install(previousChart());
       await failPod(0);
       await expect(upgrade('')).rejects.toThrow(rejection);
       expect(await uids()).toEqual(before);
@@ -269,16 +258,9 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
     expect([await uids(), kubelet.minReady]).toEqual([before, 3]);
   });
 
-  it('loses the quorum if the 0.3.0 chart is updated with one pod down', async () => {
-    await install(chartOf('0.3.0'));
-    await failPod(0);
-    await upgrade('--set config.LOG_LEVEL=debug', chartOf('0.3.0'));
-    await eventually('a second pod is stopped', () => kubelet.minReady < 2);
-  });
-
   it.each([
     ['an upgrade', () => install(chart, withUpdater), () => upgrade('--set config.LOG_LEVEL=debug')],
-    ['an upgrade from the 0.3.0 chart', () => install(chartOf('0.3.0')), () => upgrade('--set updater.enabled=true')],
+    ['an upgrade that adds it', () => install(previousChart()), () => upgrade('--set updater.enabled=true')],
     ['a restart', () => install(chart, withUpdater), () => kubectl('rollout restart statefulset/config-guardian')],
   ])(
     'lets the updater keep the quorum in %s with one pod down, and finishes when it is back',

@@ -40,7 +40,7 @@ export async function startService(
   return { instance, config, seen, warnings };
 }
 
-/** Starts a released agent with a child process, which makes it take part in rollouts from 0.4.0 on. */
+/** Starts a released agent with a child process, which makes it take part in rollouts. */
 export function startAgent(
   cg: string,
   { cluster, project }: StagedProject,

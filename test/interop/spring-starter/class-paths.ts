@@ -13,8 +13,8 @@ const sources = join(process.cwd(), 'test/interop/spring-starter');
 const maven = "MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' mvn -q -B";
 
 /** Returns the path of the SDK's jar, which is built again when a source file changes. */
-export async function buildStarter(checkout = process.cwd()): Promise<string> {
-  const module = join(checkout, 'libs/java');
+export async function buildStarter(): Promise<string> {
+  const module = join(process.cwd(), 'libs/java');
   // The script holds the POM, so that its hash covers it too.
   const pom = readFileSync(join(module, 'pom.xml')).toString('base64');
   const steps = [

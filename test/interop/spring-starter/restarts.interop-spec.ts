@@ -3,11 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { buildRelease, checkOutRelease, withoutRelease } from '../../cluster/builds/released-build';
 import { adminEmail, Administrator, adminPassword } from '../../cluster/clients/administrator';
 import { eventually } from '../../support/common/eventually';
 import { NodeProcess } from '../../support/node/node-process';
-import { describeUnless, itUnless, withoutTools } from '../../support/runner/skip-reasons';
+import { describeUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { springVersions } from '../clients/spring-boot-service';
 import { GreetingProject } from '../sdks/greeting-project';
 import { Balancer, withoutHaproxy } from './balancer';
@@ -42,13 +41,9 @@ describeUnless(
     });
 
     /** The instances alternate between the versions of Spring Boot. */
-    async function launch(
-      apiKey: string,
-      options: Partial<ShopOptions> = {},
-      starter?: string,
-    ): Promise<SupervisedShop> {
+    async function launch(apiKey: string, options: Partial<ShopOptions> = {}): Promise<SupervisedShop> {
       const version = springVersions[shops.length % 2 === 0 ? 0 : 1];
-      const classPath = `${starter ?? (await buildStarter())}:${await installService(version, ['mvc', 'actuator'])}`;
+      const classPath = `${await buildStarter()}:${await installService(version, ['mvc', 'actuator'])}`;
       const name = `shop-${shops.length + 1}`;
       const shop = await SupervisedShop.launch({
         name,
@@ -151,47 +146,6 @@ describeUnless(
 
         expect(shop.exitCodes).toEqual([143]);
         expect(shop.output).not.toMatch(/Cannot|No node|Exception|Exiting/);
-      });
-
-      async function expectToWaitForARestart(client: Administrator, project: GreetingProject): Promise<void> {
-        await untilAllServe('Hello');
-        await project.publish({ text: 'Hi' });
-        await eventually('the config is pending', async (seen) => {
-          const { items } = seen(await client.do('GET', `/v1/projects/${project.projectId}/instances`));
-          return (items as { unreadKeys?: string[] }[])[0]?.unreadKeys?.includes('greeting');
-        });
-        await wait(restartWindowMs);
-        await untilAllServe('Hello');
-        expect(shops[0]?.exitCodes).toEqual([]);
-      }
-
-      itUnless(withoutRelease('0.8.0'), 'wait for a person with the starter of 0.8.0', async () => {
-        const starter = await buildStarter(checkOutRelease('0.8.0', mkdtempSync(join(directory, 'starter-'))));
-        const project = await GreetingProject.create(admin, 'older starter');
-        const shop = await launch(project.apiKey, {}, starter);
-        await expectToWaitForARestart(admin, project);
-
-        await shop.terminate();
-        await shop.untilServing('Hi');
-      });
-
-      itUnless(withoutRelease('0.8.0'), 'warn once, and wait for a person, with a node of 0.8.0', async () => {
-        const older = await NodeProcess.onTestServer(
-          join(directory, 'older'),
-          variables,
-          buildRelease('0.8.0', directory),
-        );
-        await older.start();
-        try {
-          const olderAdmin = new Administrator(() => [older.url]);
-          await olderAdmin.logIn();
-          const project = await GreetingProject.create(olderAdmin, 'older node');
-          const shop = await launch(project.apiKey, { nodeUrl: older.url });
-          await expectToWaitForARestart(olderAdmin, project);
-          expect(shop.output.match(/too old for restart turns/g)).toHaveLength(1);
-        } finally {
-          await older.stop();
-        }
       });
     });
   },

@@ -13,8 +13,6 @@ export interface AppOptions {
   readonly startMs: number;
   /** Further options of the agents. */
   readonly flags?: readonly string[];
-  /** The cg.js of release 0.8.0, which has no turns. */
-  readonly releasedCg?: string;
 }
 
 export interface AppInstance {
@@ -90,7 +88,6 @@ export class RestartingApp {
   async waitUntilAllServe(greeting: string): Promise<void> {
     const countServing = (): number => this.greetings.filter((served) => served === greeting).length;
     await this.waitUntil(`all instances serve ${greeting}`, () => countServing() === this.options.size);
-    if (this.options.releasedCg !== undefined) return;
     for (const instance of this.instances)
       await this.waitUntil(`${instance.name} is ready`, async () => (await this.readinessOf(instance)) === 200);
   }
@@ -154,14 +151,14 @@ export class RestartingApp {
   }
 
   #startAgent({ name, port, readyPort }: Pick<AppInstance, 'name' | 'port' | 'readyPort'>): Supervisor {
-    const { urls, startMs, flags = [], releasedCg } = this.options;
+    const { urls, startMs, flags = [] } = this.options;
     const identity = ['--url', urls.join(), '--api-key-file', 'key', '--app', 'web', '--instance', name];
     const restart = ['--safe-env', '--restart', '--health', `http://127.0.0.1:${port}/health`];
-    const turns = releasedCg ? [] : ['--max-unavailable', '25%', '--ready-listen', `127.0.0.1:${readyPort}`];
+    const turns = ['--max-unavailable', '25%', '--ready-listen', `127.0.0.1:${readyPort}`];
     const service = ['--', process.execPath, join(__dirname, 'slow-service.cjs')];
     const args = ['agent', ...identity, ...restart, ...turns, ...flags, ...service];
     const { command, options } = this.shell.invocation(args);
-    const [program = '', ...programArgs] = releasedCg ? [process.execPath, releasedCg, ...args] : command;
+    const [program = '', ...programArgs] = command;
     const env = { ...options.env, NAME: name, PORT: String(port), START_MS: String(startMs) };
     return new Supervisor(spawn(program, programArgs, { ...options, env, detached: true }));
   }

@@ -1,11 +1,10 @@
-// Runs the SDKs and the agent with a node of another release. Neither pairing knows of pending restarts.
+// Runs the SDKs and the agent of the previous release with a current node.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
 import type { RolloutDto } from '../../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
-import { buildRelease, withoutRelease } from '../../../cluster/builds/released-build';
+import { buildRelease, previousRelease as release, withoutRelease } from '../../../cluster/builds/released-build';
 import { adminEmail, Administrator, adminPassword } from '../../../cluster/clients/administrator';
 import { eventually } from '../../../support/common/eventually';
 import { NodeProcess } from '../../../support/node/node-process';
@@ -14,7 +13,6 @@ import { install } from '../../tools/install';
 import { GreetingProject } from '../greeting-project';
 import { RunningService } from '../running-service';
 
-const release = '0.7.0';
 const shortStages = [50, 100].map((percent) => ({ percent, seconds: 30 }));
 /** After its first minute, an SDK knows which configs it reads only at startup. */
 const settleMs = 70_000;
@@ -39,39 +37,25 @@ const clients: Readonly<Record<string, (checkout: string) => string | Promise<st
       -- '${process.execPath}' '${__dirname}/behind-agent.cjs'`,
 };
 
-interface Build {
-  readonly checkout: string;
-  readonly node: NodeProcess;
-  readonly admin: Administrator;
-}
-
 describeUnless(withoutRelease(release) ?? withoutTools('bash', 'flock', 'go', 'python3'), `release ${release}`, () => {
   let directory: string;
-  let released: Build;
-  let current: Build;
-
-  async function startNode(name: string, checkout: string): Promise<Build> {
-    const variables = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword, ACCESS_TOKEN_TTL: '3h' };
-    const main = join(checkout, 'dist/apps/server/src/main.js');
-    const node = await NodeProcess.onTestServer(join(directory, name), variables, main);
-    await node.start();
-    const admin = new Administrator(() => [node.url]);
-    await admin.logIn();
-    return { checkout, node, admin };
-  }
+  let node: NodeProcess;
+  const admin = new Administrator(() => [node.url]);
 
   beforeAll(async () => {
     directory = mkdtempSync(join(tmpdir(), 'releases-'));
     buildRelease(release, directory);
-    released = await startNode('released', join(directory, release));
-    current = await startNode('current', process.cwd());
+    const variables = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword, ACCESS_TOKEN_TTL: '3h' };
+    node = await NodeProcess.onTestServer(join(directory, 'node'), variables);
+    await node.start();
+    await admin.logIn();
   }, testTimeoutMs);
   afterAll(async () => {
-    await Promise.all([released.node.stop(), current.node.stop()]);
+    await node.stop();
     rmSync(directory, { recursive: true, force: true });
   });
 
-  async function expectToWork(name: string, script: string, { node, admin }: Build): Promise<void> {
+  async function expectToWork(name: string, script: string): Promise<void> {
     const project = await GreetingProject.create(admin, name);
     const path = `/v1/projects/${project.projectId}`;
     const { id: schemaId } = await admin.do('POST', '/v1/schemas', { name, content: {} });
@@ -81,13 +65,6 @@ describeUnless(withoutRelease(release) ?? withoutTools('bash', 'flock', 'go', 'p
     try {
       await service.untilServes('Hello', 1);
       await wait(settleMs);
-
-      // A current SDK has this config pending from here on, in every kind of report.
-      await admin.do('PUT', `${path}/configs/banner`, { content: 'Sale', expectedVersion: 1 });
-      expect((await project.untilJudged(10_000))?.healthyMs).toBeGreaterThanOrEqual(10_000);
-      const { items, pendingRestarts = [] } = (await admin.do('GET', `${path}/instances`)) as unknown as InstancesDto;
-      expect(items).toMatchObject([{ instance: service.name }]);
-      expect(pendingRestarts).toEqual([]);
 
       expect(await project.rollOut({ text: 'Bonjour' }, shortStages)).toMatchObject({ state: 'finished' });
       await service.untilServes('Bonjour');
@@ -115,7 +92,6 @@ describeUnless(withoutRelease(release) ?? withoutTools('bash', 'flock', 'go', 'p
   }
 
   async function expectToUseLink(name: string, script: string): Promise<void> {
-    const { node, admin } = current;
     const owner = await GreetingProject.create(admin, name);
     const { id: schemaId } = await admin.do('POST', '/v1/schemas', { name, content: {} });
     await admin.do('POST', `/v1/projects/${owner.projectId}/configs`, { key: 'banner', schemaId, content: 'Open' });
@@ -139,17 +115,12 @@ describeUnless(withoutRelease(release) ?? withoutTools('bash', 'flock', 'go', 'p
   for (const [client, scriptFor] of Object.entries(clients)) {
     it.concurrent(
       `its ${client} reads a linked config with its own API key, and takes part in the owner's rollouts`,
-      async () => expectToUseLink(`linked ${client}`, await scriptFor(released.checkout)),
+      async () => expectToUseLink(`linked ${client}`, await scriptFor(join(directory, release))),
       testTimeoutMs,
     );
     it.concurrent(
-      `its ${client} is judged as before by the current node`,
-      async () => expectToWork(`released ${client}`, await scriptFor(released.checkout), current),
-      testTimeoutMs,
-    );
-    it.concurrent(
-      `its node judges the current ${client} as before`,
-      async () => expectToWork(`current ${client}`, await scriptFor(current.checkout), released),
+      `its ${client} passes a good rollout, and halts and recovers from a bad one`,
+      async () => expectToWork(`released ${client}`, await scriptFor(join(directory, release))),
       testTimeoutMs,
     );
   }
