@@ -8036,71 +8036,6 @@ paths:
       summary: Delete a project
       tags:
         - Projects
-  /v1/projects/{projectId}/api-key/regenerate:
-    post:
-      description: The old key stays valid for `gracePeriodSeconds`. With the default of 0, all previous default keys are revoked immediately. Named keys stay valid. Requires the `admin` role.
-      operationId: regenerateApiKey
-      parameters:
-        - $ref: "#/components/parameters/projectId"
-        - $ref: "#/components/parameters/Idempotency-Key"
-        - $ref: "#/components/parameters/If-Match"
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/RegenerateApiKeyDto"
-            examples:
-              Keep the old key for an hour:
-                value:
-                  gracePeriodSeconds: 3600
-              Revoke the old key now:
-                value: {}
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              $ref: "#/components/headers/X-Config-Index"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/RegeneratedApiKeyDto"
-        "400":
-          $ref: "#/components/responses/validation-failed"
-        "401":
-          $ref: "#/components/responses/unauthenticated"
-        "403":
-          $ref: "#/components/responses/forbidden"
-        "404":
-          $ref: "#/components/responses/project-not-found"
-        "408":
-          $ref: "#/components/responses/request-timeout"
-        "409":
-          $ref: "#/components/responses/version-conflict-28677"
-        "412":
-          $ref: "#/components/responses/version-conflict"
-        "413":
-          $ref: "#/components/responses/payload-too-large"
-        "415":
-          $ref: "#/components/responses/unsupported-media-type"
-        "422":
-          $ref: "#/components/responses/value-not-representable"
-        "429":
-          $ref: "#/components/responses/rate-limited"
-        "500":
-          $ref: "#/components/responses/internal-error"
-        "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
-        "504":
-          $ref: "#/components/responses/outcome-unknown"
-      security:
-        - bearer: []
-      summary: Regenerate the default API key of a project
-      tags:
-        - Projects
   /v1/projects/{projectId}/api-keys:
     post:
       description: The key is returned only once, and its configs cannot be changed. Requires the `admin` role.
@@ -8210,59 +8145,6 @@ paths:
       security:
         - bearer: []
       summary: List API keys
-      tags:
-        - Projects
-  /v1/projects/{projectId}/api-keys/{keyName}:
-    delete:
-      description: The key stops working immediately, and its streams close. Requires the `admin` role.
-      operationId: revokeApiKey
-      parameters:
-        - $ref: "#/components/parameters/projectId"
-        - name: keyName
-          required: true
-          in: path
-          schema:
-            type: string
-          description: The name of the API key.
-          example: orders
-        - $ref: "#/components/parameters/Idempotency-Key"
-      responses:
-        "204":
-          description: Done
-          headers:
-            X-Config-Index:
-              $ref: "#/components/headers/X-Config-Index"
-        "400":
-          $ref: "#/components/responses/validation-failed"
-        "401":
-          $ref: "#/components/responses/unauthenticated"
-        "403":
-          $ref: "#/components/responses/forbidden"
-        "404":
-          description: "`project-not-found`: Project not found. `api-key-not-found`: API key not found."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-        "408":
-          $ref: "#/components/responses/request-timeout"
-        "413":
-          $ref: "#/components/responses/payload-too-large"
-        "415":
-          $ref: "#/components/responses/unsupported-media-type"
-        "422":
-          $ref: "#/components/responses/value-not-representable"
-        "429":
-          $ref: "#/components/responses/rate-limited"
-        "500":
-          $ref: "#/components/responses/internal-error"
-        "503":
-          $ref: "#/components/responses/no-leader-146e9"
-        "504":
-          $ref: "#/components/responses/outcome-unknown"
-      security:
-        - bearer: []
-      summary: Revoke a named API key
       tags:
         - Projects
   /v1/projects/{projectId}/permissions:
@@ -10405,6 +10287,138 @@ paths:
       summary: List instances
       tags:
         - Projects
+  /v1/projects/{projectId}/api-key/regenerate:
+    post:
+      description: The old key stays valid for `gracePeriodSeconds`. With the default of 0, all previous default keys are revoked immediately, which is the risk `key-in-use` if one was used within the last hour. Named keys stay valid. Requires the `admin` role.
+      operationId: regenerateApiKey
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RegenerateApiKeyDto"
+            examples:
+              Keep the old key for an hour:
+                value:
+                  gracePeriodSeconds: 3600
+              Revoke the old key now:
+                value: {}
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RegeneratedApiKeyDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`version-conflict`: Version conflict. `risky-change`: Risky change."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "412":
+          $ref: "#/components/responses/version-conflict"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-e9c6f"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Regenerate the default API key of a project
+      tags:
+        - Projects
+  /v1/projects/{projectId}/api-keys/{keyName}:
+    delete:
+      description: The key stops working immediately, and its streams close. This is the risk `key-in-use` if it was used within the last hour. Requires the `admin` role.
+      operationId: revokeApiKey
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - name: keyName
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The name of the API key.
+          example: orders
+        - $ref: "#/components/parameters/strict"
+        - $ref: "#/components/parameters/accept"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          description: "`project-not-found`: Project not found. `api-key-not-found`: API key not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`risky-change`: Risky change."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-e9c6f"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Revoke a named API key
+      tags:
+        - Projects
   /v1/projects/{projectId}/restore:
     post:
       description: Restores a project within 24 hours of deletion, including its API keys and the environments that were deleted with it. Use `GET /v1/projects?deleted=true` to list restorable projects. Available to system administrators. An environment can also be restored by the user who deleted it, if they are an admin of its base project.
@@ -10813,7 +10827,7 @@ info:
     A configuration service in which every change is validated against a JSON Schema, versioned and audited.
 
     Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](./problems)).
-    A risky write succeeds with `warnings`; add `strict=true` to reject it instead, and `accept=CODE,CODE` to allow specific risks.
+    A write that is probably a mistake returns 409 `risky-change` with its `warnings`, unless `accept=CODE,CODE` lists its risks.
     To generate a client, use [openapi.json](./openapi.json).
   version: 0.9.0
   contact: {}
@@ -10964,14 +10978,14 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `config-shrunk`, `plain-password`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `placeholder-unresolved`, `cipher-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `key-in-use`, `not-checked`, `rotation-halted`, `expiry-ended`, `field-misspelled`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
             - risk
             - hint
           example: risk
-          description: "`strict=true` refuses only risks."
+          description: A risk refuses a write unless the request accepts it. A hint never does.
         projectId:
           type: string
           example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
@@ -16357,6 +16371,9 @@ components:
             - type: string
           example: 42
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
+        isRollback:
+          type: boolean
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
         publishOnApproval:
           type: boolean
           description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`. Defaults to `false`.
@@ -16996,6 +17013,9 @@ components:
             - type: string
           example: 42
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
+        isRollback:
+          type: boolean
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
         publishOnApproval:
           type: boolean
           description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`. Defaults to `false`.
@@ -18033,6 +18053,9 @@ components:
             - type: string
           example: 42
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
+        isRollback:
+          type: boolean
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
       required:
         - title
         - items
@@ -19461,43 +19484,6 @@ components:
           maxLength: 2000
           example: Settings of the checkout service
           x-omitempty: true
-    RegenerateApiKeyDto:
-      type: object
-      properties:
-        gracePeriodSeconds:
-          type: integer
-          minimum: 0
-          maximum: 604800
-          example: 3600
-          description: The number of seconds for which the old key stays valid. Defaults to `0`.
-          format: int64
-    RegeneratedApiKeyDto:
-      type: object
-      properties:
-        apiKey:
-          type: string
-          pattern: ^cfg_[A-Za-z0-9_-]{43}$
-          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
-          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key.
-        apiKeyHint:
-          type: string
-          example: QrSt
-        previousKeyExpiresAt:
-          type: string
-          format: date-time
-          nullable: true
-          example: 2026-01-31T13:00:00.000Z
-          description: When the old key expires, or null if all previous keys were revoked.
-        remainingKeys:
-          example:
-            - orders
-          description: The named keys, if any. They stay valid.
-          type: array
-          items:
-            type: string
-      required:
-        - apiKeyHint
-        - previousKeyExpiresAt
     CreateApiKeyDto:
       type: object
       properties:
@@ -21713,6 +21699,9 @@ components:
           type: boolean
           example: false
           description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
+        isRollback:
+          type: boolean
+          description: Always true. Submit it with the items, so that no risk refuses them.
         changedSecrets:
           example:
             - database-password
@@ -21736,6 +21725,7 @@ components:
         - items
         - preview
         - hasMore
+        - isRollback
     ValueFailureDto:
       type: object
       properties:
@@ -22136,6 +22126,43 @@ components:
         - unreachableNodes
         - startingNodes
         - items
+    RegenerateApiKeyDto:
+      type: object
+      properties:
+        gracePeriodSeconds:
+          type: integer
+          minimum: 0
+          maximum: 604800
+          example: 3600
+          description: The number of seconds for which the old key stays valid. Defaults to `0`.
+          format: int64
+    RegeneratedApiKeyDto:
+      type: object
+      properties:
+        apiKey:
+          type: string
+          pattern: ^cfg_[A-Za-z0-9_-]{43}$
+          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
+          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key.
+        apiKeyHint:
+          type: string
+          example: QrSt
+        previousKeyExpiresAt:
+          type: string
+          format: date-time
+          nullable: true
+          example: 2026-01-31T13:00:00.000Z
+          description: When the old key expires, or null if all previous keys were revoked.
+        remainingKeys:
+          example:
+            - orders
+          description: The named keys, if any. They stay valid.
+          type: array
+          items:
+            type: string
+      required:
+        - apiKeyHint
+        - previousKeyExpiresAt
     CreateProjectDto:
       type: object
       properties:
@@ -22930,7 +22957,7 @@ components:
       name: accept
       required: false
       in: query
-      description: "With `strict`: the comma-separated codes of the risks to accept, such as `config-emptied`."
+      description: The comma-separated codes of the risks to accept, such as `config-emptied`. Any other risk returns 409 `risky-change`.
       schema:
         type: string
     apiKey:
@@ -23270,7 +23297,7 @@ components:
       name: strict
       required: false
       in: query
-      description: "Refuse a change that has a risk: return 409 `risky-change` with the `warnings`, and write nothing."
+      description: Also refuse a change that could not be checked (`not-checked`). A dry run is then refused as the write would be.
       schema:
         type: boolean
     teamId:

@@ -4,11 +4,13 @@ import {
   editChangeRequestV2,
   editChangeRequestV3,
   editChangeRequestV4,
+  editChangeRequestV5,
 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
 import {
   openChangeRequestV2,
   openChangeRequestV3,
   openChangeRequestV4,
+  openChangeRequestV5,
 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { removeProtection } from '../../apps/server/src/changes/change-requests/commands/remove-protection.command';
 import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/commands/restore-project.command';
@@ -277,4 +279,11 @@ export const requiredWorkSteps: readonly GoldenStep[] = [
   control('work-halt-other', ignoringMore, 'halt', 'fay'),
   step('work-inheriting-open', openChangeRequestV2, inheriting, 'fay'),
   start('work-inheriting-start', inheriting, 'fay'),
+];
+
+const rollback = staged('fleet-rollback', 7, 6, { isRollback: true });
+
+export const rollbackRequestSteps: readonly GoldenStep[] = [
+  step('rollback-request-open', openChangeRequestV5, rollback, 'fay'),
+  step('rollback-request-edit', editChangeRequestV5, { ...rollback, title: 'Edited' }, 'fay'),
 ];

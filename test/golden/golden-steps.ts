@@ -56,6 +56,7 @@ import {
   turnSteps,
   ignoredSignalSteps,
   requiredWorkSteps,
+  rollbackRequestSteps,
   rolloutRecoverySteps,
   rolloutSteps,
 } from './golden-rollout-steps';
@@ -446,4 +447,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...turnSteps,
   ...keepSteps,
   ...auditTokenSteps,
+  ...rollbackRequestSteps,
 ];

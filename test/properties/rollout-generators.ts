@@ -2,11 +2,13 @@ import {
   editChangeRequestV2,
   editChangeRequestV3,
   editChangeRequestV4,
+  editChangeRequestV5,
 } from '../../apps/server/src/changes/change-requests/commands/edit-change-request.command';
 import {
   openChangeRequestV2,
   openChangeRequestV3,
   openChangeRequestV4,
+  openChangeRequestV5,
 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
 import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
@@ -72,6 +74,9 @@ const randomWorkingRequest = (context: GeneratorContext, requestId: string): Cha
     requireWork: true,
     ...(context.pick.chance(0.2) && { ignore: '["reads"]' }),
   });
+
+const randomRollbackRequest = (context: GeneratorContext, requestId: string): ChangeRequestInput =>
+  randomChangeRequest(context, requestId, { isRollback: true });
 
 const randomSafeguards = (context: GeneratorContext): SetSafeguards => ({
   projectId: pickProtectedConfig(context).projectId,
@@ -140,6 +145,8 @@ export const rolloutGenerators: readonly ProposalGenerator[] = [
   editWith(editChangeRequestV3, randomIgnoringRequest),
   generatorFor(openChangeRequestV4, (context) => randomWorkingRequest(context, context.newId('request'))),
   editWith(editChangeRequestV4, randomWorkingRequest),
+  generatorFor(openChangeRequestV5, (context) => randomRollbackRequest(context, context.newId('request'))),
+  editWith(editChangeRequestV5, randomRollbackRequest),
   aStart,
   aFinish,
   generatorFor(controlRollout, (context) => ({

@@ -132,15 +132,23 @@ export { formatLevel, formatSample, levelOf } from './product/signal-counts';
 export type { MeasuredCounts } from './product/signal-counts';
 export { findContainedEdits } from './merge/change-in-content';
 export type { Edit } from './merge/change-in-content';
-export { findContentHints } from './warnings/content-hints';
-export { createExpiryRisk, findEmptying, findReplacedSecrets, findSecretRisks } from './warnings/content-risks';
+export {
+  createExpiryRisk,
+  findLostContent,
+  findReferencesWithoutSecrets,
+  findReplacedSecrets,
+  findSecretRisks,
+} from './warnings/content-risks';
 export type { ContentWrite } from './warnings/content-risks';
 export { findFlagRisks } from './warnings/flag-risks';
 export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
 export type { HaltedConfig } from './warnings/halted-repeats';
 export { maskChange, maskHunk, maskPasswords, passwordMask } from './warnings/mask-passwords';
+export { findMisspelledFields } from './warnings/misspelled-fields';
 export { looksLikePassword } from './warnings/password-patterns';
 export { findBlockedIncludes, findSkippedKeys, isMissingInBase } from './warnings/promotion-risks';
 export type { PromotionOmissions, SkipReason } from './warnings/promotion-risks';
+export { mayShrink } from './warnings/shrinking';
+export { findValueRisks, mayHaveValueRisks } from './warnings/value-risks';
 export { capWarnings, createWarning, formatConfigPath, maxWarningsPerCode, warningLevels } from './warnings/warning';
 export type { Warning, WarningCode } from './warnings/warning';

@@ -1,7 +1,7 @@
 import { diffJson } from '../diff/json-diff';
 import type { JsonValue } from '../json/json-value';
 import type { MaybeJson } from '../merge/merge-documents';
-import { findEmptying, findReplacedSecrets, findSecretRisks } from './content-risks';
+import { findLostContent, findReferencesWithoutSecrets, findReplacedSecrets, findSecretRisks } from './content-risks';
 
 const secret = { $secret: 'db' };
 const extended = { ...secret, note: 1 };
@@ -28,7 +28,7 @@ it.each<[string, MaybeJson, JsonValue, readonly string[]]>([
   ['an entry before such an object', [extended], [1, extended], []],
 ])('judges %s', (_name, before, after, expected) => {
   const write = { projectId: 'shop', key: 'app', before, after };
-  const risks = [...findEmptying(write), ...findSecretRisks(write, new Set(['db']))];
+  const risks = [...findLostContent(write), ...findSecretRisks(write, new Set(['db']))];
   expect(risks.map(({ code, pointer }) => `${code} ${pointer}`)).toEqual(expected);
 });
 
@@ -114,4 +114,18 @@ it('checks many references below a long name without reading each path', () => {
   const write = { projectId: 'shop', key: 'app', before: contentOf(secret), after: contentOf('text') };
   // The paths of all references add up to 10 GB.
   expect(findSecretRisks(write, new Set(['db']))).toHaveLength(20);
+});
+
+it('finds the references that a write adds in a project without secrets', () => {
+  const after = {
+    moved: secret,
+    key: { $secret: 'api' },
+    url: { $template: '{{secret host}}' },
+    page: { $template: 'a' },
+  };
+  const risks = findReferencesWithoutSecrets({ projectId: 'shop', key: 'app', before: { old: secret }, after });
+  expect(risks.map(({ code, pointer }) => `${code} ${pointer}`)).toEqual([
+    'reference-unresolved /key',
+    'reference-unresolved /url',
+  ]);
 });

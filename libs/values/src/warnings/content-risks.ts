@@ -2,10 +2,13 @@
 import { appendToken } from '../json/json-pointer';
 import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
+import { findSecretReferences } from '../json/secret-references';
 import { textOf, templateText } from '../json/templates';
 import type { MaybeJson } from '../merge/merge-documents';
+import { shorten } from '../text/shorten';
 import { findReplacedReferences, unresolvedMarkerOf } from './replaced-references';
 import type { ChangedValue, ReplacedReference } from './replaced-references';
+import { findShrinking } from './shrinking';
 import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
 import type { Warning } from './warning';
 
@@ -22,11 +25,25 @@ function isEmpty(value: JsonValue): boolean {
   return (isJsonArray(value) || isJsonObject(value)) && Object.keys(value).length === 0;
 }
 
-/** Empty content usually comes from a generator that failed, or from a truncated file. */
-export function findEmptying(write: ContentWrite): readonly Warning[] {
+/** Lost content usually comes from a generator that failed, or from a truncated file. */
+export function findLostContent(write: ContentWrite): readonly Warning[] {
   const { key, before, after } = write;
-  if (before === undefined || isEmpty(before) || !isEmpty(after)) return [];
+  if (before === undefined || isEmpty(before)) return [];
+  if (!isEmpty(after)) return findShrinking(write);
   return [createWarning('config-emptied', { ...write, pointer: '' }, `This change empties ${key}.`)];
+}
+
+/** In a project that has no secrets, a reference is plain data. This finds the references that a write adds there. */
+export function findReferencesWithoutSecrets(write: ContentWrite): readonly Warning[] {
+  const { key, before = null, after } = write;
+  const knownNames = new Set(Array.from(findSecretReferences(before), ({ name }) => name));
+  const added = [...findSecretReferences(after)].filter(({ name }) => !knownNames.has(name));
+  return added.slice(0, maxWarningsPerCode).map(({ pointer, name }) => {
+    const message =
+      `${formatConfigPath(key, pointer)} refers to the secret ${shorten(name)}, which does not exist, so services get ` +
+      'the reference instead of a value. Create the secret first.';
+    return createWarning('reference-unresolved', { ...write, pointer }, message);
+  });
 }
 
 /** Describes a value that loses its expiry although the write does not set it. A temporary write moves the expiry. */

@@ -1,17 +1,45 @@
-/** Matches the end of a name, so that `password-encoder` and `token-uri` do not count. */
-const secretName =
-  /(?:pass(?:word|wd|phrase)|(?:^|[^a-z])(?:pass|pwd)|secret|token|credentials?|(?:api|access|secret|private|encrypt|encryption|signing)[-_. ]?key)$/i;
-/** Empty values, switches and placeholders without a default, such as `${DB_PASSWORD}`. */
-const harmlessValue = /^(?:|true|false|null|[|>][-+]?|[{[]|\$\{[^:}]*:?\}|\$\w+|\{\{.*\}\})$/i;
+// Recognizes passwords in plain text. A false alarm refuses a write, so names and values must both be plausible.
+
+/** The words that end the name of a password, so that `password-encoder` and `token-uri` do not count. */
+const passwordEnding =
+  /(?:pass(?:word|wd|phrase)|(?:^| )(?:pass|pwd)|secret|token|credentials?|(?:api|access|secret|private|encrypt|encryption|signing) ?key|secret key base)$/;
+/** Names with such an ending that hold something else: a target in nginx, a Kubernetes Secret's name, or a switch. */
+const otherName =
+  /(?:^| )(?:(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached|by|render) pass|(?:existing|pull|tls)(?: \w+)? secret)$|^(?:is|has|use|allow|require|enable|show|max|min) /;
+/** Empty values, switches, and placeholders without a default, such as `${DB_PASSWORD}`. */
+const harmlessValue =
+  /^(?:|true|false|yes|no|on|off|none|null|[01]|[|>][-+]?|[{[]|\$\{[^:}]*:?\}|\$\w+|\$?\{\{.*\}\}|\$\(\w+\)|#\{.*\}|%\w+%|<[^<>]*>)$/i;
 /** A private key, a URL with a password, or a password parameter in a connection string. */
 const embeddedSecret =
   /-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@$][^\s/@]*@|[?&;](?:password|pwd)=[^\s&;$]/i;
 
-/** No ending in `secretName` is longer. A name is tested for each entry of its list, and can be very long. */
-const maxEndingLength = 20;
+/** No pattern of a name is longer. A name is tested for each entry of its list, and can be very long. */
+const maxNameLength = 60;
 
-export const isPasswordName = (name: string): boolean => secretName.test(name.slice(-maxEndingLength));
+/** Turns `dbPass`, `DB_PASS` and `db.pass` into `db pass`. */
+const wordsOf = (name: string): string =>
+  name
+    .slice(-maxNameLength)
+    .replace(/([a-z\d])([A-Z])/g, '$1 $2')
+    .replace(/[^a-z\d]+/gi, ' ')
+    .toLowerCase();
+
+export function isPasswordName(name: string): boolean {
+  const words = wordsOf(name);
+  return passwordEnding.test(words) && !otherName.test(words);
+}
 
 /** Judges a field's value by its name and by well-known syntax. */
 export const looksLikePassword = (name: string, text: string): boolean =>
   (isPasswordName(name) && !harmlessValue.test(text)) || embeddedSecret.test(text);
+
+/** Matches, in canonical JSON, every field that `passwordEnding` matches and every value that `embeddedSecret` does. */
+const possiblePassword =
+  /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|(?:api|access|secret|private|encrypt|encryption|signing)[^a-z\d]*key(?:[^a-z\d]*base)?)":[^{]|PRIVATE KEY-----|:\/\/[^ /:@]*:[^ /@]+@|(?:password|pwd)=/i;
+
+/** Tests a config's canonical JSON without parsing it. A config's key is the name of its whole content. */
+export function mayHoldPassword(key: string, content: string): boolean {
+  // A secret reference ends like the name of a password, but never holds one.
+  const withoutReferences = content.replaceAll('"$secret":', '');
+  return possiblePassword.test(withoutReferences) || (!content.startsWith('{') && isPasswordName(key));
+}

@@ -1,15 +1,18 @@
 import { shorten } from '../text/shorten';
 
-/** A strict write is refused because of a risk, but never because of a hint. */
+/** A write with a risk is refused unless the request accepts it. A hint never refuses a write. */
 export const warningLevels = {
   'config-emptied': 'risk',
+  'config-shrunk': 'risk',
+  'plain-password': 'risk',
   'secret-replaced': 'risk',
   'secret-shared': 'risk',
   'reference-unresolved': 'risk',
+  'placeholder-unresolved': 'risk',
+  'cipher-unresolved': 'risk',
   'boolean-becomes-flag': 'risk',
   'flag-malformed': 'risk',
   'halted-change-repeated': 'risk',
-  'rotation-halted': 'risk',
   'rollout-interrupted': 'risk',
   'expiry-changed': 'risk',
   'temporary-value-restored': 'risk',
@@ -20,12 +23,11 @@ export const warningLevels = {
   'promotion-outdated': 'risk',
   'import-incomplete': 'risk',
   'replaced-text-returns': 'risk',
+  'key-in-use': 'risk',
   'not-checked': 'risk',
+  'rotation-halted': 'hint',
   'expiry-ended': 'hint',
   'field-misspelled': 'hint',
-  'placeholder-unresolved': 'hint',
-  'cipher-unresolved': 'hint',
-  'plain-password': 'hint',
   'spring-property-duplicated': 'hint',
 } as const;
 
@@ -66,15 +68,16 @@ export function createWarning(code: WarningCode, subject: WarningSubject, messag
   };
 }
 
-/** Keeps the first warnings of each code, and puts the risks before the hints. */
+/** Keeps the first warnings of each code. Risks come first, so that hints with the same code cannot displace them. */
 export function capWarnings(warnings: readonly Warning[]): readonly Warning[] {
+  const risks = warnings.filter(({ level }) => level === 'risk');
+  const hints = warnings.filter(({ level }) => level === 'hint');
   const counts = new Map<string, number>();
-  const listed = warnings.filter(({ code }) => {
+  return [...risks, ...hints].filter(({ code }) => {
     const count = counts.get(code) ?? 0;
     counts.set(code, count + 1);
     return count < maxWarningsPerCode;
   });
-  return [...listed.filter(({ level }) => level === 'risk'), ...listed.filter(({ level }) => level === 'hint')];
 }
 
 /** Formats the path of a value, such as `checkout#/port`. */

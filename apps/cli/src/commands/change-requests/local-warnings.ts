@@ -3,8 +3,8 @@
 import { describeDuplicateProperties } from '@config-guardian/protocols';
 import {
   createWarning,
-  findContentHints,
-  findEmptying,
+  findMisspelledFields,
+  findLostContent,
   findFlagRisks,
   findReplacedSecrets,
   findSecretReferences,
@@ -40,10 +40,10 @@ function findInWrite(write: PlannedWrite, usedSecrets: ReadonlySet<string>): rea
   if (contents) {
     const contentWrite = { projectId, key, ...contents };
     return [
-      ...findEmptying(contentWrite),
+      ...findLostContent(contentWrite),
       ...findFlagRisks(contentWrite),
       ...(usedSecrets.size > 0 ? findSecretRisks(contentWrite, usedSecrets) : []),
-      ...findContentHints(contentWrite),
+      ...findMisspelledFields(contentWrite),
       ...describeDuplicateProperties(key, contents.after).map(toSpringHint),
     ];
   }

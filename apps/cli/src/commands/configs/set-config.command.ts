@@ -12,7 +12,7 @@ import {
   tokensOf,
   valueAt,
   placeholderNames,
-  findEmptying,
+  findLostContent,
 } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
 import { guessTypes } from '@config-guardian/values/formats';
@@ -285,7 +285,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   if (options.file !== undefined && tokens.length > 0) {
     // Only cg knows that this one value comes from a file.
     const write = { projectId: project.id, key: target, before: valueAt(current.content, tokens), after: value };
-    await confirmRisks(findEmptying(write).map(formatWarning), options);
+    await confirmRisks(findLostContent(write).map(formatWarning), options);
   }
   out.message(describeUnquotedJson(current.content, configPath, value));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;

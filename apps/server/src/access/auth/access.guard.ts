@@ -63,12 +63,9 @@ export class AccessGuard implements CanActivate {
     const consistency = isWrite ? linearizable : parseReadConsistency(request);
     const subject = { projectId: request.query['projectId'], ...request.params };
     const credential = await this.authentication.verify(request);
-    // `apply` checks users and roles, but not the email address in a client certificate, If-None-Match or risks.
+    // `apply` checks users and roles, but not the email address in a client certificate, or If-None-Match.
     const isCheckedAgain =
-      isCheckedAgainOnApply &&
-      context.certifiedEmails === undefined &&
-      context.ifNoneMatch === null &&
-      request.query['strict'] !== 'true';
+      isCheckedAgainOnApply && context.certifiedEmails === undefined && context.ifNoneMatch === null;
     context.isUnconfirmed = isCheckedAgain && this.#isAllowedByRecentState(credential, permission, subject);
     // The session or API token may have just been created on another node. If not, it is rejected first, so that an
     // unknown caller cannot cause a 503 by asking for a consistency that no node has.

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Header, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Header, Param, Patch, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { CreatedAt, WithEtag } from '../../common/http/response.interceptor';
 import { PageOf, Reads, Writes } from '../../common/http/api-docs';
@@ -8,10 +8,7 @@ import { AllowManageTokens, Executes, AllowApiTokens, Requires } from '../../sto
 import { projectRole } from '../roles/roles.permissions';
 import { anyUser } from '../users/users.permissions';
 import { createApiKey } from './commands/create-api-key.command';
-import { regenerateApiKey } from './commands/regenerate-api-key.command';
-import { revokeApiKey } from './commands/revoke-api-key.command';
 import { updateProjectV2 } from './commands/update-project.command';
-import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
 import { projectEtag } from './project.rules';
 import {
   CreateApiKeyDto,
@@ -19,8 +16,6 @@ import {
   ListProjectsQuery,
   ProjectDto,
   ProjectPermissionsDto,
-  RegenerateApiKeyDto,
-  RegeneratedApiKeyDto,
   UpdateProjectDto,
 } from './projects.dto';
 import { ProjectsService } from './projects.service';
@@ -75,27 +70,6 @@ export class ProjectsController {
     return this.projects.update(projectId, dto, context);
   }
 
-  @Post(':projectId/api-key/regenerate')
-  @Executes(regenerateApiKey)
-  @AllowManageTokens()
-  @Header('Cache-Control', 'no-store')
-  @ApiOperation({
-    operationId: 'regenerateApiKey',
-    summary: 'Regenerate the default API key of a project',
-    description:
-      'The old key stays valid for `gracePeriodSeconds`. With the default of 0, all previous default keys are ' +
-      'revoked immediately. Named keys stay valid. Requires the `admin` role.',
-  })
-  @ApiOptionalBody(RegenerateApiKeyDto)
-  @Writes(RegeneratedApiKeyDto, { problems: ['project-not-found', 'version-conflict'] })
-  regenerateApiKey(
-    @Param('projectId') projectId: string,
-    @OptionalBody(RegenerateApiKeyDto) dto: object,
-    @Ctx() context: RequestContext,
-  ) {
-    return this.projects.regenerateApiKey(projectId, dto, context);
-  }
-
   @Post(':projectId/api-keys')
   @Executes(createApiKey)
   @AllowManageTokens()
@@ -109,19 +83,6 @@ export class ProjectsController {
   @Writes(CreatedApiKeyDto, { status: 201, problems: [...keyProblems, 'name-taken', 'too-many-api-keys'] })
   createApiKey(@Param('projectId') projectId: string, @Body() dto: CreateApiKeyDto, @Ctx() context: RequestContext) {
     return this.projects.createApiKey(projectId, dto, context);
-  }
-
-  @Delete(':projectId/api-keys/:keyName')
-  @Executes(revokeApiKey)
-  @AllowManageTokens()
-  @ApiOperation({
-    operationId: 'revokeApiKey',
-    summary: 'Revoke a named API key',
-    description: 'The key stops working immediately, and its streams close. Requires the `admin` role.',
-  })
-  @Writes(null, { status: 204, problems: [...keyProblems, 'api-key-not-found'] })
-  revokeApiKey(@Param('projectId') projectId: string, @Param('keyName') name: string, @Ctx() context: RequestContext) {
-    return this.projects.revokeApiKey(projectId, name, context);
   }
 
   @Get(':projectId/permissions')

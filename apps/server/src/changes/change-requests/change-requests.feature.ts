@@ -10,12 +10,14 @@ import {
   editChangeRequestV2,
   editChangeRequestV3,
   editChangeRequestV4,
+  editChangeRequestV5,
 } from './commands/edit-change-request.command';
 import {
   openChangeRequest,
   openChangeRequestV2,
   openChangeRequestV3,
   openChangeRequestV4,
+  openChangeRequestV5,
 } from './commands/open-change-request.command';
 import { openRotation, openRotationV2 } from './commands/open-rotation.command';
 import { publishRotation } from './commands/publish-rotation.command';
@@ -35,10 +37,12 @@ export const changeRequestsFeature: Feature = {
     openChangeRequestV2,
     openChangeRequestV3,
     openChangeRequestV4,
+    openChangeRequestV5,
     editChangeRequest,
     editChangeRequestV2,
     editChangeRequestV3,
     editChangeRequestV4,
+    editChangeRequestV5,
     approveChangeRequest,
     rejectChangeRequest,
     withdrawChangeRequest,

@@ -26,7 +26,7 @@ import { asItemRejection } from '../changesets/map-items';
 import { inBatches, withEventLoopBreaks, batchLengths } from '../changesets/series-batches';
 import type { ChangeInputs } from '../changesets/series-batches';
 import { SeriesCommands } from './series-commands';
-import { WriteWarnings } from '../../content/write-gate/write-warnings';
+import { termsOf, WriteWarnings } from '../../content/write-gate/write-warnings';
 import type { Submission } from '../../content/write-gate/warning-source';
 import type { WriteInspection } from '../../content/write-gate/write-inspection';
 import { toCheckedWrite } from '../changesets/dry-run-item';
@@ -39,6 +39,7 @@ export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' 
    * bases an environment's config on that version. Validation needs to see both, and they must fit in one changeset.
    */
   readonly linkedItems?: readonly ChangeInput[];
+  readonly isPromotion?: boolean;
   /** Returns the JSON Pointer of an item in the request body. Defaults to `/items/N`. */
   readonly pointerOf?: (item: ChangeInput, position: number) => string;
   /** Validates an item that needs something from `prepare`, such as a new schema. Returns undefined for other items. */
@@ -88,7 +89,7 @@ export class ChangesetSeries {
     const responses = await this.#loadResponses(commands.writtenIds, context);
     if (commands.isFinished) return responses;
     if (responses.length > 0) context.warningReport?.close();
-    const lengths = batchLengths(await this.#validateAll(input, context, { emergency: input.emergency }));
+    const lengths = batchLengths(await this.#validateAll(input, context, submissionOf(input)));
     await input.prepare?.();
     let [batchCount, offset] = [0, 0];
     for await (const items of inBatches(input.items, lengths)) {
@@ -119,7 +120,8 @@ export class ChangesetSeries {
     this.consensus.requireSupported(applyChangeset);
     const results: DryRunItem[] = [];
     const sizes: number[] = [];
-    const inspection = this.#inspect({ isDryRun: true, emergency: input.emergency }, context);
+    const submission = { ...submissionOf(input), isDryRun: true };
+    const inspection = this.#inspect(submission, context);
     for await (const [item, pointer] of withPointers(input)) {
       const simulation = this.#simulate(input, item, context);
       const result = await this.writer.dryRunOne(item, pointer, budget, this.#withFreshDeadline(context), simulation);
@@ -128,7 +130,7 @@ export class ChangesetSeries {
       sizes.push(result.bytes);
       if (result.write) await inspection.add(result.write);
     }
-    await recordWarnings(input, inspection, context);
+    await recordWarnings(input, inspection, submission, context);
     const { title, note } = input;
     const createdAt = new Date(this.consensus.now).toISOString();
     let offset = 0;
@@ -147,7 +149,8 @@ export class ChangesetSeries {
     changeRequest: Required<Submission>['changeRequest'],
     context: RequestContext,
   ): AsyncGenerator<Batch, void> {
-    const lengths = batchLengths(await this.#validateAll(input, context, { changeRequest }));
+    const submission = { ...submissionOf(input), emergency: undefined, changeRequest };
+    const lengths = batchLengths(await this.#validateAll(input, context, submission));
     let count = 0;
     for await (const items of inBatches(input.items, lengths)) yield { items, isLast: ++count === lengths.length };
   }
@@ -181,7 +184,7 @@ export class ChangesetSeries {
       }
     }
     if (firstRejection) reject(firstRejection.code, { errors: errors.toArray() });
-    await recordWarnings(input, inspection, context);
+    await recordWarnings(input, inspection, submission, context);
     return sizes;
   }
 
@@ -219,13 +222,21 @@ export class ChangesetSeries {
   }
 }
 
+const submissionOf = ({ emergency, confirm, isPromotion }: SeriesInput): Submission => ({
+  emergency,
+  confirm,
+  isPromotion,
+});
+
 /** Judges the series as a whole, so that no changeset is refused after another one was written. */
 async function recordWarnings(
   input: SeriesInput,
   inspection: WriteInspection,
+  submission: Submission,
   { warningReport }: RequestContext,
 ): Promise<void> {
-  warningReport?.record([...(await inspection.finish()), ...(input.findWarnings?.() ?? [])]);
+  const warnings = [...(await inspection.finish()), ...(input.findWarnings?.() ?? [])];
+  warningReport?.record(warnings, termsOf(submission));
   warningReport?.close();
 }
 

@@ -53,7 +53,8 @@ export class ChangesetsService {
     // Items that claim to undo a change must match the server's plan. A retry is exempt: its undo is already applied.
     const mustVerifyUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
     const changes = mustVerifyUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
-    return this.applyOrDryRun({ title: dto.title, ...intentOf(dto), ...changes }, dto, context);
+    const { title, isRollback } = dto;
+    return this.applyOrDryRun({ title, isRollback, ...intentOf(dto), ...changes }, dto, context);
   }
 
   /** Applies the inverse of a changeset, provided that none of its configs has changed since. */

@@ -53,6 +53,8 @@ export interface ChangesetInput extends ChangeIntent {
   readonly items: readonly ChangeInput[];
   /** The change that the items undo, as verified by `UndoPlans`. */
   readonly undo?: UndoneChange | undefined;
+  /** The caller's statement that the items restore an earlier state. It affects only the checks for risks. */
+  readonly isRollback?: boolean | undefined;
   /** The change request that this changeset publishes. */
   readonly request?: {
     readonly id: string;
@@ -65,6 +67,11 @@ export interface ChangesetInput extends ChangeIntent {
 }
 
 const maxSimulationAttempts = 20;
+
+function submissionOf(input: IntentInput & Pick<ChangesetInput, 'undo' | 'isRollback'>): Submission {
+  const { emergency, confirm, undo, isRollback } = input;
+  return { emergency, confirm, isRollback: undo !== undefined || isRollback };
+}
 
 /**
  * Writes or previews a changeset. One rejection lists all errors, with pointers such as `/items/3/content/port`.
@@ -99,8 +106,8 @@ export class ChangesetWriter {
 
   /** Returns a function that validates the items and builds the command's payload. It is called for each attempt. */
   async preparePayload(input: ChangesetInput, context: RequestContext): Promise<() => Promise<ApplyChangeset>> {
-    const { items, request: changeRequest, undo, title, note, reads, emergency } = input;
-    const validateItems = await this.prepare(items, context, { emergency, changeRequest });
+    const { items, request: changeRequest, undo, title, note, reads } = input;
+    const validateItems = await this.prepare(items, context, { ...submissionOf(input), changeRequest });
     const metadata = {
       changesetId: changeRequest?.id ?? randomUUID(),
       title,
@@ -150,10 +157,10 @@ export class ChangesetWriter {
 
   /** Returns the diff or the errors of each item. Rejects if a role is missing or the changeset is too large. */
   async dryRun(
-    input: IntentInput & Pick<ChangesetInput, 'items'>,
+    input: IntentInput & Pick<ChangesetInput, 'items' | 'undo' | 'isRollback'>,
     context: RequestContext,
   ): Promise<readonly DryRunItem[]> {
-    const { items, emergency } = input;
+    const { items } = input;
     this.consensus.requireSupported(applyChangeset);
     enforceChangesetLimits(items.length);
     tryEach(items, (item) => this.#requireRole(item, context));
@@ -176,7 +183,7 @@ export class ChangesetWriter {
       .filter(({ before, after }) => before !== after)
       .map(({ projectId, key, after }) => ({ projectId, key, content: after }));
     enforceCopyLimits(this.consensus.state, changedConfigs);
-    await this.warnings.check(writes, { isDryRun: true, emergency }, context);
+    await this.warnings.check(writes, { ...submissionOf(input), isDryRun: true }, context);
     return results;
   }
 

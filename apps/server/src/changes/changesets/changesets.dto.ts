@@ -146,6 +146,19 @@ const dryRunProperty = {
   default: false,
 };
 
+/** Decorates the `isRollback` field of a changeset or a change request. */
+export const IsRollbackProperty = () =>
+  applyDecorators(
+    ApiPropertyOptional({
+      type: Boolean,
+      description:
+        'Whether the items restore an earlier state, as those of a restoration do. Their risks are then only ' +
+        'reported, so that nothing delays a recovery.',
+    }),
+    IsOptional(),
+    IsBoolean(),
+  );
+
 /** Decorates the `reverts` field of a changeset or a change request. */
 export const RevertsProperty = () =>
   applyDecorators(
@@ -191,6 +204,9 @@ export class CreateChangesetDto extends ChangeIntentDto {
 
   @RevertsProperty()
   readonly reverts?: number | string;
+
+  @IsRollbackProperty()
+  readonly isRollback?: boolean;
 }
 
 export class RevertChangesetDto extends ChangeIntentDto {

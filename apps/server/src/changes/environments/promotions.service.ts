@@ -56,7 +56,7 @@ const emptyReport = { kept: [], ended: [], skipped: [], unmerged: [], older: [],
 /** The fields that select what is promoted. `expected` pins the versions that a dry run showed. */
 export type PromotionScope = Pick<PromoteDto, 'from' | 'keys' | 'expected' | 'include' | 'mergeText' | 'keepConflicts'>;
 
-type SeriesChanges = Pick<SeriesInput, 'items' | 'linkedItems' | 'findWarnings'>;
+type SeriesChanges = Pick<SeriesInput, 'items' | 'linkedItems' | 'isPromotion' | 'findWarnings'>;
 
 interface Plan {
   readonly promotion: PromotionInput;
@@ -204,6 +204,7 @@ export class PromotionsService {
       items: { [Symbol.asyncIterator]: () => this.#generateChanges(plan, report) },
       // An included override writes the base project, the source and the target, which must share one changeset.
       linkedItems: plan.includedConfigs.flatMap(({ items }) => items),
+      isPromotion: true,
       findWarnings: () => this.#findWarnings(plan, report),
     };
   }

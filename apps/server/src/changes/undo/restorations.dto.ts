@@ -1,4 +1,4 @@
-import { ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsBoolean, IsString, Matches, ValidateIf } from 'class-validator';
 import { IsTimestamp } from '../../storage/audit/is-timestamp';
 import { ProposedChangesDto } from './proposed-changes.dto';
@@ -67,6 +67,9 @@ export class RestoreDto {
 }
 
 export class RestorationDto extends ProposedChangesDto {
+  @ApiProperty({ type: Boolean, description: 'Always true. Submit it with the items, so that no risk refuses them.' })
+  readonly isRollback: true;
+
   @ApiPropertyOptional({
     type: [String],
     example: ['database-password'],

@@ -59,7 +59,7 @@ export class RestorationsService {
     projectId: string,
     { keys, after, skipRemoved = false, ...target }: RestoreDto,
     context: RequestContext,
-  ): Promise<Proposal & Pick<RestorationDto, 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'>> {
+  ): Promise<Proposal & Pick<RestorationDto, 'isRollback' | 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'>> {
     const pointInTime = await this.#resolveTarget(projectId, target, context);
     const project = { projectId, pointInTime };
     const keyBatches = () =>
@@ -88,6 +88,7 @@ export class RestorationsService {
     const proposal = await this.proposals.propose(changes, context);
     return {
       ...proposal,
+      isRollback: true,
       ...(changedSecrets.size > 0 && { changedSecrets: [...changedSecrets].sort() }),
       ...(skippedKeys.length > 0 && { skippedKeys }),
       ...linkedConfigsField(linkedConfigs),

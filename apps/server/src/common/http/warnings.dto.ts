@@ -15,7 +15,11 @@ export class WarningDto implements Warning {
   })
   readonly code: string;
 
-  @ApiProperty({ enum: ['risk', 'hint'], example: 'risk', description: '`strict=true` refuses only risks.' })
+  @ApiProperty({
+    enum: ['risk', 'hint'],
+    example: 'risk',
+    description: 'A risk refuses a write unless the request accepts it. A hint never does.',
+  })
   readonly level: 'risk' | 'hint';
 
   @ApiProperty({ example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' })
@@ -49,14 +53,16 @@ export const WarningsProperty = (subject = 'Likely mistakes in a write'): Proper
 export class WarningsQuery {
   @ApiPropertyOptional({
     type: Boolean,
-    description: 'Refuse a change that has a risk: return 409 `risky-change` with the `warnings`, and write nothing.',
+    description:
+      'Also refuse a change that could not be checked (`not-checked`). A dry run is then refused as the write would be.',
   })
   @IsFlag()
   readonly strict?: boolean;
 
   @ApiPropertyOptional({
     type: String,
-    description: 'With `strict`: the comma-separated codes of the risks to accept, such as `config-emptied`.',
+    description:
+      'The comma-separated codes of the risks to accept, such as `config-emptied`. Any other risk returns 409 `risky-change`.',
   })
   @IsOptional()
   @Transform(({ value }: { value: string | string[] }) =>

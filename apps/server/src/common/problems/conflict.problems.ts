@@ -297,7 +297,7 @@ export const conflictProblems = {
     status: 409,
     title: 'Risky change',
     explanation:
-      'The request has strict=true, and the change is probably a mistake, so nothing was written. Correct what ' +
+      'The change is probably a mistake, so nothing was written. Correct what ' +
       '"warnings" lists, or repeat the request with accept=CODE,CODE for the risks that you intend.',
   },
   'too-many-webhooks': {

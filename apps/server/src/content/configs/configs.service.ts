@@ -8,6 +8,7 @@ import { expiryOf } from '../write-gate/temporary-values.rules';
 import type { ExpiryFields } from '../write-gate/temporary-values.rules';
 import { etagOf } from '../../common/http/etag';
 import { requirePrecondition, withEtagInRejection } from '../../common/http/precondition';
+import { linearizable } from '../../common/http/request-context';
 import type { RequestContext } from '../../common/http/request-context';
 import { withNote, commandFor } from '../../storage/consensus/command-note';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -34,7 +35,7 @@ import { WriteWarnings } from '../write-gate/write-warnings';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import type { Executed } from '../../storage/consensus/consensus.service';
 import type { ConfigName } from '../../common/config-name';
-import { Rejected } from '../../common/problems/rejected';
+import { reject, Rejected } from '../../common/problems/rejected';
 
 /** A config as returned by the API. */
 export type ConfigResponse = ConfigView & {
@@ -95,6 +96,11 @@ export class ConfigsService {
     const etag = this.#etag(projectId, key);
     const precondition = requirePrecondition(preconditionFrom(dto, query, context, etag), context);
     const content = this.validator.serialize(dto.content);
+    // Risks depend on the content that is replaced. With `If-Match: *`, nothing else ensures that it is current.
+    if (context.isUnconfirmed && precondition.expectedVersion === null && precondition.ifMatch === null) {
+      context.isUnconfirmed = false;
+      await this.consensus.barrier(linearizable, context.deadline);
+    }
     const prepare = async () => ({
       ...(await this.validator.prepareUpdate({ projectId, key }, content, dto.schemaId, context)),
       ...precondition,
@@ -163,7 +169,8 @@ export class ConfigsService {
     const prepare = async (): Promise<Payload> => {
       const payload = await validate();
       const { projectId, key, content: after, schemaId, targetVersion } = payload;
-      const before = this.consensus.state.of(configs).get(projectId, key)?.content ?? null;
+      const currentContent = () => this.consensus.state.of(configs).get(projectId, key)?.content ?? null;
+      const before = currentContent();
       try {
         await this.warnings.check([{ projectId, key, before, after, schemaId, targetVersion }], intent, context);
       } catch (refusal) {
@@ -171,6 +178,8 @@ export class ConfigsService {
         const outcome = this.consensus.dryRun(command, payload, context);
         throw outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : refusal;
       }
+      // A node that was behind may have reached the expected version during the checks, which must then be repeated.
+      if (context.isUnconfirmed && currentContent() !== before) reject('schema-changed');
       return payload;
     };
     return validateAndPropose(this.consensus, command, prepare, context);

@@ -47,6 +47,7 @@ import { FutureUsage } from './future-usage';
 import { pendingRotationsOf } from './pending-rotations.rules';
 import { authorizeDirectWrite, protectsSecrets, undoHoursOfRotation } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
+import { termsOf } from '../write-gate/write-warnings';
 import { findRotationWarnings } from './rotation-warnings';
 
 const maxValueBytes = 64 * 1024;
@@ -102,7 +103,7 @@ export class SecretsService {
         requireVersion(secretOf(state, secret.projectId, secret.name), expectedVersion ?? null);
       // This precedes the comparison, or an editor who cannot rotate the secret could test guesses of its value.
       authorizeDirectWrite(state, { ...secret, emergency }, context, now);
-      context.warningReport?.record(findRotationWarnings(state, secret.projectId, secret.name));
+      context.warningReport?.record(findRotationWarnings(state, secret.projectId, secret.name), termsOf(dto));
       if (keepPrevious) this.requireNotRepeated(secret, dto);
       const write = await this.prepareWrite(secret, dto.value, expectedVersion);
       return emergency ? { ...write, emergency, keepPrevious } : write;

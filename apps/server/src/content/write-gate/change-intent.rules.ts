@@ -43,6 +43,8 @@ export interface RequestOptions {
   readonly ignore?: string | null | undefined;
   /** Whether each stage needs successful work with the change. This needs cluster version 8. */
   readonly requireWork?: boolean | null | undefined;
+  /** Whether its risks are only reported. It does not affect what is published, so the hash omits it. */
+  readonly isRollback?: boolean | null | undefined;
 }
 
 /** Returns only the options that are set. */
@@ -54,6 +56,7 @@ export const optionsOf = ({
   checks,
   ignore,
   requireWork,
+  isRollback,
 }: RequestOptions) => ({
   ...(reverts && { reverts }),
   ...(publishOnApproval && { publishOnApproval }),
@@ -61,6 +64,7 @@ export const optionsOf = ({
   ...(stages && { stages, checks: checks ?? null }),
   ...(ignore && { ignore }),
   ...(requireWork && { requireWork }),
+  ...(isRollback && { isRollback }),
 });
 
 /** Options count only if they are set, so that change requests from earlier releases keep their hashes. */

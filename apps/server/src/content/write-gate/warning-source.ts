@@ -26,6 +26,10 @@ export interface CheckedWrite extends ConfigName {
 export interface Submission {
   readonly isDryRun?: boolean;
   readonly emergency?: string | undefined;
+  readonly confirm?: boolean | null | undefined;
+  /** Whether the writes undo a change, or restore an earlier state. */
+  readonly isRollback?: boolean | undefined;
+  readonly isPromotion?: boolean | undefined;
   /** Undefined for a direct write. It has no `id` while its items are being submitted. */
   readonly changeRequest?: {
     readonly id?: string;
@@ -38,7 +42,7 @@ export interface Submission {
   readonly undoPlan?: readonly Pick<CheckedWrite, 'projectId' | 'key' | 'planned'>[];
 }
 
-export interface WarningScope extends Pick<Submission, 'emergency' | 'changeRequest'> {
+export interface WarningScope extends Pick<Submission, 'emergency' | 'changeRequest' | 'isPromotion'> {
   readonly includesHints: boolean;
   /** Its deadline is that of the checks, which leaves time for the write. */
   readonly context: RequestContext;

@@ -44,7 +44,7 @@ export class WriteInspection {
     else this.#deferredWrites.set(source, [write]);
   }
 
-  /** Warnings are advice, so a check that fails or takes too long becomes a warning instead of failing the write. */
+  /** A check that fails or takes too long becomes `not-checked`, so that writes go on while the database is unavailable. */
   async #run(
     source: WarningSource,
     write: CheckedWrite,

@@ -5,14 +5,15 @@ import { capWarnings } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
 import type { RequestContext } from '../../common/http/request-context';
 import { WarningReport } from '../../common/http/warning-report';
+import type { WriteTerms } from '../../common/http/warning-report';
 import type { WarningsQuery } from '../../common/http/warnings.dto';
 import { TimeSlicer } from '../../common/time-slicer';
 import type { CheckedWrite, Submission, WarningScope, WarningSource } from './warning-source';
 import { WriteInspection } from './write-inspection';
 import { isSameConfig } from '../../common/config-name';
 
-/** The share of a request's remaining time that the checks may take. A plain write must not time out because of them. */
-const timeShares = { plain: 0.2, withHints: 0.6 } as const;
+/** The share of a request's remaining time that the checks may take. A write must not time out because of them. */
+const timeShare = 0.6;
 const maxRememberedWarnings = 5_000;
 
 /**
@@ -54,20 +55,20 @@ export class WriteWarnings {
     return { ...body, warnings };
   }
 
-  /** Records the warnings for the response. Rejects with `risky-change` if the request is strict. */
+  /** Records the warnings for the response. Rejects with `risky-change` if a risk is not accepted. */
   async check(writes: readonly CheckedWrite[], submission: Submission, context: RequestContext): Promise<void> {
     const report = context.warningReport;
     if (!report?.isOpen) return;
-    report.record(
-      this.#needsInspection(writes, submission, context) ? await this.find(writes, submission, context) : [],
-    );
+    const found = this.#needsInspection(writes, submission) ? await this.find(writes, submission, context) : [];
+    const isRollback = submission.isRollback || writes.every(({ targetVersion }) => targetVersion !== undefined);
+    report.record(found, termsOf({ ...submission, isRollback }));
   }
 
   /** Spares the most frequent write, an ordinary update of one config, the setup of an inspection. */
-  #needsInspection(writes: readonly CheckedWrite[], submission: Submission, context: RequestContext): boolean {
+  #needsInspection(writes: readonly CheckedWrite[], submission: Submission): boolean {
     const [write] = writes;
     if (!write || writes.length > 1 || submission.changeRequest) return true;
-    const scope = { emergency: submission.emergency, includesHints: needsHints(submission, context) };
+    const scope = { emergency: submission.emergency, includesHints: submission.isDryRun === true };
     const applies = (source: WarningSource): boolean => source.appliesTo(write, scope);
     return this.#riskSources.some(applies) || this.#hintSources.some(applies);
   }
@@ -110,13 +111,16 @@ export class WriteWarnings {
   }
 }
 
-const needsHints = ({ isDryRun }: Submission, { warningReport }: RequestContext): boolean =>
-  isDryRun === true || warningReport?.isStrict === true;
+export const termsOf = ({ isDryRun, emergency, isRollback, confirm }: Submission): WriteTerms => ({
+  isDryRun,
+  isRecovery: Boolean(emergency) || isRollback,
+  confirm,
+});
 
-function toScope(submission: Submission, context: RequestContext): WarningScope {
-  const { emergency, changeRequest } = submission;
-  const includesHints = needsHints(submission, context);
-  const timeoutMs = context.deadline.remainingMs * timeShares[includesHints ? 'withHints' : 'plain'];
-  const deadline = context.deadline.forStep(timeoutMs);
-  return { emergency, changeRequest, includesHints, context: { ...context, deadline } };
+function toScope(
+  { emergency, changeRequest, isPromotion, isDryRun }: Submission,
+  context: RequestContext,
+): WarningScope {
+  const deadline = context.deadline.forStep(context.deadline.remainingMs * timeShare);
+  return { emergency, changeRequest, isPromotion, includesHints: isDryRun === true, context: { ...context, deadline } };
 }

@@ -4,13 +4,9 @@ import { Reads } from '../../common/http/api-docs';
 import { Problems } from '../../common/http/problem-docs';
 import type { ContextRequest } from '../../common/http/request-context';
 import { AllowApiTokens, Public, Requires } from '../../storage/consensus/access.decorators';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { ProjectsService } from '../../access/projects/projects.service';
 import { projectRole } from '../../access/roles/roles.permissions';
-import { configs } from '../../content/configs/tables/configs.table';
 import { AppliedReportsService } from './applied-reports';
-import { lastUseOf } from './connections.rules';
-import { ApiKeysDto, AppliedDto, InstancesDto, InstancesQuery } from './instances.dto';
+import { AppliedDto, InstancesDto, InstancesQuery } from './instances.dto';
 import { InstancesService } from './instances.service';
 
 @Controller('v1')
@@ -18,8 +14,6 @@ export class InstancesController {
   constructor(
     private readonly instances: InstancesService,
     private readonly reports: AppliedReportsService,
-    private readonly projects: ProjectsService,
-    private readonly consensus: ConsensusService,
   ) {}
 
   @Post('watch/applied')
@@ -66,32 +60,5 @@ export class InstancesController {
   @Reads(InstancesDto, { problems: ['validation-failed', 'project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() { key, consumers }: InstancesQuery) {
     return this.instances.listWithConsumers(projectId, key, consumers === 'true');
-  }
-
-  @Get('projects/:projectId/api-keys')
-  @ApiTags('Projects')
-  @ApiBearerAuth()
-  @Requires(projectRole('viewer'))
-  @AllowApiTokens()
-  @ApiOperation({ operationId: 'listApiKeys', summary: 'List API keys', description: 'Requires the `viewer` role.' })
-  @Reads(ApiKeysDto, { problems: ['project-not-found'] })
-  async listApiKeys(@Param('projectId') projectId: string): Promise<ApiKeysDto> {
-    const clients = await this.instances.listWithKeyUses(projectId);
-    const { items: instances, unreachableNodes, startingNodes, apiKeyUses } = clients;
-    const connected = instances.filter(({ lost, refused }) => !lost && !refused);
-    const items = this.projects.listApiKeys(projectId).map((key) => ({
-      ...key,
-      instanceCount: connected.filter(({ apiKeyName }) => apiKeyName === key.name).length,
-      ...lastUseOf(key.name, apiKeyUses, Date.now()),
-      unmatched: key.configs?.filter((pattern) => !this.#matchesConfig(projectId, pattern)) ?? [],
-    }));
-    return { items, unreachableNodes, startingNodes };
-  }
-
-  #matchesConfig(projectId: string, pattern: string): boolean {
-    const table = this.consensus.state.of(configs);
-    if (!pattern.endsWith('*')) return table.get(projectId, pattern) !== undefined;
-    const [first] = table.list('byProject', [projectId], { prefix: pattern.slice(0, -1) });
-    return first !== undefined;
   }
 }

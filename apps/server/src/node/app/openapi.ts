@@ -14,7 +14,7 @@ import { mergeUnions } from './openapi-unions';
 const description = `A configuration service in which every change is validated against a JSON Schema, versioned and audited.
 
 Errors are RFC 9457 problem documents whose \`type\` links to a page that says what to do ([full list](./problems)).
-A risky write succeeds with \`warnings\`; add \`strict=true\` to reject it instead, and \`accept=CODE,CODE\` to allow specific risks.
+A write that is probably a mistake returns 409 \`risky-change\` with its \`warnings\`, unless \`accept=CODE,CODE\` lists its risks.
 To generate a client, use [openapi.json](./openapi.json).`;
 
 const tags: Readonly<Record<string, string>> = {

@@ -31,17 +31,11 @@ import { ChangeRequestPublisher } from '../publishing/change-request-publisher';
 import { ChangeRequestReader, type ChangeRequestResponse } from '../reading/change-request-reader';
 import { ChangeRequestRebaser } from '../publishing/change-request-rebaser';
 import { approveChangeRequest } from '../commands/approve-change-request.command';
-import {
-  editChangeRequest,
-  editChangeRequestV2,
-  editChangeRequestV3,
-  editChangeRequestV4,
-} from '../commands/edit-change-request.command';
+import { editChangeRequestV5 } from '../commands/edit-change-request.command';
 import {
   openChangeRequest,
   openChangeRequestV2,
-  openChangeRequestV3,
-  openChangeRequestV4,
+  openChangeRequestV5,
   type Reopening,
 } from '../commands/open-change-request.command';
 import { openRotation } from '../commands/open-rotation.command';
@@ -71,16 +65,6 @@ const isServerFailure = ({ code }: Rejected): boolean => code === 'schema-change
 
 function ignoreRejection(error: unknown): void {
   if (!(error instanceof Rejected)) throw error;
-}
-
-/** Returns the oldest command versions that can carry the change request, because older nodes know only those. */
-function commandsFor(metadata: ChangeRequestMetadata & Reopening, items: readonly ChangeInput[]) {
-  if (metadata.requireWork) return { open: openChangeRequestV4, edit: editChangeRequestV4 };
-  if (metadata.ignore) return { open: openChangeRequestV3, edit: editChangeRequestV3 };
-  const hasOptions = Object.keys(optionsOf(metadata)).length > 0;
-  const hasPatches = items.some(({ operation }) => operation === 'patch');
-  if (hasOptions || hasPatches || metadata.reopens) return { open: openChangeRequestV2, edit: editChangeRequestV2 };
-  return { open: openChangeRequest, edit: editChangeRequest };
 }
 
 /**
@@ -370,10 +354,11 @@ export class ChangeRequestsService {
       metadata.reverts && context.warningReport?.isOpen
         ? await this.undoPlans.verify(metadata.reverts, items, context)
         : undefined;
+    const isRollback = Boolean(metadata.reverts || metadata.isRollback);
     const validateItems = await this.writer.prepare(
       items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
       context,
-      { changeRequest: metadata, undoPlan: undo?.items },
+      { changeRequest: metadata, undoPlan: undo?.items, confirm: metadata.confirm, isRollback },
     );
     const prepare = async () => {
       const validated = await validateItems();
@@ -386,7 +371,8 @@ export class ChangeRequestsService {
       // Drop `closure`, the schema versions used for validation, because they may change before publishing.
       return { ...metadata, items: validated.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
-    return validateAndPropose(this.consensus, commandsFor(metadata, items)[action], prepare, context);
+    const command = action === 'open' ? openChangeRequestV5 : editChangeRequestV5;
+    return validateAndPropose(this.consensus, command, prepare, context);
   }
 
   /** Fills in `expectedVersion` where it is optional (deleting or recreating), because an approval is for one version. */

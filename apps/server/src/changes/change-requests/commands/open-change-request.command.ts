@@ -59,6 +59,14 @@ export const openChangeRequestV3 = defineCommand({ ...openChangeRequestV2, versi
 /** Like version 3, but the payload may have `requireWork`. */
 export const openChangeRequestV4 = defineCommand({ ...openChangeRequestV3, version: 4, since: requiringWork.since });
 
+/** Like version 4, but the payload may have `isRollback`. */
+export const openChangeRequestV5 = defineCommand<ChangeRequestInput & Reopening, ChangeRequestResult>({
+  ...openChangeRequestV4,
+  version: 5,
+  since: 10,
+  before: { command: openChangeRequestV4, payload: ({ isRollback: _isRollback, ...payload }) => payload },
+});
+
 export function withdraw(
   state: WritableState,
   changeRequest: ChangeRequestEntity,

@@ -21,7 +21,7 @@ import type { ChangeRequestResult } from '../rules/write-change-request.rules';
 import { enforceChangeRequestLimit, resultOf, changeRequestAuditNote } from '../rules/write-change-request.rules';
 import { withdraw } from './open-change-request.command';
 
-export interface OpenRotation extends SecretName, Omit<RequestOptions, 'reverts' | 'confirm'> {
+export interface OpenRotation extends SecretName, Omit<RequestOptions, 'reverts' | 'confirm' | 'isRollback'> {
   readonly requestId: string;
   /** The new value, encrypted for the change request. */
   readonly sealed: string;

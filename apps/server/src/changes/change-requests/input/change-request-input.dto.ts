@@ -11,7 +11,7 @@ import {
   ValidateBy,
   IsBoolean,
 } from 'class-validator';
-import { ChangesetItemRequestDto, RevertsProperty } from '../../changesets/changesets.dto';
+import { ChangesetItemRequestDto, IsRollbackProperty, RevertsProperty } from '../../changesets/changesets.dto';
 import { IsName, nameSchema } from '../../../common/http/validation/is-name';
 import { NoteProperty } from '../../../common/http/note';
 import { BooleanStringProperty } from '../../../common/http/validation/boolean-string';
@@ -141,6 +141,9 @@ export class CreateRequestDto extends RequestTimesDto {
 
   @RevertsProperty()
   readonly reverts?: number | string;
+
+  @IsRollbackProperty()
+  readonly isRollback?: boolean;
 
   @ApiPropertyOptional({
     default: false,

@@ -20,6 +20,7 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
     rejectField('/items', 'exactly one of items and promotion is required');
   if (dto.reverts !== undefined && (dto.promotion !== undefined || dto.until))
     rejectField('/reverts', 'cannot be combined with promotion or until');
+  if (dto.isRollback && dto.promotion !== undefined) rejectField('/isRollback', 'cannot be combined with promotion');
   if (timeZone !== null && !isTimeZone(timeZone))
     rejectField('/timeZone', 'must be an IANA time zone such as Europe/Berlin');
   const [publishAt, until] = [parseTimestamp(dto, 'publishAt'), parseTimestamp(dto, 'until')];
@@ -36,6 +37,7 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
     source,
     authors: authorIds,
     ...options,
+    ...(dto.isRollback && { isRollback: true }),
     ...confirmationOf(state, dto),
   };
 }

@@ -95,7 +95,7 @@ export class ChangeRequestPublisher {
     context: RequestContext,
     { isDue = false } = {},
   ): Promise<ChangesetInput> {
-    const { id, title, reverts, confirm, until } = changeRequest;
+    const { id, title, reverts, isRollback, confirm, until } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
     const inputs = items.map((item) => toChangeInput(item, changeRequest));
     // `reverts` is the log index of a change to undo. Check that the items still undo it.
@@ -107,6 +107,6 @@ export class ChangeRequestPublisher {
       tryEach(reasons, (reason) => reason && reject('version-conflict', reason.message));
     };
     const request = { id, until, isDue, verify: rejectOutdatedPatches };
-    return { title, note, confirm: confirm === true, ...changes, request };
+    return { title, note, confirm: confirm === true, isRollback: isRollback === true, ...changes, request };
   }
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
+import { mayHaveValueRisks, mayShrink } from '@config-guardian/values';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { secretNamesOf, secretsEnabled } from '../../secret-values/secret.rules';
 import type { CheckedWrite } from '../../write-gate/warning-source';
@@ -12,6 +13,9 @@ import { riskJobs } from './risk-jobs';
 /** Matches the canonical JSON of every empty value, including strings of escaped whitespace, and of a few others. */
 const possiblyEmptyPattern = /^(?:null|\{\}|\[\]|(?:\{"\$template":)?"[\s\\fnrtu0b]*")/;
 
+const mayReferToSecrets = ({ after }: CheckedWrite): boolean =>
+  after !== null && (after.includes('$secret":') || after.includes('$template":'));
+
 /** Registers the warnings that follow from a config's content before and after a write. */
 @Injectable()
 export class ContentWarnings implements OnModuleInit {
@@ -22,9 +26,24 @@ export class ContentWarnings implements OnModuleInit {
 
   onModuleInit(): void {
     this.warnings.register({
-      riskSubject: 'empty content',
-      appliesTo: ({ before, after }) => before !== null && after !== null && possiblyEmptyPattern.test(after),
-      findInConfig: (write, { context }) => riskJobs.findEmptying(write, context.deadline),
+      riskSubject: 'lost content',
+      appliesTo: ({ before, after }) =>
+        before !== null && after !== null && (possiblyEmptyPattern.test(after) || mayShrink(before, after)),
+      findInConfig: (write, { context }) => riskJobs.findLostContent(write, context.deadline),
+    });
+    this.warnings.register({
+      riskSubject: 'passwords and placeholders',
+      appliesTo: ({ key, before, after }) => after !== null && after !== before && mayHaveValueRisks(key, after),
+      findInConfig: (write, { context, isPromotion, changeRequest }) => {
+        // The source of a promotion and an open change request already hold the values.
+        const isStored = isPromotion === true || changeRequest?.id !== undefined;
+        return riskJobs.findValueRisks({ ...write, isStored }, context.deadline);
+      },
+    });
+    this.warnings.register({
+      riskSubject: 'missing secrets',
+      appliesTo: (write) => mayReferToSecrets(write) && !secretsEnabled(this.consensus.state, write.projectId),
+      findInConfig: (write, { context }) => riskJobs.findReferencesWithoutSecrets(write, context.deadline),
     });
     this.warnings.register({
       riskSubject: 'flags',
@@ -48,11 +67,12 @@ export class ContentWarnings implements OnModuleInit {
     });
   }
 
-  #involvesSecrets({ projectId, key, before, after }: CheckedWrite): boolean {
+  #involvesSecrets(write: CheckedWrite): boolean {
+    const { projectId, key, before, after } = write;
     const { state } = this.consensus;
     if (after === null || after === before) return false;
     if (state.of(configs).get(projectId, key)?.secrets) return true;
-    return (after.includes('$secret":') || after.includes('$template":')) && secretsEnabled(state, projectId);
+    return mayReferToSecrets(write) && secretsEnabled(state, projectId);
   }
 
   #usedSecrets({ projectId, key }: CheckedWrite): readonly string[] {

@@ -1,5 +1,5 @@
 import { describeDuplicateProperties } from '@config-guardian/protocols';
-import { createWarning, findContentHints, parseStored } from '@config-guardian/values';
+import { createWarning, findMisspelledFields, parseStored } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
 import { defineJobs } from '../../../common/threads/jobs';
 import { parseWrite } from './write-texts';
@@ -14,7 +14,7 @@ function findHints(texts: WriteTexts): readonly Warning[] {
     ? describeDuplicateProperties(write.key, write.after)
     : [];
   return [
-    ...findContentHints(write),
+    ...findMisspelledFields(write),
     ...duplicates.map((message) => createWarning('spring-property-duplicated', write, message)),
   ];
 }

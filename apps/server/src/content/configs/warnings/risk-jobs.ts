@@ -1,8 +1,10 @@
 import {
   capWarnings,
-  findEmptying,
   findFlagRisks,
+  findLostContent,
+  findReferencesWithoutSecrets,
   findSecretRisks,
+  findValueRisks,
   isRepeat,
   parseContent,
 } from '@config-guardian/values';
@@ -24,7 +26,9 @@ const parseHalted = ({ original, candidate, before, after }: HaltedTexts): Halte
 export const riskJobs = defineJobs(
   __filename,
   {
-    findEmptying: (write: WriteTexts) => findEmptying(parseWrite(write)),
+    findLostContent: (write: WriteTexts) => findLostContent(parseWrite(write)),
+    findValueRisks: (write: WriteTexts & { readonly isStored: boolean }) => findValueRisks(parseWrite(write), write),
+    findReferencesWithoutSecrets: (write: WriteTexts) => findReferencesWithoutSecrets(parseWrite(write)),
     findFlagRisks: (write: WriteTexts) => findFlagRisks(parseWrite(write)),
     findSecretRisks: (write: WriteTexts & { readonly usedSecrets: readonly string[] }) =>
       capWarnings(findSecretRisks(parseWrite(write), new Set(write.usedSecrets))),

@@ -114,6 +114,14 @@ export class ChangeRequestEntity {
   @Column({ name: 'require_work', type: 'boolean', nullable: true, comment: 'Whether each stage needs measured work.' })
   readonly requireWork?: boolean | null;
 
+  @Column({
+    name: 'is_rollback',
+    type: 'boolean',
+    nullable: true,
+    comment: 'Whether its items restore an earlier state.',
+  })
+  readonly isRollback?: boolean | null;
+
   /** Approvals given below cluster version 4 have no entry. */
   @Column({
     name: 'approval_scopes',

@@ -77,6 +77,14 @@ export class ClosedRequestEntity {
   readonly requireWork?: boolean | null;
 
   @Column({
+    name: 'is_rollback',
+    type: 'boolean',
+    nullable: true,
+    comment: 'Whether its items restore an earlier state.',
+  })
+  readonly isRollback?: boolean | null;
+
+  @Column({
     type: 'text',
     nullable: true,
     comment: 'JSON object that names the secret, if the change request rotates one.',

@@ -1,0 +1,85 @@
+import { Injectable } from '@nestjs/common';
+import { createWarning, formatCount } from '@config-guardian/values';
+import type { Warning } from '@config-guardian/values';
+import { defaultKeyName } from '../../access/projects/api-key-grant';
+import type { RegenerateApiKeyDto, RegeneratedApiKeyDto } from '../../access/projects/projects.dto';
+import { ProjectsService } from '../../access/projects/projects.service';
+import type { RequestContext } from '../../common/http/request-context';
+import { WarningReport } from '../../common/http/warning-report';
+import type { WarningsQuery } from '../../common/http/warnings.dto';
+import { configs } from '../../content/configs/tables/configs.table';
+import { ConsensusService } from '../../storage/consensus/consensus.service';
+import { lastUseOf } from './connections.rules';
+import type { ApiKeysDto } from './instances.dto';
+import { InstancesService } from './instances.service';
+
+/** Lists API keys with their use on all nodes, and refuses to revoke one in use unless the request accepts that. */
+@Injectable()
+export class ApiKeysService {
+  constructor(
+    private readonly instances: InstancesService,
+    private readonly projects: ProjectsService,
+    private readonly consensus: ConsensusService,
+  ) {}
+
+  async list(projectId: string): Promise<ApiKeysDto> {
+    const clients = await this.instances.listWithKeyUses(projectId);
+    const { items: instances, unreachableNodes, startingNodes, apiKeyUses } = clients;
+    const connected = instances.filter(({ lost, refused }) => !lost && !refused);
+    const items = this.projects.listApiKeys(projectId).map((key) => ({
+      ...key,
+      instanceCount: connected.filter(({ apiKeyName }) => apiKeyName === key.name).length,
+      ...lastUseOf(key.name, apiKeyUses, Date.now()),
+      unmatched: key.configs?.filter((pattern) => !this.#matchesConfig(projectId, pattern)) ?? [],
+    }));
+    return { items, unreachableNodes, startingNodes };
+  }
+
+  async regenerate(
+    projectId: string,
+    dto: RegenerateApiKeyDto,
+    query: WarningsQuery,
+    context: RequestContext,
+  ): Promise<RegeneratedApiKeyDto> {
+    if (!dto.gracePeriodSeconds) await this.#checkRevocation(projectId, defaultKeyName, query, context);
+    return this.projects.regenerateApiKey(projectId, dto, context);
+  }
+
+  async revoke(projectId: string, name: string, query: WarningsQuery, context: RequestContext): Promise<void> {
+    // Revoking the default key is an error, which accepting a risk would not solve.
+    if (name !== defaultKeyName) await this.#checkRevocation(projectId, name, query, context);
+    await this.projects.revokeApiKey(projectId, name, context);
+  }
+
+  async #checkRevocation(
+    projectId: string,
+    name: string,
+    query: WarningsQuery,
+    context: RequestContext,
+  ): Promise<void> {
+    // A leaked key is revoked without waiting for other nodes, and a retry gets its first outcome.
+    if (query.accept?.includes('key-in-use') || this.consensus.findStoredOutcome(context)) return;
+    new WarningReport(query).record(findRevocationRisks(projectId, name, await this.list(projectId)));
+  }
+
+  #matchesConfig(projectId: string, pattern: string): boolean {
+    const table = this.consensus.state.of(configs);
+    if (!pattern.endsWith('*')) return table.get(projectId, pattern) !== undefined;
+    const [first] = table.list('byProject', [projectId], { prefix: pattern.slice(0, -1) });
+    return first !== undefined;
+  }
+}
+
+/** Only the node that serves a client knows about it, so a key counts as in use while a node cannot be asked. */
+function findRevocationRisks(projectId: string, name: string, keys: ApiKeysDto): readonly Warning[] {
+  const key = keys.items.find((item) => item.name === name);
+  if (!key) return [];
+  const risk = (message: string): readonly Warning[] => [createWarning('key-in-use', { projectId }, message)];
+  if (key.instanceCount > 0)
+    return risk(`This locks out ${formatCount(key.instanceCount, 'instance')} with the API key ${name}.`);
+  if (key.recentlyUsed)
+    return risk(`This locks out a client that used the API key ${name} within the last hour (${key.lastUsedAt}).`);
+  if (keys.unreachableNodes.length > 0)
+    return risk(`Clients of the unreachable node ${keys.unreachableNodes.join(', ')} may use the API key ${name}.`);
+  return [];
+}
