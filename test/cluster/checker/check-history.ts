@@ -1,4 +1,4 @@
-import { groupBy } from './group-by';
+import { groupBy } from '../../../apps/server/src/common/group-by';
 import { defaultLimit, searchLinearization } from './linearizability';
 import type { Verdict } from './linearizability';
 import { isUnknown } from './operation';

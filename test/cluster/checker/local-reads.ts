@@ -1,4 +1,4 @@
-import { groupBy } from './group-by';
+import { groupBy } from '../../../apps/server/src/common/group-by';
 import { formatOperation } from './explain-failure';
 import type { Operation } from './operation';
 

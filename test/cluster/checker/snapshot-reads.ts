@@ -1,4 +1,4 @@
-import { groupBy } from './group-by';
+import { groupBy } from '../../../apps/server/src/common/group-by';
 
 export interface ChangedItem {
   readonly key: string;

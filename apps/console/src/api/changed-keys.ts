@@ -1,16 +1,15 @@
+import { EventSourceParserStream } from 'eventsource-parser/stream';
+
 /** Yields the config keys in each event of a watch stream. */
 export async function* changedKeys(body: ReadableStream<Uint8Array>): AsyncGenerator<readonly string[]> {
   const reader = body
     .pipeThrough<string>(new TextDecoderStream() as ReadableWritablePair<string, Uint8Array>)
+    .pipeThrough(new EventSourceParserStream())
     .getReader();
-  let partialLine = '';
   for (;;) {
     const { done, value } = await reader.read();
     if (done) return;
-    // Split on LF only. JSON may contain characters that regular expressions treat as line breaks, such as U+2028.
-    const lines = (partialLine + value).split('\n');
-    partialLine = lines.pop() ?? '';
-    for (const line of lines) if (line.startsWith('data: ')) yield keysOf(line.slice('data: '.length));
+    yield keysOf(value.data);
   }
 }
 

@@ -1,6 +1,6 @@
+import PQueue from 'p-queue';
 import type { Deadline } from './deadline';
-import { reject } from './problems/rejected';
-import { beforeDeadline } from './deadline';
+import { Rejected } from './problems/rejected';
 
 export interface QueueLimits {
   /** Maximum number of concurrent tasks. */
@@ -13,48 +13,23 @@ export interface QueueLimits {
 
 /** Runs expensive tasks in FIFO order with limited concurrency, and rejects those that would wait too long. */
 export class BoundedQueue {
-  readonly #waiting = new Set<() => void>();
-  #running = 0;
+  readonly #queue: PQueue;
 
-  constructor(private readonly limits: QueueLimits) {}
+  constructor(private readonly limits: QueueLimits) {
+    this.#queue = new PQueue({ concurrency: limits.running });
+  }
 
   async run<T>(task: () => Promise<T>, deadline: Deadline): Promise<T> {
-    await this.#acquire(deadline);
-    try {
-      return await task();
-    } finally {
-      this.#release();
-    }
-  }
-
-  async #acquire(deadline: Deadline): Promise<void> {
-    if (this.#running < this.limits.running) {
-      this.#running += 1;
-      return;
-    }
-    if (this.#waiting.size >= this.limits.waiting) this.#rejectOverloaded();
-    let startTask = (): void => undefined;
-    const slot = new Promise<void>((resolve) => (startTask = resolve));
-    this.#waiting.add(startTask);
-    await beforeDeadline(deadline, slot, () => {
-      // Dequeue the task so that it never starts.
-      this.#waiting.delete(startTask);
-      return this.#rejectOverloaded();
-    });
-  }
-
-  /** The next task inherits the slot, so `#running` stays the same. */
-  #release(): void {
-    const [next] = this.#waiting;
-    if (!next) {
-      this.#running -= 1;
-      return;
-    }
-    this.#waiting.delete(next);
-    next();
-  }
-
-  #rejectOverloaded(): never {
-    return reject('overloaded', { detail: this.limits.detail, retryAfterSeconds: 1 });
+    const { running, waiting, detail } = this.limits;
+    const overloaded = (): Rejected => new Rejected('overloaded', { detail, retryAfterSeconds: 1 });
+    if (this.#queue.pending + this.#queue.size >= running + waiting) throw overloaded();
+    const expiry = new AbortController();
+    const timer = setTimeout(() => expiry.abort(overloaded()), deadline.remainingMs);
+    const start = (): Promise<T> => {
+      // The deadline limits only the wait, because a task that has started keeps using its slot.
+      clearTimeout(timer);
+      return task();
+    };
+    return this.#queue.add(start, { signal: expiry.signal });
   }
 }

@@ -1,4 +1,5 @@
 // The output of `cg share add` and `cg link add`. It names each pair if there are few, and summarizes otherwise.
+import { group as groupBy } from 'd3-array';
 import { formatCount } from '@config-guardian/values';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
@@ -34,12 +35,6 @@ export const linkStep = (key: string, { owner, consumer }: Pair): Step => ({
 
 const maxListedPairs = 12;
 const maxRepeatedProblems = 3;
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): ReadonlyMap<string, readonly Item[]> {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return groups;
-}
 
 const listConsumers = (pairs: readonly Pair[]): string => pairs.map(({ consumer }) => consumer.label).join(', ');
 

@@ -2,6 +2,7 @@ import type { EntityMetadata } from 'typeorm';
 import { DataSource } from 'typeorm';
 import type { ColumnMetadata } from 'typeorm/metadata/ColumnMetadata.js';
 import type { ForeignKeyMetadata } from 'typeorm/metadata/ForeignKeyMetadata.js';
+import { groupBy } from '../../common/group-by';
 import { dataSourceOptions } from './data-source';
 
 const introduction = `# The database
@@ -95,19 +96,22 @@ function columnRows(tables: readonly EntityMetadata[], dataSource: DataSource): 
       meaning: column.comment ?? '',
     })),
   );
-  const rows = groupBy(columns, ({ name }) => name)
+  const rows = [...groupBy(columns, ({ name }) => name).values()]
     .map((group) => [group[0].name, typesOf(group), meaningsOf(group)] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
-  const uncommentedRows = groupBy(
-    rows.filter(([, , meaning]) => meaning === ''),
-    ([, type]) => type,
-  ).map((group) => [group.map(([name]) => name).join(', '), group[0][1], '']);
+  const uncommented = rows.filter(([, , meaning]) => meaning === '');
+  const uncommentedByType = groupBy(uncommented, ([, type]) => type);
+  const uncommentedRows = Array.from(uncommentedByType, ([type, group]) => [
+    group.map(([name]) => name).join(', '),
+    type,
+    '',
+  ]);
   return [...rows.filter(([, , meaning]) => meaning !== ''), ...uncommentedRows];
 }
 
 /** The most common type of these same-named columns, followed by the exceptions. */
 function typesOf(columns: readonly Column[]): string {
-  return [...groupBy(columns, ({ type }) => type)]
+  return [...groupBy(columns, ({ type }) => type).values()]
     .sort((a, b) => b.length - a.length)
     .map((group, index) => (index === 0 ? group[0].type : `${group[0].type} in ${tablesOf(group)}`))
     .join('; ');
@@ -118,26 +122,14 @@ function typesOf(columns: readonly Column[]): string {
  * that comment covers them all.
  */
 function meaningsOf(columns: readonly Column[]): string {
-  const commented = groupBy(
-    columns.filter(({ meaning }) => meaning !== ''),
-    ({ meaning }) => meaning,
-  );
+  const withMeaning = columns.filter(({ meaning }) => meaning !== '');
+  const commented = [...groupBy(withMeaning, ({ meaning }) => meaning).values()];
   const hasSingleType = columns.every(({ type }) => type === columns[0]?.type);
   if (commented.length === 1 && hasSingleType) return commented[0]?.[0].meaning ?? '';
   return commented.map((group) => `${tablesOf(group)}: ${group[0].meaning}`).join(' ');
 }
 
 const tablesOf = (columns: readonly Column[]): string => columns.map(({ table }) => table).join(', ');
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): readonly [Item, ...Item[]][] {
-  const groups = new Map<string, [Item, ...Item[]]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
-  }
-  return [...groups.values()];
-}
 
 function keyRow(table: EntityMetadata): readonly string[] {
   const joinSorted = (texts: readonly string[]): string => [...texts].sort().join('; ');
