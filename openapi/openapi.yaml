@@ -9554,12 +9554,12 @@ paths:
                 value:
                   find: db.internal
                   replace: db2.internal
-              Whole words in one project:
+              Parts of words in one project:
                 description: In `projectIds`, enter a project's `id`.
                 value:
-                  find: "5432"
-                  replace: "5433"
-                  whole: true
+                  find: blue
+                  replace: green
+                  whole: false
                   projectIds:
                     - PROJECT_ID
       responses:
@@ -16276,7 +16276,7 @@ components:
           x-nullable: true
         mergeText:
           type: boolean
-          description: Merges the base's changed lines into texts that the environment has edited.
+          description: Merges the base's changed lines into texts that the environment has edited. Defaults to `true`.
         keepConflicts:
           type: boolean
           description: Like `mergeText`, but resolves conflicts by keeping the environment's lines.
@@ -17511,7 +17511,7 @@ components:
           x-nullable: true
         mergeText:
           type: boolean
-          description: Merges the base's changed lines into texts that the environment has edited.
+          description: Merges the base's changed lines into texts that the environment has edited. Defaults to `true`.
         keepConflicts:
           type: boolean
           description: Like `mergeText`, but resolves conflicts by keeping the environment's lines.
@@ -20286,7 +20286,7 @@ components:
           x-nullable: true
         whole:
           type: boolean
-          description: If true, skips matches inside a longer word or number. Defaults to `false`.
+          description: If false, also replaces matches inside a longer word or number. Defaults to `true`.
         cursor:
           type: string
           description: The `nextCursor` of the previous response.
@@ -20373,7 +20373,12 @@ components:
           items:
             $ref: "#/components/schemas/ReturningMatchDto"
         partialMatches:
-          description: The items that replace part of a longer word or number. Use `whole` to skip such matches.
+          description: "With `whole: false`, the items that replace part of a longer word or number."
+          type: array
+          items:
+            $ref: "#/components/schemas/PartialMatchDto"
+        skippedMatches:
+          description: Up to 100 configs in which a match was skipped, because it is inside a longer word or number.
           type: array
           items:
             $ref: "#/components/schemas/PartialMatchDto"

@@ -192,7 +192,7 @@ export class TextSequence {
   }
 
   async #promote(): Promise<void> {
-    const options = this.#random.pick([{}, { mergeText: true }, { mergeText: true }, { keepConflicts: true }])!;
+    const options = this.#random.pick([{ mergeText: false }, {}, {}, { keepConflicts: true }])!;
     this.steps.push(`promote ${JSON.stringify(options)}`);
     const path = `/v1/projects/${this.#ids.environment}/promotions`;
     const { unmerged } = await this.#call<{ unmerged: { reason: string }[] }>('POST', path, options);
@@ -200,8 +200,9 @@ export class TextSequence {
     const overridden = changedSlots({ before: promoted, after: slots });
     const incoming = this.#temporary.size > 0 ? [] : changedSlots({ before: promoted, after: this.#slots });
     let reason: string | undefined;
-    if (options.mergeText) reason = incoming.some((n) => overridden.includes(n)) ? 'conflict' : undefined;
-    else if (!options.keepConflicts && incoming.length > 0 && overridden.length > 0) reason = 'not-requested';
+    if (options.mergeText === false)
+      reason = incoming.length > 0 && overridden.length > 0 ? 'not-requested' : undefined;
+    else if (!options.keepConflicts && incoming.some((n) => overridden.includes(n))) reason = 'conflict';
     assert.equal(unmerged[0]?.reason, reason);
     if (reason || incoming.length === 0) return;
     const merged = this.#slots.map((value, n) => (overridden.includes(n) ? slots[n] : value));

@@ -15,7 +15,7 @@ interface KeptOverride extends Path {
 export interface PromotionOmissions {
   readonly kept: readonly KeptOverride[];
   readonly skipped?: readonly { readonly key: string }[];
-  readonly unmerged?: readonly { readonly key: string; readonly reason: string }[];
+  readonly unmerged?: readonly { readonly key: string }[];
 }
 
 export type SkipReason = 'deleted-in-base' | 'temporary-in-source' | 'text-edited';
@@ -23,7 +23,6 @@ export type SkipReason = 'deleted-in-base' | 'temporary-in-source' | 'text-edite
 export const isMissingInBase = ({ pointer, value, parentValue }: Omit<KeptOverride, 'key'>): boolean =>
   pointer === '' && value !== undefined && parentValue === undefined;
 
-/** A failed merge is left out, because the caller asked for that merge and gets its result in `unmerged`. */
 export function findSkippedKeys(
   { kept, skipped = [], unmerged = [] }: PromotionOmissions,
   namedKeys: readonly string[],
@@ -31,7 +30,7 @@ export function findSkippedKeys(
   const reasons = new Map<string, SkipReason>();
   for (const { key } of kept.filter(isMissingInBase)) reasons.set(key, 'deleted-in-base');
   for (const { key } of skipped) reasons.set(key, 'temporary-in-source');
-  for (const { key, reason } of unmerged) if (reason === 'not-requested') reasons.set(key, 'text-edited');
+  for (const { key } of unmerged) reasons.set(key, 'text-edited');
   return namedKeys.flatMap((key) => {
     const reason = reasons.get(key);
     return reason ? { key, reason } : [];

@@ -101,13 +101,13 @@ describe('promoting from staging', () => {
   it('warns if an included text does not reach the target, and previews the overrides that a merge leaves', async () => {
     await promoteEverywhere('a\nb\nc\n');
     await change(patch(staging, '', 'A\nb\nc\n'), patch(production, '', 'a\nb\nlive\n')).expect(201);
-    const including = [...fromStaging, '--include', 'app#'];
+    const including = [...fromStaging, '--include', 'app#', '--no-merge-text'];
     expect(await shell.cg(...including, '--strict')).toMatchObject({ code: 2, out: '' });
     expect(await shell.cg(...including)).toMatchObject({
       code: 0,
       err: like(/^Warning: .* production keeps its own app#.*Nothing was promoted to production\.\n$/s),
     });
-    const { err } = await shell.cg(...fromStaging, '--merge-text', '--dry-run');
+    const { err } = await shell.cg(...fromStaging, '--dry-run');
     expect(err.match(/(?<=^ +)[+-]\w+$/gm)).toEqual(['-c', '+live']);
   });
 
@@ -145,21 +145,16 @@ describe('promoting from staging', () => {
       201,
     );
     await promote(staging).expect(200);
-    const { out, ...result } = await shell.cg(
-      ...fromStaging,
-      '--merge-text',
-      '--request',
-      '--note',
-      'Go.',
-      '-o',
-      'json',
-    );
+    const { out, ...result } = await shell.cg(...fromStaging, '--request', '--note', 'Go.', '-o', 'json');
     expect(result).toEqual({ code: 1, err: like(/app is not promoted.*same lines.*--keep-conflicts/) });
     expect(await get(`/v1/requests/${JSON.parse(out).id}`)).toMatchObject({
       note: like(/^Go\.\n\n.*app is not promoted.*same lines/),
       items: [{ key: 'new' }],
     });
-    expect(await shell.cg(...fromStaging, '--request')).toMatchObject({ code: 0, err: like(/Add --merge-text/) });
+    expect(await shell.cg(...fromStaging, '--no-merge-text', '--request')).toMatchObject({
+      code: 0,
+      err: like(/Omit --no-merge-text/),
+    });
     expect(await configOf(production)).toMatchObject({ version: 2, baseVersion: 1 });
     const { code, err } = await shell.cg(...fromStaging, '--keep-conflicts');
     expect([code, err.match(/(?<=^ +)[+-]\w+$/gm)]).toEqual([0, ['-B', '+live']]);
@@ -316,13 +311,17 @@ describe('replace', () => {
       expect(await configOf(project.id, key)).toMatchObject({ content: 'new-db.example.com', version: 2 });
   });
 
-  it('flags matches inside a longer number, and --whole skips them', async () => {
+  it('skips and lists matches inside a longer number, and --no-whole replaces them', async () => {
     await change(creation('app', ['10.0.0.1', '10.0.0.12'])).expect(201);
     const command = ['replace', '10.0.0.1', '10.0.0.9'];
-    expect((await shell.cg(...command)).err).toMatch(/longer word or number.*--whole.*\n +app: "10.0.0.12"/);
-    expect(await shell.cg(...command, '--whole', '--yes')).toMatchObject({ code: 0, err: 'Changed 1 config.\n' });
+    expect(await shell.cg(...command, '--yes')).toMatchObject({
+      code: 0,
+      err: like(/longer word or number.*add --no-whole:\n +app: "10.0.0.12"\nChanged 1 config/),
+    });
     expect((await configOf(project.id)).content).toEqual(['10.0.0.9', '10.0.0.12']);
-    expect((await shell.cg(...command, '--yes')).err).toMatch(/longer word or number.*\n.*\nChanged 1 config\.\n$/);
+    expect((await shell.cg(...command, '--no-whole', '--yes')).err).toMatch(
+      /longer word or number.*\n.*\nChanged 1 config\.\n$/,
+    );
   });
 
   const propose = async (find: string, replace: string): Promise<{ projectId: string }[]> =>

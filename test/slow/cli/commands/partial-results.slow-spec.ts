@@ -76,7 +76,6 @@ describe('promote', () => {
   });
 
   it.each([
-    ['an edited text', ['set', 'app', '"A\\nb\\n"'], /skips app: .*--merge-text/],
     ['a temporary value', ['set', 'app', '"A\\nb\\n"', '--until', '+1h'], /skips app: it holds a temporary value/],
     ['a deletion that overrides block', ['delete', 'app', '--yes'], /skips app: the base project deleted it/],
   ])('refuses to skip %s, but only if its key is named', async (_name, baseChange, warning) => {
@@ -86,6 +85,16 @@ describe('promote', () => {
     await expectRefusal(['promote', 'production', 'app'], warning);
     await cg('promote', 'production');
     expect((await shell.cg('promote', 'production', 'app')).code).toBe(0);
+  });
+
+  it('merges an edited text, and refuses to skip a named one that conflicts', async () => {
+    await createEverywhere('a\nb\nc\n');
+    await set(production, 'app', 'a\nb\nlive\n');
+    await set(base, 'app', 'A\nb\nc\n');
+    await cg('promote', 'production');
+    expect((await cg('get', 'app', '--text', '-p', production.id)).out).toBe('A\nb\nlive\n');
+    await set(base, 'app', 'A\nb\nC\n');
+    await expectRefusal(['promote', 'production', 'app'], /skips app: .* has edited this text/);
   });
 
   it("prints the target's own diff of a merged text", async () => {
@@ -189,7 +198,7 @@ describe('replace', () => {
   it('names the environment of a single match', async () => {
     const host = unique('host');
     await set(staging, 'app', host, '--schema', schema);
-    expect((await cg('replace', host, 'new', '--everywhere', '--whole')).out).toContain(`${base.name}/staging`);
+    expect((await cg('replace', host, 'new', '--everywhere')).out).toContain(`${base.name}/staging`);
   });
 
   it('names the environments that require stages, and --split opens a change request for each', async () => {
@@ -197,7 +206,7 @@ describe('replace', () => {
     await createEverywhere({ host });
     for (const { id } of [staging, production])
       await world.asAdmin('put', `/v1/projects/${id}/safeguards`).send({ stages }).expect(200);
-    const replace = ['replace', host, 'new', '--everywhere', '--whole'];
+    const replace = ['replace', host, 'new', '--everywhere'];
     const hint = /rollout in \S+\/production, \S+\/staging\. Use --split/;
     expect((await cg(...replace)).err).toMatch(hint);
     for (const flag of ['--yes', '--request', '--stages']) await expectRefusal([...replace, flag], hint);

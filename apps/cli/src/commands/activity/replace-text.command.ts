@@ -14,7 +14,7 @@ import { applyProposal } from './proposal';
 
 interface Options extends ChangeOptions {
   readonly everywhere?: true;
-  readonly whole?: true;
+  readonly whole?: boolean;
   readonly split?: true;
 }
 
@@ -30,14 +30,15 @@ export const replaceCommand = (): Command =>
       'cg replace db-old.internal db.internal --everywhere --yes',
       '# Do the same if some environments require stages',
       'cg replace db-old.internal db.internal --everywhere --split',
-      '# Leave 10.0.0.12 alone',
-      'cg replace 10.0.0.1 10.0.0.9 --whole --yes',
+      '# Also change db-blue-1 and db-blue-2',
+      'cg replace blue green --no-whole --yes',
     ]),
   )
-    .argument('<find>', 'Literal text to find anywhere in a string, or as the whole value of a number')
+    .argument('<find>', 'Literal text to find in a string, or as the whole value of a number')
     .argument('<replacement>', 'Replacement string')
     .option('--everywhere', 'Search all projects and environments in which you have a role')
-    .option('--whole', 'Skip matches inside a longer word or number')
+    .option('--whole', 'Skip matches inside a longer word or number (default)')
+    .option('--no-whole', 'Replace those matches too')
     .addOption(
       new Option(
         '--split',
@@ -50,12 +51,14 @@ export const replaceCommand = (): Command =>
     .action(
       withContext(async (context, find: string, replace: string, options: Options) => {
         const projectIds = options.everywhere ? undefined : [(await context.currentProject()).id];
-        const pages = await fetchPages(context.api, { find, replace, projectIds, whole: options.whole });
+        const { whole = true } = options;
+        const pages = await fetchPages(context.api, { find, replace, projectIds, whole });
         const proposal = mergePages(pages);
         const exception = replace.includes(find) ? `, except as part of ${formatShortValue(replace)}` : '';
         const { following, skipped } = splitCopies(proposal);
         context.out.message([...describeCopies(following, 'follows'), ...describeCopies(skipped, 'keeps')]);
-        const emptyMessage = `No ${skipped.length > 0 ? 'other ' : ''}value contains ${formatShortValue(find)}${options.whole ? ' as a whole word or number' : ''}${exception}.`;
+        context.out.message(listMatches('They are skipped unless you add --no-whole', proposal.skippedMatches));
+        const emptyMessage = `No ${skipped.length > 0 ? 'other ' : ''}value contains ${formatShortValue(find)}${whole ? ' as a whole word or number' : ''}${exception}.`;
         const returning = (proposal.returningMatches ?? []).map((match) => describeReturningMatch(match, find));
         // A direct replacement needs --yes, which confirms this risk.
         if (opensChangeRequest(options)) await confirmRisks(returning, options);
@@ -71,7 +74,10 @@ export const replaceCommand = (): Command =>
             isReplacement: true,
             isSplit: options.split,
             namesProjects: options.everywhere,
-            warnings: [...describePartialMatches(proposal.partialMatches), ...describePlaceholder(replace)],
+            warnings: [
+              ...listMatches('--no-whole replaces them', proposal.partialMatches),
+              ...describePlaceholder(replace),
+            ],
           });
         } finally {
           if (!opensChangeRequest(options)) context.out.message(returning);
@@ -100,6 +106,7 @@ function mergePages(pages: readonly Page[]): Page {
     hasMore: pages.at(-1)?.hasMore ?? false,
     nextCursor: null,
     partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
+    skippedMatches: pages.flatMap(({ skippedMatches = [] }) => skippedMatches),
     returningMatches: pages[0]?.returningMatches,
     ...(linkedConfigs.length > 0 && { linkedConfigs }),
   };
@@ -128,12 +135,11 @@ function describeCopies(copies: readonly LinkedConfig[], outcome: 'follows' | 'k
 
 const maxListedMatches = 10;
 
-function describePartialMatches(matches: readonly PartialMatch[] = []): readonly string[] {
+function listMatches(outcome: string, matches: readonly PartialMatch[] = []): readonly string[] {
   if (matches.length === 0) return [];
   const lines = matches.slice(0, maxListedMatches).map(({ key, excerpt }) => `${key}: ${formatShortValue(excerpt)}`);
-  const more = matches.length - lines.length;
-  const heading = `In ${formatCount(matches.length, 'config')}, a match is part of a longer word or number. --whole skips these:`;
-  return hangingIndent([heading, ...lines, ...(more > 0 ? [`and ${more} more`] : [])], 4);
+  const heading = `Some matches are part of a longer word or number. ${outcome}:`;
+  return hangingIndent([heading, ...lines, ...(matches.length > lines.length ? ['and more'] : [])], 4);
 }
 
 function describePlaceholder(replacement: string): readonly string[] {

@@ -1,4 +1,4 @@
-import { countInstances, pointerOf, shorten } from '@config-guardian/values';
+import { countInstances, pointerOf, shorten, textOf } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { Warning } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
@@ -56,7 +56,7 @@ import type { Query } from '../../api/api';
 interface Options extends ChangeOptions {
   readonly from?: string;
   readonly include?: readonly string[];
-  readonly mergeText?: true;
+  readonly mergeText?: boolean;
   readonly keepConflicts?: true;
   readonly dryRun?: true;
 }
@@ -93,8 +93,9 @@ export const promoteCommand = (): Command =>
       'Move this override of the --from environment into the base project, and promote it too. Repeatable',
       (path: string, earlier: readonly string[] = []) => [...earlier, path],
     )
-    .option('--merge-text', "Merge the base's changed lines into texts that the environment has edited")
-    .option('--keep-conflicts', "Like --merge-text, but keep the environment's lines where both changed them")
+    .option('--merge-text', "Merge the base's changed lines into texts that the environment has edited (default)")
+    .option('--no-merge-text', 'Leave those texts as they are')
+    .option('--keep-conflicts', "In a merged text, keep the environment's lines where both changed them")
     .option('--dry-run', 'Show the changes without applying them')
     .addOption(yesOption())
     .action(
@@ -103,8 +104,10 @@ export const promoteCommand = (): Command =>
         const { from, note, dryRun, emergency, confirm, mergeText, keepConflicts } = options;
         const paths = keys.map(parseConfigPath);
         const isByField = keys.some((key) => key.includes('#'));
-        const mergesText = mergeText ?? keepConflicts;
-        if (isByField && (options.include || mergesText || !keys.every((key) => key.includes('#'))))
+        const mergesText = mergeText !== false;
+        if (keepConflicts && !mergesText)
+          abortCommand('failed', '--keep-conflicts merges texts, so omit --no-merge-text.');
+        if (isByField && (options.include || mergeText || keepConflicts || !keys.every((key) => key.includes('#'))))
           abortCommand('failed', 'Paths cannot be mixed with keys, --include or merging of texts. Run two commands.');
         const include = options.include
           ?.map(parseConfigPath)
@@ -190,17 +193,15 @@ export const promoteCommand = (): Command =>
         const requireComplete = (): void => {
           const result = promotion ?? preview ?? noChanges;
           const unmerged = result.unmerged?.map(({ key }) => key) ?? [];
-          // Without the options for merging, the exit code stays that of earlier releases.
           if (mergesText && unmerged.length > 0) abortCommand('differs', `Could not merge ${unmerged.join(', ')}.`);
           requireNoneSkipped(findNamedCopies(result, keys));
         };
         if (!promotion) return preview && report(preview).then(requireComplete);
         const items = itemsOf(promotion);
-        const showsDiffs = preview !== undefined && (isByField || mergesText);
         const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
         out.object(
           promotion,
-          (showsDiffs ? withPreviewedChanges(items, preview) : items).flatMap((item) =>
+          withPreviewedChanges(items, preview ?? noChanges, isByField).flatMap((item) =>
             describeItem(item, labels.get(item.projectId)),
           ),
         );
@@ -234,10 +235,20 @@ export const promoteCommand = (): Command =>
 const itemsOf = ({ changesets }: Promotion): readonly PromotedItem[] =>
   changesets.flatMap((changeset): readonly PromotedItem[] => changeset.items);
 
-/** Only a dry run returns diffs. A config that has changed since then gets none. */
-function withPreviewedChanges(items: readonly PromotedItem[], preview: Promotion): readonly PromotedItem[] {
+/**
+ * Adds the diffs of single fields and of texts, which may have been merged. Only a dry run returns diffs, so a config
+ * that has changed since then gets none.
+ */
+function withPreviewedChanges(
+  items: readonly PromotedItem[],
+  preview: Promotion,
+  isByField: boolean,
+): readonly PromotedItem[] {
   const idOf = ({ projectId, key, version }: PromotedItem): string => `${projectId} ${key} ${version}`;
-  const previewed = new Map(itemsOf(preview).map((item) => [idOf(item), item]));
+  const changesText = ({ changes: [change] = [] }: PromotedItem): boolean =>
+    change?.pointer === '' && textOf(change.before)?.includes('\n') === true;
+  const shownItems = itemsOf(preview).filter((item) => isByField || changesText(item));
+  const previewed = new Map(shownItems.map((item) => [idOf(item), item]));
   return items.map((item) => ({ ...previewed.get(idOf(item)), ...item }));
 }
 

@@ -30,7 +30,7 @@ interface Names {
 const maxListedOverrides = 20;
 
 const unmergedHints = {
-  'not-requested': ' Add --merge-text.',
+  'not-requested': ' Omit --no-merge-text.',
   conflict: " To keep the environment's lines there and merge the rest, add --keep-conflicts.",
   'not-mergeable': " To keep the environment's text and mark it as up to date, add --keep-conflicts.",
   temporary: '',
@@ -81,7 +81,7 @@ export function describeBlockedIncludes(
   { include = [], keepConflicts = false }: Pick<ApiSchemas['PromoteDto'], 'include' | 'keepConflicts'>,
   { target }: Names,
 ): readonly string[] {
-  const advice = 'To replace it, promote that path. To merge a text, use --merge-text.';
+  const advice = 'To replace it, promote that path.';
   return findBlockedIncludes(promotion, include, keepConflicts).map(({ key, pointer }) =>
     describeOmission(`Despite --include, ${target} keeps its own ${key}#${pointer}. ${advice}`),
   );
@@ -96,7 +96,7 @@ export function describeSkippedKeys(
   const reasons: Readonly<Record<SkipReason, string>> = {
     'deleted-in-base': `the base project deleted it, but ${target} has overrides. Use cg delete there.`,
     'temporary-in-source': `it holds a temporary value in ${source ?? base}. Wait until that expires, or make it permanent.`,
-    'text-edited': `${target} has edited this text.${unmergedHints['not-requested']}`,
+    'text-edited': `${target} has edited this text, and it was not merged. See why with --dry-run.`,
   };
   return [
     ...findSkippedKeys(promotion, keys).map(({ key, reason }) => `This skips ${key}: ${reasons[reason]}`),

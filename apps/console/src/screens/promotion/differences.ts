@@ -35,7 +35,7 @@ export type Choices = ReadonlyMap<string, Choice | undefined>;
 export async function fetchDifferences(scope: PromotionScope): Promise<readonly Difference[]> {
   const { source, target, configKey: key, canReadBase } = scope;
   const query = { left: target.id, right: source.id, key, differing: true, fields: true, limit: 200 };
-  const body = { from: source.id, mergeText: true, ...(key && { keys: [key] }) };
+  const body = { from: source.id, ...(key && { keys: [key] }) };
   const [compared, promotion] = await Promise.all([
     fetchAllPages((cursor) => dataOf(api.GET('/v1/compare', { params: { query: { ...query, cursor } } }))),
     canReadBase

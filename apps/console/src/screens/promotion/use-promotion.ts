@@ -32,7 +32,7 @@ export function usePromotion(scope: PromotionScope, choices: Choices, keepConfli
   const configs = (list.data ?? []).filter(({ key }) => choices.get(key)?.type === 'whole');
   const keys = configs.map(({ key }) => key);
   const include = keys.flatMap((key) => pointersOf(key).map((pointer) => ({ key, pointer })));
-  const body = { from: source.id, keys, mergeText: true, keepConflicts, ...(include.length > 0 && { include }) };
+  const body = { from: source.id, keys, keepConflicts, ...(include.length > 0 && { include }) };
   const wholeDryRun = useQuery({
     ...frozen,
     queryKey: ['promotion', target.id, body],

@@ -16,7 +16,7 @@ interface ReplaceDialogProps {
 interface Replacement {
   readonly find: string;
   readonly replace: string;
-  readonly whole?: boolean;
+  readonly whole: boolean;
 }
 
 type PartialMatch = ApiSchemas['PartialMatchDto'];
@@ -36,7 +36,7 @@ async function fetchReplacement(replacement: Replacement) {
     preview,
     patches: patchesForReplacement(items, preview),
     batches: pages.map((page) => page.items),
-    partialMatches: pages.flatMap(({ partialMatches }) => partialMatches),
+    partialMatches: pages.flatMap(({ partialMatches, skippedMatches = [] }) => [...partialMatches, ...skippedMatches]),
     warnings: pages.flatMap(({ warnings = [] }) => warnings),
     linkedConfigs: pages.flatMap(({ linkedConfigs = [] }) => linkedConfigs),
     hasMore: false,
@@ -45,17 +45,19 @@ async function fetchReplacement(replacement: Replacement) {
 
 const maxListedMatches = 10;
 
-const PartialMatches = ({ matches }: { matches: readonly PartialMatch[] }) =>
+const PartialMatches = ({ matches, areSkipped }: { matches: readonly PartialMatch[]; areSkipped: boolean }) =>
   matches.length > 0 && (
     <Alert color="orange" role="status" title="Some matches are part of a longer word or number">
       <TextList items={matches.map(({ key, excerpt }) => `${key}: ${excerpt}`)} max={maxListedMatches} isCode />
-      Select "Whole words only" to skip them.
+      {areSkipped
+        ? 'They are skipped. Clear "Whole words only" to replace them.'
+        : 'Select "Whole words only" to skip them.'}
     </Alert>
   );
 
 /** Finds and replaces text in config values across all projects, with a preview. */
 export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
-  const [input, setInput] = useState<Replacement>({ find, replace: '' });
+  const [input, setInput] = useState<Replacement>({ find, replace: '', whole: true });
   const [submitted, setSubmitted] = useState<Replacement>();
   const [partialMatches, setPartialMatches] = useState<Readonly<Record<string, readonly PartialMatch[]>>>({});
   const isSubmitted =
@@ -89,13 +91,16 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
           <Checkbox
             mt="sm"
             label="Whole words only"
-            checked={input.whole ?? false}
+            checked={input.whole}
             onChange={({ currentTarget: { checked: whole } }) => {
               setInput({ ...input, whole });
               if (isSubmitted) setSubmitted({ ...input, whole });
             }}
           />
         </Form>
+        {isSubmitted && (
+          <PartialMatches matches={partialMatches[JSON.stringify(submitted)] ?? []} areSkipped={submitted.whole} />
+        )}
         {isSubmitted ? (
           <PublishItems
             key={JSON.stringify(submitted)}
@@ -105,13 +110,12 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
               setPartialMatches((earlier) => ({ ...earlier, [JSON.stringify(submitted)]: proposal.partialMatches }));
               return proposal;
             }}
-            intro={<PartialMatches matches={partialMatches[JSON.stringify(submitted)] ?? []} />}
             // A title cannot be erased from the audit log, and either text may be a password.
             title="Find and replace"
             submitLabel="Replace in"
             undoLabel="replacement"
             successMessage={(subject) => `Replaced ${submitted.find} in ${subject}.`}
-            emptyMessage={`No value contains this text${submitted.replace.includes(submitted.find) ? ', except as part of the replacement' : ''}. The match is case-sensitive.`}
+            emptyMessage={`No value contains this text${submitted.whole ? ' as a whole word or number' : ''}${submitted.replace.includes(submitted.find) ? ', except as part of the replacement' : ''}. The match is case-sensitive.`}
             isInitiallySelected={false}
             onClose={onClose}
           />

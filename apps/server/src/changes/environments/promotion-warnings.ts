@@ -14,7 +14,7 @@ interface PromotionOutcome extends PromotionOmissions {
 const skipReasons: Readonly<Record<SkipReason, string>> = {
   'deleted-in-base': 'the base project deleted it, but the environment has overrides.',
   'temporary-in-source': 'it holds a temporary value in the source.',
-  'text-edited': 'the environment has edited this text, and no merge was requested.',
+  'text-edited': 'the environment has edited this text, and it was not merged.',
 };
 
 /** Warns if a promotion does less than its caller named, or returns configs to older values. */

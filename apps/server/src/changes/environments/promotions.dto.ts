@@ -130,7 +130,10 @@ export class PromoteDto extends ChangeIntentDto {
   @ArrayMaxSize(maxIncluded)
   readonly include?: readonly unknown[];
 
-  @ApiPropertyOptional({ description: "Merges the base's changed lines into texts that the environment has edited." })
+  @ApiPropertyOptional({
+    default: true,
+    description: "Merges the base's changed lines into texts that the environment has edited.",
+  })
   @IsOptional()
   @IsBoolean()
   readonly mergeText?: boolean;

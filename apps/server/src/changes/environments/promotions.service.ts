@@ -252,7 +252,7 @@ export class PromotionsService {
       await slicer.next();
     }
     if (!errors.isEmpty) reject('config-not-found', { errors: errors.toArray() });
-    return { ...promotion, textMode: keepConflicts ? 'keep-conflicts' : mergeText ? 'merge' : 'whole' };
+    return { ...promotion, textMode: keepConflicts ? 'keep-conflicts' : mergeText === false ? 'whole' : 'merge' };
   }
 
   #describeMissing(fromId: string, key: string): string {

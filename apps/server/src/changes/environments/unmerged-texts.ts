@@ -5,7 +5,7 @@ import type { UnmergedTextDto } from './promotions.dto';
 
 export function describeUnmerged(key: string, { reason, line }: UnmergedText): UnmergedTextDto {
   const causes = {
-    'not-requested': 'the environment has edited this text, and merging was not requested',
+    'not-requested': 'the environment has edited this text, and merging was turned off',
     conflict: `the base and the environment changed the same lines, near line ${line}`,
     'not-mergeable': 'the two texts have no common version, or only one is a template',
     temporary: 'it holds a temporary change, which must expire first',

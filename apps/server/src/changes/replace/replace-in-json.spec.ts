@@ -34,10 +34,10 @@ describe('replaceInJson', () => {
   ])('decides whether %s is a whole word in %s', async (find, text, isWhole) => {
     const content = JSON.stringify(text);
     const onPartialMatch = jest.fn();
-    await replaceInJson(content, { find, replace: 'x' }, 100, onPartialMatch);
-    expect(onPartialMatch.mock.calls).toEqual(isWhole ? [] : [[text]]);
-    const replaced = await replaceInJson(content, { find, replace: 'x', whole: true }, 100);
+    const replaced = await replaceInJson(content, { find, replace: 'x' }, 100, onPartialMatch);
     expect(replaced).toBe(isWhole ? content.replace(find, 'x') : undefined);
+    expect(onPartialMatch.mock.calls).toEqual(isWhole ? [] : [[text]]);
+    expect(await replaceInJson(content, { find, replace: 'x', whole: false }, 100)).toBe(content.replace(find, 'x'));
   });
 
   it.each<[string, unknown, string, string, unknown]>([
@@ -92,7 +92,7 @@ describe('replaceInJson', () => {
   });
 
   it('returns null when the result would exceed the limit', async () => {
-    expect(await replaceIn('a'.repeat(1_000), 'a', 'b'.repeat(1_000))).toBeNull();
+    expect(await replaceIn('a '.repeat(1_000), 'a', 'b'.repeat(1_000))).toBeNull();
     expect(await replaceIn(Array(1_000).fill(1), '1', '2'.repeat(1_000))).toBeNull();
   });
 
@@ -126,7 +126,7 @@ describe('replaceInJson', () => {
       fc.asyncProperty(content, text, text, async (value, find, replace) => {
         fc.pre(find !== '');
         const stored = canonicalText(value as JsonValue);
-        const actual = (await replaceInJson(stored, { find, replace }, Infinity)) ?? stored;
+        const actual = (await replaceInJson(stored, { find, replace, whole: false }, Infinity)) ?? stored;
         expect(JSON.parse(actual)).toEqual(replaceRecursively(JSON.parse(stored), find, replace));
       }),
       { numRuns: cases(200) },

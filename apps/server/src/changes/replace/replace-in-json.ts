@@ -11,7 +11,7 @@ const secretRefPrefix = '{"$secret":';
 export interface Replacement {
   readonly find: string;
   readonly replace: string;
-  /** Skips matches inside a longer word or number. */
+  /** Matches inside a longer word or number are skipped, unless this is false. */
   readonly whole?: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface Replacement {
  * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
  * and the replacement is also a number. Field names, secret references and placeholders are not changed. Returns
  * undefined if nothing changes, and null if the result would be longer than `maxLength`. Calls `onPartialMatch` for
- * each string in which it replaces part of a longer word or number.
+ * each string with a match inside a longer word or number, whether it skips or replaces that match.
  */
 export async function replaceInJson(
   content: string,
@@ -92,9 +92,10 @@ function splitAtMatches(text: string, { find, replace, whole }: Replacement) {
       nextReplacedAt = text.indexOf(replace, nextReplacedAt + replace.length);
     const isAlreadyReplaced = nextReplacedAt >= 0 && nextReplacedAt < end;
     if (isAlreadyReplaced) continue;
-    if (whole && isPartialMatch(start, end)) continue;
-    if (!whole && excerpt === undefined && isPartialMatch(start, end))
-      excerpt = sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
+    if (isPartialMatch(start, end)) {
+      excerpt ??= sliceWellFormed(text, Math.max(0, start - excerptMargin), end + excerptMargin);
+      if (whole !== false) continue;
+    }
     parts.push(text.slice(copiedUpTo, start));
     copiedUpTo = end;
   }

@@ -36,7 +36,10 @@ export class ReplaceDto {
   @IsString({ each: true })
   readonly projectIds?: readonly string[];
 
-  @ApiPropertyOptional({ default: false, description: 'If true, skips matches inside a longer word or number.' })
+  @ApiPropertyOptional({
+    default: true,
+    description: 'If false, also replaces matches inside a longer word or number.',
+  })
   @IsOptional()
   @IsBoolean()
   readonly whole?: boolean;
@@ -98,9 +101,15 @@ export class ProposedReplacementDto extends ProposedChangesDto {
 
   @ApiProperty({
     type: [PartialMatchDto],
-    description: 'The items that replace part of a longer word or number. Use `whole` to skip such matches.',
+    description: 'With `whole: false`, the items that replace part of a longer word or number.',
   })
   readonly partialMatches: readonly PartialMatchDto[];
+
+  @ApiPropertyOptional({
+    type: [PartialMatchDto],
+    description: 'Up to 100 configs in which a match was skipped, because it is inside a longer word or number.',
+  })
+  readonly skippedMatches?: readonly PartialMatchDto[];
 
   @ApiProperty({
     type: String,

@@ -27,6 +27,7 @@ import type { PartialMatchDto, ProposedReplacementDto, ReplaceDto, ReturningMatc
 import { ReturningMatches } from './returning-matches';
 
 const searchBatchSize = 100;
+const maxSkippedMatches = 100;
 
 export type ProposedReplacement = Proposal & Omit<ProposedReplacementDto, keyof Proposal>;
 
@@ -45,6 +46,16 @@ interface OmittedCopy {
   readonly copy: LinkedConfigDto;
   /** The number of changes that precede it, which decides the page that lists it. */
   readonly changeCount: number;
+}
+
+interface SkippedMatch extends Pick<OmittedCopy, 'changeCount'> {
+  readonly match: PartialMatchDto;
+}
+
+interface Findings {
+  readonly details: ChangeDetails[];
+  readonly omitted: OmittedCopy[];
+  readonly skipped: SkippedMatch[];
 }
 
 function toWarning(match: ReturningMatchDto): Warning {
@@ -68,11 +79,14 @@ export class ReplacementsService {
       reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be different from find' }] });
     const details: ChangeDetails[] = [];
     const omitted: OmittedCopy[] = [];
-    const changes = this.#generateChanges(dto, { details, omitted }, context);
+    const skipped: SkippedMatch[] = [];
+    const changes = this.#generateChanges(dto, { details, omitted, skipped }, context);
     const { items, preview, hasMore } = await this.proposals.propose(changes, context);
     const pageSize = pageLength(details, items.length);
     const last = details[pageSize - 1];
-    const omittedInPage = omitted.filter(({ changeCount }) => !hasMore || changeCount < pageSize);
+    const isInPage = ({ changeCount }: OmittedCopy | SkippedMatch): boolean => !hasMore || changeCount < pageSize;
+    const omittedInPage = omitted.filter(isInPage);
+    const skippedMatches = skipped.filter(isInPage).map(({ match }) => match);
     const returningMatches =
       dto.cursor === undefined ? await this.returning.find(this.#resolveProjectIds(dto, context), dto, context) : [];
     return {
@@ -80,6 +94,7 @@ export class ReplacementsService {
       preview: preview.slice(0, pageSize),
       hasMore,
       partialMatches: details.slice(0, pageSize).flatMap(({ partialMatch }) => partialMatch ?? []),
+      ...(skippedMatches.length > 0 && { skippedMatches }),
       ...(returningMatches.length > 0 && { returningMatches, warnings: capWarnings(returningMatches.map(toWarning)) }),
       ...linkedConfigsField(omittedInPage.map(({ copy }) => copy)),
       nextCursor: hasMore && last ? encodeCursor(last.position) : null,
@@ -121,15 +136,18 @@ export class ReplacementsService {
    */
   async *#generateChanges(
     dto: ReplaceDto,
-    { details, omitted }: { readonly details: ChangeDetails[]; readonly omitted: OmittedCopy[] },
+    { details, omitted, skipped }: Findings,
     context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
     for await (const config of this.#searchAll(dto, context)) {
       const { projectId, key, version: expectedVersion, content } = config;
-      let partialMatch: PartialMatchDto | undefined;
+      let match: PartialMatchDto | undefined;
       const newContent = await replaceInJson(content, dto, this.settings.maxContentBytes, (excerpt) => {
-        partialMatch ??= { projectId, key, excerpt };
+        match ??= { projectId, key, excerpt };
       });
+      const replacesParts = dto.whole === false;
+      if (match && !replacesParts && skipped.length < maxSkippedMatches)
+        skipped.push({ match, changeCount: details.length });
       if (newContent === undefined) continue;
       const copy = omitIfCopy(this.consensus.state, config);
       if (copy) {
@@ -138,7 +156,10 @@ export class ReplacementsService {
       }
       if (newContent === null)
         reject('payload-too-large', `${key} would exceed MAX_CONTENT_BYTES after the replacement.`);
-      details.push({ position: [this.#baseIdOf(projectId), key, projectId], partialMatch });
+      details.push({
+        position: [this.#baseIdOf(projectId), key, projectId],
+        partialMatch: replacesParts ? match : undefined,
+      });
       yield { projectId, key, operation: 'update', content: new JsonText(newContent), expectedVersion };
     }
   }

@@ -190,7 +190,7 @@ const changes: ExampleBodies = {
   revertChangeset: { Minimal: {}, 'Dry run': { dryRun: true } },
   proposeReplacement: {
     Minimal: { find: 'db.internal', replace: 'db2.internal' },
-    'Whole words in one project': { find: '5432', replace: '5433', whole: true, projectIds: [projectId] },
+    'Parts of words in one project': { find: 'blue', replace: 'green', whole: false, projectIds: [projectId] },
   },
   proposeUndo: { Minimal: {} },
   proposeRestoration: {

@@ -2,12 +2,13 @@ import { findShared, mergeTexts } from './merge-texts';
 
 const [ancestor, current, incoming] = ['"a\\nb\\n"', '"A\\nb\\n"', '"a\\nB\\n"'];
 const temporary = { content: current, inverses: [`{"value":${ancestor}}`] };
+const overOverride = { content: current, inverses: ['{"value":"override\\nb\\n"}'] };
 
 it.each([
   ['has no common version', { ancestor: null }, 'not-mergeable'],
   ['became a template', { current: `{"$template":${current}}` }, 'not-mergeable'],
-  ['is edited temporarily', { temporary }, 'temporary'],
-  ['follows the base when its edit expires', { temporary, textMode: 'whole' }, undefined],
+  ['has an override and a temporary edit', { temporary: overOverride }, 'temporary'],
+  ['follows the base when its edit expires', { temporary }, undefined],
   ['is a single line', { ancestor: '"a"', current: '"b"', incoming: '"c"' }, undefined],
 ] as const)('a promotion keeps a text that %s', (_name, fields, reason) => {
   const request = { ancestor, current, incoming, textMode: 'merge' as const, ...fields };

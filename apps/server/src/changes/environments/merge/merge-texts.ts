@@ -118,8 +118,8 @@ function promoteText({ textMode, temporary }: MergeRequest, values: readonly May
   const areTexts = textOf(current) !== undefined && textOf(incoming) !== undefined;
   if (!textMode || !areTexts || !values.some((value) => textOf(value)?.includes('\n'))) return {};
   // If the override is only temporary, its expiry brings the promoted text.
-  if (textMode === 'whole')
-    return overridesIn(ancestor, permanent).length === 0 ? {} : { unmerged: { reason: 'not-requested' } };
+  if (overridesIn(ancestor, permanent).length === 0) return {};
+  if (textMode === 'whole') return { unmerged: { reason: 'not-requested' } };
   // The expiry could restore lines of the old base version.
   if (temporary) return { unmerged: { reason: 'temporary' } };
   const merged = promoteLines({ ancestor, current, incoming });
