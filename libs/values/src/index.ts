@@ -63,6 +63,7 @@ export {
   groupByInstance,
 } from './product/instances';
 export { describeDistanceFromOnset } from './product/suspects';
+export { durationPattern, parseDuration } from './time/duration';
 export { formatTimeSpan } from './time/time-span';
 export { webhookLabel } from './product/webhook-label';
 export {

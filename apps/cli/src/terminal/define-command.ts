@@ -1,4 +1,5 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { dayMs, parseDuration } from '@config-guardian/values';
 import { version } from '../../package.json';
 import type { Examples } from './examples';
 import { withExamples } from './examples';
@@ -42,10 +43,12 @@ export function parsePositiveInteger(text: string): number {
   return Number(text);
 }
 
-const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+/** A longer timer would fire immediately. */
+const maxDurationMs = 24 * dayMs;
 
 export function parseDurationMs(text: string): number {
-  const [, amount, unit = ''] = /^(\d{1,9})(ms|s|m|h)$/.exec(text) ?? [];
-  if (amount === undefined) throw new InvalidArgumentError('Expected a duration, such as 500ms, 60s or 5m.');
-  return Number(amount) * (unitsMs[unit] ?? 1);
+  const durationMs = parseDuration(text);
+  if (durationMs === undefined || durationMs > maxDurationMs)
+    throw new InvalidArgumentError('Expected a duration, such as 500ms, 60s or 5m, of at most 24d.');
+  return durationMs;
 }

@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { itUnless } from '../../../../test/support/runner/skip-reasons';
 import { formatTime, parseFutureTime, parsePastTime, parseRangeEnd } from './time-arguments';
 
 /** The name of a function, followed by its arguments. */
@@ -174,34 +172,30 @@ it('names both occurrences of a time that the clocks repeat', () => {
   ]);
 });
 
-const berlinFile = '/usr/share/zoneinfo/Europe/Berlin';
-const summerAndWinter = ['2031-07-01 9:00', '2031-01-01 9:00'].map((text) => ['future', text]);
-const nineInBerlin = ['2031-07-01T07:00:00.000Z', '2031-01-01T08:00:00.000Z'];
+it.each(['Europe/Berlin', ':Europe/Berlin', 'europe/berlin'])('observes daylight saving time with TZ=%s', (TZ) => {
+  const calls = [
+    ['future', '2031-07-01 9:00'],
+    ['future', '2031-01-01 9:00'],
+    ['format', '2031-07-01T07:00Z'],
+  ];
+  expect(inZone(TZ, calls)).toEqual([
+    '2031-07-01T07:00:00.000Z',
+    '2031-01-01T08:00:00.000Z',
+    'Tue 2031-07-01 09:00 Europe/Berlin',
+  ]);
+});
 
-itUnless(
-  existsSync(berlinFile) ? undefined : 'tzdata is not installed',
-  'observes daylight saving time when TZ is a path',
-  () => {
-    expect(inZone(`:${berlinFile}`, summerAndWinter)).toEqual(nineInBerlin);
+it.each(['Europe/Berln', '+03:00', ':/etc/localtime', 'CET-1CEST,M3.5.0,M10.5.0/3'])(
+  'rejects local times with TZ=%s, and still accepts times that need no zone',
+  (TZ) => {
+    const calls = ['tomorrow 9:00', '+2d', '+2h', '2031-07-01T09:00Z'].map((text) => ['future', text]);
+    const refusal = expect.stringContaining(`TZ=${TZ} is not a known time zone. Set TZ to a name`);
+    expect(inZone(TZ, [...calls, ['format', '2031-07-01T09:00Z']])).toEqual([
+      refusal,
+      refusal,
+      '2026-03-27T16:30:20.000Z',
+      '2031-07-01T09:00:00.000Z',
+      'Tue 2031-07-01 09:00 UTC',
+    ]);
   },
 );
-
-it('observes daylight saving time when TZ is a POSIX rule', () => {
-  expect(inZone('CET-1CEST,M3.5.0,M10.5.0/3', [...summerAndWinter, ['format', nineInBerlin[0]]])).toEqual([
-    ...nineInBerlin,
-    'Tue 2031-07-01 09:00 UTC+02:00',
-  ]);
-});
-
-it('rejects a local time when TZ is misspelled, and still accepts times that need no zone', () => {
-  expect(
-    inZone(
-      'Europe/Berln',
-      ['tomorrow 9:00', '+2h', '2031-07-01T09:00Z'].map((text) => ['future', text]),
-    ),
-  ).toEqual([
-    expect.stringContaining('TZ=Europe/Berln is not a known time zone'),
-    '2026-03-27T16:30:20.000Z',
-    '2031-07-01T09:00:00.000Z',
-  ]);
-});

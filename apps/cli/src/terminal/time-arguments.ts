@@ -4,13 +4,14 @@ import {
   isRepeated,
   nearestInstant,
   offsetText,
+  parseDuration,
   parseWallClock,
   wallClockText,
 } from '@config-guardian/values';
 import { abortCommand } from './command-error';
 import { printMessage } from './terminal-text';
-import type { TimeZone } from './time-zones/local-zone';
-import { localZone, namedZone, utc } from './time-zones/local-zone';
+import type { TimeZone } from './local-zone';
+import { localZone, namedZone, utc } from './local-zone';
 
 interface TimeFlagContext {
   /** The flag's name for messages, such as `--at`. */
@@ -59,24 +60,31 @@ export function parseRangeEnd(text: string, input: Omit<TimeFlagContext, 'start'
   const time = parsePastTime(text, input);
   if (/(?:^|[t ])\d{1,2}:\d\d(?!:)/i.test(text)) return new Date(time.getTime() + 59_999);
   if (!/^(?:[a-z]+|\d{4}-\d\d-\d\d)$/i.test(text)) return time;
-  const zone = localZone() ?? utc;
+  const zone = requireLocalZone();
   const nextMidnight = (Math.floor(wallClockOf(time, zone) / dayMs) + 1) * dayMs;
   return new Date(nearestInstant(nextMidnight, zone.offsetAt) - 1);
 }
 
-const unitsMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: dayMs, w: 7 * dayMs };
+const requireLocalZone = (): TimeZone =>
+  localZone() ??
+  abortCommand(
+    'failed',
+    `${process.env['TZ'] ? `TZ=${process.env['TZ']}` : "This machine's zone"} is not a known time zone. Set TZ to a name ` +
+      'such as Europe/Berlin, or write the time with an offset: 2026-12-24T18:00+01:00.',
+  );
 
 /** Returns the local date and time in the zone as milliseconds, as if the zone were UTC. */
 const wallClockOf = (time: Date, { offsetAt }: TimeZone): number => time.getTime() + offsetAt(time.getTime());
 
+const maxDistanceMs = 100 * 365 * dayMs;
+
 function parseRelative(text: string, start: Date, direction: Direction): Date | undefined {
-  const [, amount, unit = ''] = /^(\d{1,4}) ?([smhdw])$/.exec(text) ?? [];
-  const unitMs = unitsMs[unit];
-  if (unitMs === undefined) return undefined;
-  const distanceMs = direction * Number(amount) * unitMs;
-  if (unitMs < dayMs) return new Date(start.getTime() + distanceMs);
+  const durationMs = parseDuration(text);
+  if (durationMs === undefined || durationMs > maxDistanceMs) return undefined;
+  const distanceMs = direction * durationMs;
+  if (!/[dw]$/.test(text)) return new Date(start.getTime() + distanceMs);
   // Days and weeks keep the time of day across a daylight saving time change.
-  const zone = localZone() ?? utc;
+  const zone = requireLocalZone();
   return new Date(nearestInstant(wallClockOf(start, zone) + distanceMs, zone.offsetAt));
 }
 
@@ -99,18 +107,10 @@ function parseLocal(text: string, input: TimeFlagContext, direction: Direction):
     /^(?:([a-z]+|\d{4}-\d\d-\d\d)(?:$|[t ]| at ))?(?:(\d{1,2}:\d\d)(?::00)?)?$/.exec(text.toLowerCase()) ?? [];
   const timeMs = parseWallClock(`1970-01-01T${time.padStart(5, '0')}`);
   if (timeMs === undefined) return undefined;
-  const zone = localZone();
+  const zone = requireLocalZone();
   const argumentLabel = `${input.option} ${JSON.stringify(text)}`;
-  const [firstWallMs, nextWallMs] = candidateDays(day, input, direction, zone ?? utc).map(
-    (midnight) => midnight + timeMs,
-  );
+  const [firstWallMs, nextWallMs] = candidateDays(day, input, direction, zone).map((midnight) => midnight + timeMs);
   if (firstWallMs === undefined) return undefined;
-  if (!zone)
-    return abortCommand(
-      'failed',
-      `${argumentLabel} needs a time zone, but TZ=${process.env['TZ']} is not a known time zone. Set TZ to a name such ` +
-        'as Europe/Berlin, or add an offset: 2026-12-24T18:00+01:00.',
-    );
   const { offsetAt } = zone;
   const isInRange = (instant: number): boolean => instant > input.start.getTime() === (direction === 1);
   const isFirstInRange = [nearestInstant(firstWallMs, offsetAt), ...instantsOf(firstWallMs, offsetAt)].some(isInRange);
@@ -166,14 +166,14 @@ function formatWallClock(zone: TimeZone, time: Date): string {
 
 /**
  * Formats a time in the author's time zone, such as `Thu 2026-12-24 18:00 Europe/Berlin`, followed by the local time
- * if that differs. The offset is shown if the zone has no name or the time is ambiguous.
+ * if that differs. The offset is shown if the time is ambiguous.
  */
 export function formatTime(value: Date | string, authorZone?: string | null): string {
   const time = new Date(value);
-  const local = localZone() ?? utc;
-  const zone = (authorZone ? namedZone(authorZone) : undefined) ?? local;
-  const needsOffset = zone.name === undefined || isRepeated(time.getTime(), zone.offsetAt);
-  const [authorTime, localTime] = [formatWallClock(zone, time), formatWallClock(local, time)];
+  const local = localZone();
+  const zone = (authorZone ? namedZone(authorZone) : undefined) ?? local ?? utc;
+  const needsOffset = isRepeated(time.getTime(), zone.offsetAt);
+  const [authorTime, localTime] = [formatWallClock(zone, time), formatWallClock(local ?? zone, time)];
   return [
     authorTime,
     zone.name,

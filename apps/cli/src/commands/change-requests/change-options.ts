@@ -4,7 +4,7 @@ import { noteOption } from '../shared/command';
 import type { RolloutOptions } from './stages/rollout-options';
 import { confirmOption, withRolloutOptions } from './stages/rollout-options';
 import type { RiskOptions } from '../shared/risky-changes';
-import { localZone } from '../../terminal/time-zones/local-zone';
+import { localZone } from '../../terminal/local-zone';
 import { parseFutureTime } from '../../terminal/time-arguments';
 
 /** The options that all commands that change configs share: the note, and how the change is approved or scheduled. */

@@ -5,7 +5,7 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
 import type { Lines } from '../../terminal/terminal-text';
 import { formatTime } from '../../terminal/time-arguments';
-import { localZone } from '../../terminal/time-zones/local-zone';
+import { localZone } from '../../terminal/local-zone';
 import type { Context } from '../shared/command';
 import type { LinkedConfig } from '../shared/linked-configs';
 import { describeKeptOverride, formatOverrideListItem, describeRemovedOverride } from './describe-overrides';

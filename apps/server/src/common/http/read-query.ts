@@ -1,9 +1,9 @@
 import { ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional, Matches } from 'class-validator';
 import type { Request } from 'express';
+import { durationPattern, parseDuration } from '@config-guardian/values';
 import type { InputError } from '../problems/rejected';
 import { reject } from '../problems/rejected';
-import { parseDuration } from '../settings/units';
 import type { ReadConsistency } from './request-context';
 
 /** Matches any log index, even after many restores: a safe integer has at most 16 digits. */
@@ -30,7 +30,7 @@ export class ReadQuery {
     description: "With `consistency=local`: fail if the node's state may be older than this.",
   })
   @IsOptional()
-  @Matches(/^\d{1,12}(ms|s|m|h|d)$/, { message: 'maxStaleness must be a duration such as 500ms or 5s' })
+  @Matches(durationPattern, { message: 'maxStaleness must be a duration such as 500ms or 5s' })
   readonly maxStaleness?: string;
 
   @ApiPropertyOptional({

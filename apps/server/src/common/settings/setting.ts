@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { parseDuration, parseSize } from './units';
+import { parseDuration } from '@config-guardian/values';
+import { parseSize } from './units';
 
 /** An environment variable: how to parse it, and how to describe it in errors and in the reference. */
 export interface Setting<Value> {

@@ -1,3 +1,4 @@
+import { durationPattern } from '@config-guardian/values';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, IsOptional, Matches } from 'class-validator';
 import { indexPattern, ReadQuery } from '../../common/http/read-query';
@@ -57,7 +58,7 @@ export class ReadConfigQuery extends ReadProjectQuery {
       'How long to wait for a change, such as `10s`. Requires `waitIndex`. Defaults to 30s, with a maximum of 5m.',
   })
   @IsOptional()
-  @Matches(/^\d{1,12}(ms|s|m|h|d)$/, { message: 'wait must be a duration such as 30s' })
+  @Matches(durationPattern, { message: 'wait must be a duration such as 30s' })
   readonly wait?: string;
 }
 

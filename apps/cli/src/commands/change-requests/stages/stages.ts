@@ -1,5 +1,6 @@
 // The text forms of stages and checks. Each `format` function returns what its `parse` function accepts.
 import { InvalidArgumentError } from 'commander';
+import { parseDuration } from '@config-guardian/values';
 import type { ApiSchemas } from '../../../api/api-schemas';
 
 export type Stage = ApiSchemas['StageDto'];
@@ -10,10 +11,11 @@ const unitSeconds: Readonly<Record<string, number>> = { h: 3_600, m: 60, s: 1 };
 /** Parses `10%/10m,100%/1h`. The server checks the order and the limits. */
 export const parseStages = (text: string): readonly Stage[] =>
   text.split(',').map((stage) => {
-    const [, percent, amount, unit = ''] = /^(\d{1,3})%\/(\d{1,9})([hms])$/.exec(stage.trim()) ?? [];
-    if (percent === undefined)
+    const [, percent, duration = ''] = /^(\d{1,3})%\/(.*)$/.exec(stage.trim()) ?? [];
+    const durationMs = parseDuration(duration);
+    if (durationMs === undefined)
       throw new InvalidArgumentError('Expected PERCENT/DURATION for each stage, such as 10%/30s,50%/10m,100%/1h.');
-    return { percent: Number(percent), seconds: Number(amount) * (unitSeconds[unit] ?? 1) };
+    return { percent: Number(percent), seconds: durationMs / 1_000 };
   });
 
 export function formatSeconds(seconds: number): string {

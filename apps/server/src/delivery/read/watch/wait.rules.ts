@@ -1,5 +1,5 @@
 import { reject } from '../../../common/problems/rejected';
-import { parseDuration } from '../../../common/settings/units';
+import { parseDuration } from '@config-guardian/values';
 
 /** The parameters of a long poll, which waits for a change after an index. */
 export interface LongPollOptions {
