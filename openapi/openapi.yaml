@@ -3865,7 +3865,7 @@ paths:
       tags:
         - Requests
     put:
-      description: Requires an approved change request for config changes in the project. Project admins can add or tighten protection. Only system administrators can weaken it.
+      description: Requires an approved change request for changes of configs and secrets. Project admins can add or tighten protection. Only system administrators can weaken it.
       operationId: setProtection
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -3886,10 +3886,9 @@ paths:
                   approvals: 1
                   approvers:
                     - user@example.com
-              Secrets too, and no emergencies:
+              No emergencies:
                 value:
                   approvals: 1
-                  secrets: true
                   emergency: nobody
       responses:
         "200":
@@ -6233,7 +6232,7 @@ paths:
         - Secrets
   /v1/projects/{projectId}/secrets/{name}:
     put:
-      description: Creates the secret or replaces its value. Configs that reference it get a new version immediately. If the protection has `secrets`, a name that ever had a value needs `emergency` or a change request. Requires the `editor` role.
+      description: Creates the secret or replaces its value. Configs that reference it get a new version immediately. Repeating the current value changes nothing, and is recorded in the audit log. If the protection has `secrets`, a name that ever had a value needs `emergency` or a change request. Requires the `editor` role.
       operationId: putSecret
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -6255,10 +6254,10 @@ paths:
                 value:
                   value: s3cret
                   expectedVersion: 0
-              Rotate, and allow an undo:
+              Replace a leaked value:
                 value:
                   value: n3w-s3cret
-                  keepPrevious: true
+                  keepPrevious: false
       responses:
         "200":
           description: OK
@@ -6357,7 +6356,7 @@ paths:
         - Secrets
   /v1/projects/{projectId}/secrets/{name}/undo:
     post:
-      description: Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, this needs `emergency` after the undo window. It also does while a newer, halted rotation is open. Requires the `editor` role.
+      description: Rotates to the value that the last rotation kept, and keeps nothing. If the protection has `secrets`, this needs `emergency` after the undo window. It also does while a newer, halted rotation is open. Requires the `editor` role.
       operationId: undoSecret
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -15750,7 +15749,7 @@ components:
           description: Defaults to `admin`.
         secrets:
           type: boolean
-          description: Whether approvals and required stages also apply to secrets. Unchanged if omitted.
+          description: Whether approvals and required stages also apply to secrets. If omitted, a new protection covers them, and an existing one keeps its setting.
         approvers:
           maxItems: 50
           example:
@@ -17295,6 +17294,10 @@ components:
           type: string
           example: s3cret
           description: The secret value, 1 to 65,536 bytes of UTF-8. It is only ever delivered to services, in configs that reference it.
+        keepPrevious:
+          type: boolean
+          example: true
+          description: Whether to keep the replaced value for seven days, to allow an undo. If omitted, it is kept unless it cannot be decrypted. Pass false if it has leaked.
         note:
           type: string
           nullable: true
@@ -17341,9 +17344,6 @@ components:
           type: boolean
           example: false
           description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
-        keepPrevious:
-          type: boolean
-          description: Keep the replaced value for seven days, to allow an undo. Defaults to `true`.
       required:
         - value
     ProjectDto:
@@ -18483,6 +18483,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        isUnchanged:
+          type: boolean
+          example: true
+          description: Present in the response to a write of the current value.
         warnings:
           description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -18537,7 +18541,7 @@ components:
         keepPrevious:
           type: boolean
           example: true
-          description: Keep the replaced value for seven days, to allow an undo.
+          description: Whether to keep the replaced value for seven days, to allow an undo. If omitted, it is kept unless it cannot be decrypted. Pass false if it has leaked.
       required:
         - value
     UndoSecretDto:

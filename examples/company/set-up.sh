@@ -61,7 +61,7 @@ create_template() {
   cg project delegate "$template" --editors-create-configs --all-environments
   cg env create staging --like development -p "$template" --if-missing
   cg env create production --like development -p "$template" --if-missing
-  cg protect "$template/production" --secrets
+  cg protect "$template/production"
   cg safeguards "$template/production" --stages --size-guard
   cg role give "team:$platform_team" admin -p "$template" --all-environments
 }

@@ -159,7 +159,7 @@ describe('a template', () => {
 
   it('is published by an approved schedule, which uses its secret while it waits', async () => {
     await app.create({ url: 'none' }, anySchema.id);
-    await requests.protect(app.project).expect(200);
+    await requests.protect(app.project, { secrets: false }).expect(200);
     expectProblem(await app.put({ url }), 403, 'approval-required');
     const item = {
       projectId: app.project.id,

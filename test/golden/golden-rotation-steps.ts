@@ -5,11 +5,15 @@ import {
   openRotation,
   openRotationV2,
 } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
-import { publishRotation } from '../../apps/server/src/changes/change-requests/commands/publish-rotation.command';
+import {
+  publishRepeatedRotation,
+  publishRotation,
+} from '../../apps/server/src/changes/change-requests/commands/publish-rotation.command';
 import { rejectChangeRequest } from '../../apps/server/src/changes/change-requests/commands/reject-change-request.command';
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { reencryptAllSecrets } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
-import { putSecret, putSecretInEmergency } from '../../apps/server/src/content/secrets/commands/put-secret.command';
+import { putSecret, putSecretV3 } from '../../apps/server/src/content/secrets/commands/put-secret.command';
+import { repeatSecret } from '../../apps/server/src/content/secrets/commands/repeat-secret.command';
 import {
   undoSecret,
   undoSecretInEmergency,
@@ -17,6 +21,7 @@ import {
 } from '../../apps/server/src/content/secrets/commands/undo-secret.command';
 import {
   startRotation,
+  finishRepeatedRotation,
   finishRotation,
 } from '../../apps/server/src/delivery/rollouts/commands/roll-out-rotation.command';
 import { step } from './golden-step';
@@ -78,8 +83,8 @@ export const rotationSteps: readonly GoldenStep[] = [
   step('rotation-start-unapproved', startRotation, start('staged'), 'root'),
   step('rotation-staged-approve', approveChangeRequest, review('staged'), 'fay'),
   step('rotation-start', startRotation, start('staged'), 'root'),
-  step('rotation-emergency-outdated', putSecretInEmergency, urgent(9), 'root'),
-  step('rotation-emergency-halts', putSecretInEmergency, { ...urgent(8), keepPrevious: true }, 'root'),
+  step('rotation-emergency-outdated', putSecretV3, urgent(9), 'root'),
+  step('rotation-emergency-halts', putSecretV3, { ...urgent(8), keepPrevious: true }, 'root'),
   step('rotation-reject', rejectChangeRequest, review('staged'), 'fay'),
   step('rotation-last', openRotation, { ...open('last'), stages }, 'root'),
   step('rotation-last-approve', approveChangeRequest, review('last'), 'fay'),
@@ -93,7 +98,7 @@ export const undoWindowSteps: readonly GoldenStep[] = [
   step('undo-window-lengthen', setProtectionV2, { ...protection, undoHours: 24 }, 'root'),
   step('undo-window-not-reopened', undoSecretV3, put(10), 'root'),
   step('undo-window-emergency', undoSecretV3, urgent(10), 'root'),
-  step('undo-window-rotate', putSecretInEmergency, { ...urgent(11), keepPrevious: true }, 'root'),
+  step('undo-window-rotate', putSecretV3, { ...urgent(11), keepPrevious: true }, 'root'),
   step('undo-window-open', undoSecretV3, put(12), 'fay'),
 ];
 
@@ -102,4 +107,25 @@ const working = { ...open('working'), stages, requireWork: true };
 export const rotationWorkSteps: readonly GoldenStep[] = [
   step('rotation-work-ignoring-reads', openRotationV2, { ...working, ignore: '["reads"]' }, 'fay'),
   step('rotation-work', openRotationV2, working, 'fay'),
+];
+
+const repetition = { hasKeptValue: false };
+const repeated = (requestId: string) => ({ ...put(13), requestId, repetition });
+/** The log index of the step `repeat-start`. */
+const repeatStartIndex = 739;
+const repeatedFinish = { ...repeated('again-staged'), modIndex: repeatStartIndex };
+
+export const repeatedSecretSteps: readonly GoldenStep[] = [
+  step('repeat-unapproved', repeatSecret, { ...put(13), repetition }, 'root'),
+  step('repeat-outdated', repeatSecret, { ...urgent(12), repetition }, 'root'),
+  step('repeat-in-emergency', repeatSecret, { ...urgent(13), repetition }, 'root'),
+  step('repeat-open', openRotation, open('again'), 'root'),
+  step('repeat-publish-unapproved', publishRepeatedRotation, repeated('again'), 'root'),
+  step('repeat-approve', approveChangeRequest, review('again'), 'fay'),
+  step('repeat-publish', publishRepeatedRotation, repeated('again'), 'root'),
+  step('repeat-staged', openRotation, { ...open('again-staged'), stages }, 'root'),
+  step('repeat-staged-approve', approveChangeRequest, review('again-staged'), 'fay'),
+  step('repeat-start', startRotation, start('again-staged'), 'root'),
+  step('repeat-finish', finishRepeatedRotation, repeatedFinish),
+  step('repeat-finish-twice', finishRepeatedRotation, repeatedFinish),
 ];

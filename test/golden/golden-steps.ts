@@ -46,7 +46,7 @@ import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { acknowledgementSteps } from './golden-acknowledgement-steps';
-import { rotationSteps, rotationWorkSteps, undoWindowSteps } from './golden-rotation-steps';
+import { repeatedSecretSteps, rotationSteps, rotationWorkSteps, undoWindowSteps } from './golden-rotation-steps';
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
 import { retentionSteps } from './golden-retention-steps';
@@ -448,4 +448,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...keepSteps,
   ...auditTokenSteps,
   ...rollbackRequestSteps,
+  ...repeatedSecretSteps,
 ];

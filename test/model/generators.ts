@@ -2,7 +2,7 @@
 import { tagsOf, withCells } from './content';
 import type { Cells, Content } from './content';
 import { minuteMs, secretNames } from './model';
-import type { Config } from './model';
+import type { Config, Project } from './model';
 import { patchItem } from './request-model';
 import type { Item, RequestOptions } from './request-model';
 import { people } from './scenario';
@@ -125,3 +125,15 @@ export function someOptions(scenario: Scenario, hasStages = wantsStages(scenario
 }
 
 export const wantsStages = ({ hasRollouts, random }: Scenario): boolean => hasRollouts && random.happens(0.3);
+
+/** Sometimes repeats the current value. */
+export function aSecretValue({ steps }: Scenario, project: Project, name: string): string {
+  const current = project.secrets.get(name);
+  return current !== undefined && steps.length % 5 === 0 ? current : `value-${steps.length}`;
+}
+
+/** Usually sets no option, so that the previous value is kept by default. */
+export function aChoiceToKeep({ steps }: Scenario) {
+  const keeps = steps.length % 4 !== 0;
+  return { keeps, fields: keeps ? {} : { keepPrevious: false } };
+}

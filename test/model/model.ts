@@ -20,6 +20,7 @@ import type { Rotation } from './rotation-model';
 
 export const minuteMs = 60_000;
 export const undoWindowMs = 60 * minuteMs;
+export const keptForMs = 7 * 24 * 60 * minuteMs;
 const defaultUndoWindowMs = 24 * 60 * minuteMs;
 export const keys = ['menu', 'sale'];
 export const secretNames = ['one', 'two'];
@@ -468,6 +469,14 @@ export class Model {
     for (const copy of config.copies) copy.follow(this.now, { isEmergency });
     if (!after) config.shares.clear();
     return written;
+  }
+
+  /** Repeating the current value only halts its rotations, unless it discards a kept value. */
+  setSecret(project: Project, name: string, value: string, { keeps }: { readonly keeps: boolean }): void {
+    const kept = project.keptSecrets.get(name);
+    const discardsKept = !keeps && kept !== undefined && this.now - kept.at < keptForMs;
+    if (project.secrets.get(name) !== value || discardsKept) return this.putSecret(project, name, value, { keeps });
+    for (const rotation of project.rotations) if (rotation.secret === name) rotation.halt();
   }
 
   /** A rotation gives each config that refers to the secret a new version, but is not a write. */

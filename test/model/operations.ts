@@ -15,6 +15,8 @@ import {
   someItems,
   someOptions,
   wantsStages,
+  aChoiceToKeep,
+  aSecretValue,
 } from './generators';
 import type { Operation } from './generators';
 import { configure } from './link-model';
@@ -113,7 +115,7 @@ function toggleProtection(scenario: Scenario, project: Project): Promise<unknown
       configure(scenario.model, project, {
         isProtected: !project.isProtected,
         protectedAt: scenario.model.now,
-        protectsSecrets: false,
+        protectsSecrets: !project.isProtected,
         approvers: [],
       }),
   );
@@ -374,16 +376,17 @@ export const operations: Readonly<Record<string, Operation>> = {
   secret: {
     weight: 4,
     run(scenario) {
-      const { model, random, steps } = scenario;
+      const { model, random } = scenario;
       const [project, name, by] = [aProject(scenario), choose(scenario, secretNames), choose(scenario, people)];
       const path = `${scenario.pathOf(project)}/secrets/${name}`;
-      const value = `value-${steps.length}`;
+      const value = aSecretValue(scenario, project, name);
+      const { keeps, fields } = aChoiceToKeep(scenario);
       return random.happens(0.3)
         ? scenario.perform(`delete secret ${name} of ${project.name}`, [by, 'DELETE', path], () =>
             model.deleteSecret(project, name),
           )
-        : scenario.perform(`rotate secret ${name} of ${project.name}`, [by, 'PUT', path, { value }], () =>
-            project.protectsSecrets ? refuse('needs approval') : model.putSecret(project, name, value),
+        : scenario.perform(`rotate secret ${name} of ${project.name}`, [by, 'PUT', path, { value, ...fields }], () =>
+            project.protectsSecrets ? refuse('needs approval') : model.setSecret(project, name, value, { keeps }),
           );
     },
   },

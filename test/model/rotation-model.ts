@@ -124,7 +124,7 @@ export class Rotation {
   #publish(): void {
     this.stage = 'published';
     this.rolloutState = undefined;
-    this.model.putSecret(this.project, this.secret, this.value, this.options);
+    this.model.setSecret(this.project, this.secret, this.value, this.options);
   }
 
   halt(): void {

@@ -1,8 +1,8 @@
 // The operations on rotations, and on the protection's `secrets` and `approvers`.
-import { aConfig, choose, chooseRecent, stages, anIntent } from './generators';
+import { aChoiceToKeep, aConfig, aSecretValue, choose, chooseRecent, stages, anIntent } from './generators';
 import type { Operation } from './generators';
 import { configure } from './link-model';
-import { secretNames, undoWindowMs, minuteMs, refuse } from './model';
+import { keptForMs, secretNames, undoWindowMs, minuteMs, refuse } from './model';
 import { Rotation, isAllowedEmergency } from './rotation-model';
 import type { Scenario, RequestIds } from './scenario';
 import { people, reviewers, emailOf } from './scenario';
@@ -14,7 +14,7 @@ function aSecret(scenario: Scenario) {
     project,
     name,
     path: `${scenario.pathOf(project)}/secrets/${name}`,
-    value: `value-${scenario.steps.length}`,
+    value: aSecretValue(scenario, project, name),
   };
 }
 
@@ -46,13 +46,14 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
     run(scenario) {
       const { random, model } = scenario;
       const { project } = aConfig(scenario);
-      const secrets = random.happens(0.85);
+      const requested = choose(scenario, [undefined, undefined, true, true, true, false]);
+      const secrets = requested ?? (!project.isProtected || project.protectsSecrets);
       const approvers = random.happens(0.3) ? [] : [...people, ...reviewers].filter(() => random.happens(0.6));
       const by = choose(scenario, ['ann', 'root'] as const);
       const input = {
         approvals: 1,
         undoHours: undoWindowMs / (60 * minuteMs),
-        secrets,
+        secrets: requested,
         approvers: approvers.map(emailOf),
       };
       return scenario.perform(
@@ -74,15 +75,16 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
       const { random, model } = scenario;
       const { project, name, path, value } = aSecret(scenario);
       const by = choose(scenario, people);
+      const { keeps, fields } = aChoiceToKeep(scenario);
       const options = {
         hasStages: random.happens(0.6),
         publishOnApproval: random.happens(0.4),
-        keeps: random.happens(0.8),
+        keeps,
       };
       const input = {
         value,
         publishOnApproval: options.publishOnApproval,
-        keepPrevious: options.keeps,
+        ...fields,
         ...(options.hasStages && { stages }),
       };
       const ids = await scenario.perform<RequestIds>(
@@ -131,10 +133,10 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
       const by = choose(scenario, people);
       return scenario.perform(
         `rotate secret ${name} of ${project.name}`,
-        [by, 'PUT', path, { value, keepPrevious: true, emergency: 'Leak' }],
+        [by, 'PUT', path, { value, emergency: 'Leak' }],
         () => {
           if (project.protectsSecrets && !isAllowedEmergency({ by, isEmergency: true })) refuse('needs the admin role');
-          scenario.model.putSecret(project, name, value, { keeps: true });
+          scenario.model.setSecret(project, name, value, { keeps: true });
         },
       );
     },
@@ -156,7 +158,7 @@ export const rotationOperations: Readonly<Record<string, Operation>> = {
             refuse('needs the admin role');
           const kept = project.keptSecrets.get(name) ?? refuse('nothing was kept');
           const ageMs = model.now - kept.at;
-          if (ageMs >= 7 * 24 * 60 * minuteMs) refuse('the kept value has expired');
+          if (ageMs >= keptForMs) refuse('the kept value has expired');
           const isInWindow = ageMs < undoWindowMs && kept.wasProtected;
           if (project.protectsSecrets && !isInWindow && !isAllowedEmergency(intent)) refuse('too late');
           model.putSecret(project, name, kept.value);

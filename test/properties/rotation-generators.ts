@@ -3,13 +3,17 @@ import {
   openRotationV2,
 } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
 import type { OpenRotation } from '../../apps/server/src/changes/change-requests/commands/open-rotation.command';
-import { publishRotation } from '../../apps/server/src/changes/change-requests/commands/publish-rotation.command';
+import {
+  publishRepeatedRotation,
+  publishRotation,
+} from '../../apps/server/src/changes/change-requests/commands/publish-rotation.command';
 import { setProtectionV2 } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import { configs } from '../../apps/server/src/content/configs/tables/configs.table';
 import { reencryptAllSecrets } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
 import { secretNamesOf } from '../../apps/server/src/content/secret-values/secret.rules';
 import { pendingSecrets } from '../../apps/server/src/content/secret-values/secrets.table';
-import { putSecretInEmergency } from '../../apps/server/src/content/secrets/commands/put-secret.command';
+import { putSecretV3 } from '../../apps/server/src/content/secrets/commands/put-secret.command';
+import { repeatSecret } from '../../apps/server/src/content/secrets/commands/repeat-secret.command';
 import {
   undoSecretInEmergency,
   undoSecretV3,
@@ -18,6 +22,7 @@ import { changeRequests } from '../../apps/server/src/content/write-gate/tables/
 import { rollouts } from '../../apps/server/src/content/write-gate/tables/rollouts.table';
 import {
   startRotation,
+  finishRepeatedRotation,
   finishRotation,
 } from '../../apps/server/src/delivery/rollouts/commands/roll-out-rotation.command';
 import type { GeneratorContext } from './generator-context';
@@ -53,6 +58,17 @@ function randomRotation(context: GeneratorContext): OpenRotation {
   };
 }
 
+function randomPublication(context: GeneratorContext) {
+  const { requestId, secret } = pickPending(context, false);
+  return { ...rotation(context, secret), requestId };
+}
+
+function randomFinish(context: GeneratorContext) {
+  const { requestId, secret } = pickPending(context, true);
+  const modIndex = context.state.of(rollouts).get(requestId)?.modIndex ?? 1;
+  return { ...rotation(context, secret), requestId, modIndex };
+}
+
 /** One generator for each command of rotations and of the protection that covers them. */
 export const rotationGenerators: readonly ProposalGenerator[] = [
   generatorFor(setProtectionV2, (context) => ({
@@ -69,25 +85,21 @@ export const rotationGenerators: readonly ProposalGenerator[] = [
     stages: randomStages(context),
     requireWork: true,
   })),
-  generatorFor(publishRotation, (context) => {
-    const { requestId, secret } = pickPending(context, false);
-    return { ...rotation(context, secret), requestId };
-  }),
+  generatorFor(publishRotation, randomPublication),
+  generatorFor(publishRepeatedRotation, randomPublication),
   generatorFor(startRotation, (context) => ({
     requestId: pickPending(context, true).requestId,
     isDue: context.pick.chance(0.3),
     checkedIndex: context.checkedIndex(),
     apps: randomApps(context),
   })),
-  generatorFor(finishRotation, (context) => {
-    const { requestId, secret } = pickPending(context, true);
-    return {
-      ...rotation(context, secret),
-      requestId,
-      modIndex: context.state.of(rollouts).get(requestId)?.modIndex ?? 1,
-    };
-  }),
-  generatorFor(putSecretInEmergency, (context) => ({
+  generatorFor(finishRotation, randomFinish),
+  generatorFor(finishRepeatedRotation, randomFinish),
+  generatorFor(repeatSecret, (context) => ({
+    ...rotation(context, pickExisting(context)),
+    ...context.maybe('emergency', () => anEmergency(context)),
+  })),
+  generatorFor(putSecretV3, (context) => ({
     ...rotation(context, pickExisting(context)),
     emergency: anEmergency(context),
     keepPrevious: true,

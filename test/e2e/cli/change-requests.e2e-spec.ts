@@ -200,7 +200,7 @@ describe('a protected project', () => {
   it('lets only system administrators weaken its protection', async () => {
     const root = CommandLine.in(world, project);
     const stronger = await ada.cg('protect', project.name, '--approvals', '2', '--emergency', 'nobody', '-o', 'json');
-    expect(JSON.parse(stronger.out)).toEqual({ approvals: 2, undoHours: 24, emergency: 'nobody' });
+    expect(JSON.parse(stronger.out)).toEqual({ approvals: 2, undoHours: 24, emergency: 'nobody', secrets: true });
     expect(await ada.cg('set', 'web#/port', '2', '--emergency', 'why')).toMatchObject({
       code: 2,
       err: like(/^This project does not allow emergency changes\./),

@@ -44,7 +44,7 @@ describe('cg secret', () => {
     const second = await setSecret('second\r\n', 'db');
     expect(second).toMatchObject({
       code: 0,
-      err: like(/^Published a new version of the config that references it: app\.\n/),
+      err: like(/\nPublished a new version of the config that references it: app\.\n/),
     });
     expect(await readAsService('app')).toEqual({ user: 'shop', password: 'second' });
     const output = `${await cg('get', 'app')}${await cg('secret', 'list')}${await cg('history', 'app')}`;
@@ -78,9 +78,13 @@ describe('cg secret', () => {
     };
     await setSecret('first', 'db');
     await createLoginConfig();
-    await setSecret('right', 'db', '--keep');
-    await world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
-    expect((await setSecret('wrong', 'db', '--keep')).err).toMatch(/cg secret set db --request.*cg secret undo db/s);
+    await setSecret('right', 'db');
+    await world
+      .asAdmin('put', `/v1/projects/${project.id}/protection`)
+      .send({ approvals: 1, secrets: false })
+      .expect(200);
+    expect((await setSecret('wrong', 'db')).err).toMatch(/cg secret set db --request.*cg secret undo db/s);
+    expect(await setSecret('wrong', 'db')).toMatchObject({ code: 0, out: like(/already has this value/) });
     expect(await listUndoable()).toEqual([{ projectId: project.id, name: 'db', version: 3 }]);
     expect(await cg('secret', 'undo', 'db')).toContain('(version 4)');
     expect([await readAsService('app'), await listUndoable()]).toEqual([{ user: 'shop', password: 'right' }, []]);

@@ -51,10 +51,10 @@ describe('a secret', () => {
     expect(adminResponses[4]?.body.items[0]).not.toHaveProperty('sealed');
   });
 
-  it('creates a new version of each referencing config when rotated, even in a protected project', async () => {
+  it('creates a new version of each referencing config when rotated, even if only configs are protected', async () => {
     await put('first').expect(200);
     const [key, other] = [await aLoginConfig(), await aLoginConfig({ password: 'plain' })];
-    await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1 }).expect(200);
+    await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1, secrets: false }).expect(200);
     const service = await EventStream.open(`${world.url}/v1/watch`, { headers: { 'X-API-Key': shop.apiKey } });
     const userStream = await EventStream.open(`${world.url}/v1/projects/${shop.id}/watch`, {
       headers: { Authorization: `Bearer ${world.admin.accessToken}` },
@@ -87,7 +87,7 @@ describe('a secret', () => {
   it('does not make change requests for its configs outdated when rotated', async () => {
     await put('first').expect(200);
     const key = await aLoginConfig();
-    await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1 }).expect(200);
+    await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1, secrets: false }).expect(200);
     const change = (user: string) => ({ content: { password: reference, user }, expectedVersion: 1 });
     const items = [{ projectId: shop.id, key, operation: 'update', ...change('a') }];
     const author = await world.aMember(shop, 'editor');

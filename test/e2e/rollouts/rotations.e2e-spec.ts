@@ -35,28 +35,29 @@ async function createRotatedSecret(): Promise<void> {
   const { world, shop, menu } = suite;
   editor = await world.aMember(shop, 'editor');
   path = `/v1/projects/${shop.id}/secrets/db`;
-  for (const value of ['first', 'current']) await put({ value, keepPrevious: true }).expect(200);
+  for (const value of ['first', 'current']) await put({ value }).expect(200);
   await menu.put({ $secret: 'db' });
 }
 
 describe('an unprotected secret', () => {
   beforeEach(createRotatedSecret);
 
-  it('keeps its rollout if a second rotation repeats the current value', async () => {
-    await suite.rollouts.connect({ instance: 'only' });
-    // A rotation that has no immediate effect must not confirm a guess.
-    await open({ value: 'current', stages: longStages });
-    const { id } = await open({ stages: longStages, publishOnApproval: true });
+  it('accepts its current value without a change, and records that in the audit log', async () => {
+    expect((await put({ value: 'current' }).expect(200)).body).toMatchObject({ version: 2, isUnchanged: true });
+    const { items } = await get(`/v1/audit?projectId=${suite.shop.id}&limit=1`);
+    expect(items).toMatchObject([{ actorId: editor.userId, summary: 'repeat the current value of secret db' }]);
+  });
 
-    expectProblem(await rotate({ value: 'current' }), 400, 'validation-failed');
-    expectProblem(await rotate({ value: 'current', stages: longStages }), 400, 'validation-failed');
-    // This protection requires approval of a change request, but still lets editors write secrets directly.
-    await suite.requests.protect(suite.shop).expect(200);
-    expectProblem(await rotate({ value: 'current' }), 400, 'validation-failed');
-    expect(await get(`/v1/requests/${id}`)).toMatchObject({ rollout: { state: 'running' } });
+  it('stays undoable after a rollout of its current value', async () => {
+    const { world, rollouts } = suite;
+    await rollouts.connect({ instance: 'only' });
+    const { id } = await open({ value: 'current', stages: longStages, publishOnApproval: true });
+    await rollouts.control(id, 'finish');
+    expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'published' });
+    expect([await suite.served(), pendingValues()]).toEqual(['current', []]);
 
-    await open({ value: 'different', stages: longStages });
-    expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'withdrawn' });
+    await world.as(editor, 'post', `${path}/undo`).send({}).expect(200);
+    expect(await suite.served()).toBe('first');
   });
 
   it('is listed with its pending rotation, until that is outdated', async () => {
@@ -104,7 +105,7 @@ describe('an unprotected secret', () => {
 describe('a protected secret', () => {
   beforeEach(async () => {
     await createRotatedSecret();
-    await suite.requests.protect(suite.shop, { secrets: true }).expect(200);
+    await suite.requests.protect(suite.shop).expect(200);
   });
 
   it('changes after an approval, and the change can be undone once', async () => {
@@ -134,10 +135,10 @@ describe('a protected secret', () => {
     expectProblem(await suite.world.as(editor, 'post', `${path}/undo`).send({}), 403, 'approval-required');
   });
 
-  it('does not publish its current value again, which would overwrite the kept one', async () => {
+  it('keeps the previous value if its current one is published again', async () => {
     const { id } = await open({ value: 'current' });
     await approve(id);
-    expectProblem(await suite.requests.decide(id, 'publish', editor), 400, 'validation-failed');
+    expect((await suite.requests.decide(id, 'publish', editor)).body.state).toBe('published');
 
     await undoInEmergency(suite.world.admin).expect(200);
     expect(await suite.served()).toBe('first');
@@ -347,6 +348,7 @@ describe('the approvers of a protection', () => {
     await world.asAdmin('delete', `/v1/users/${userId}`).expect(204);
     await requests.protect(shop, extended).expect(200, extended);
     await requests.protect(shop, { secrets: false, approvers: [] }).expect(200, released);
+    await requests.protect(shop, { undoHours: 1 }).expect(200, { ...released, undoHours: 1 });
     for (const entry of ['nobody@example.com', 'sre', 'group:', 'group: ', 'user:none', 7])
       expect((await requests.protect(shop, { approvers: [entry] }).expect(400)).body.errors).toMatchObject([
         { pointer: '/approvers/0' },

@@ -59,7 +59,12 @@ export async function seedValueChanges(seeder: Seeder, { olga: olgaId, anything 
   const port = await temporary({ items: [patch(bakery, 'nginx.conf', '', nginx(8080, '/srv'))] });
   await seeder.update(bakery, 'nginx.conf', { content: nginx(8080, '/var/www') });
 
-  await seeder.change('PUT', `/v1/projects/${live}/protection`, { approvals: 1, emergency: 'editor', undoHours: 4 });
+  await seeder.change('PUT', `/v1/projects/${live}/protection`, {
+    approvals: 1,
+    emergency: 'editor',
+    undoHours: 4,
+    secrets: false,
+  });
   const propose = (item: object, fields: object = {}): Promise<ChangeRequest> =>
     open(olga, 'Edit a value', { items: [item], confirm: true, publishOnApproval: true, ...fields });
   const publish = async (request: ChangeRequest) =>

@@ -85,6 +85,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'retention.prune',
   'share.create',
   'secret.delete',
+  'secret.repeat',
   'secret.reseal',
   'secret.purge-kept',
   // Permissions are looked up on demand.

@@ -44,7 +44,10 @@ describe('security events', () => {
     await receiver.waitFor('the secret', ({ event }) => event.type === 'secret.rotated');
     const common = { projectId: shop.id, index: expect.any(Number), actor: world.admin.userId };
     expect(receiver.received.map(({ event }) => [event.type, event.data])).toEqual([
-      ['protection.changed', { ...common, protection: { approvals: 2, undoHours: 4, emergency: 'nobody' } }],
+      [
+        'protection.changed',
+        { ...common, protection: { approvals: 2, undoHours: 4, emergency: 'nobody', secrets: true } },
+      ],
       ['protection.lifted', common],
       ['secret.rotated', { ...common, secret: { name: 'db-password', version: 2 } }],
     ]);
@@ -66,7 +69,7 @@ describe('security events', () => {
     await changeProtectionAndSecret();
     await receiver.waitFor('the secret', ({ body }) => body.includes('rotated'));
     expect(receiver.received.map(({ body }) => JSON.parse(body).text.replace(/ <.*/, ''))).toEqual([
-      `admin set the protection of ${shop.name}: 2 approvals, undo for 4 hours, emergency changes by nobody.`,
+      `admin set the protection of ${shop.name}: 2 approvals, undo for 4 hours, emergency changes by nobody, including secrets.`,
       `admin lifted the protection of ${shop.name}.`,
       `admin rotated the secret \`db-password\` in ${shop.name}.`,
     ]);

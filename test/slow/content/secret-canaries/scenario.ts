@@ -146,7 +146,7 @@ async function changeProtectedProject(
   { id }: ProjectAccess,
 ): Promise<void> {
   const path = `/v1/projects/${id}`;
-  await admin.request('put', `${path}/protection`, { approvals: 1 });
+  await admin.request('put', `${path}/protection`, { approvals: 1, secrets: false });
   const content = { note: publicCanary.value('asked'), password: { $secret: 'db' }, template };
   const item = { projectId: id, key: 'login', operation: 'update', content, expectedVersion: 1 };
   const { id: request } = await admin.request('post', '/v1/requests', { title: 'Log in', items: [item] });

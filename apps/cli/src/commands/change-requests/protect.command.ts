@@ -51,7 +51,7 @@ export const protectCommand = (): Command =>
   defineCommand('protect', 'Require approval for every change to a project', [
     'cg protect shop/production',
     'cg protect shop/production --approvals 2 --emergency admin',
-    'cg protect shop/production --secrets --approvers ada@example.com,team:sre',
+    'cg protect shop/production --approvers ada@example.com,team:sre',
     'cg protect shop --all-environments',
     'cg protect shop/production --lift',
     "cg protect '*/production' --approvals 2 --yes",
@@ -67,7 +67,7 @@ export const protectCommand = (): Command =>
         'nobody',
       ]),
     )
-    .option('--secrets', 'Require the approvals, and any required stages, for rotating a secret too')
+    .option('--secrets', 'Require the approvals and any required stages for rotations too, as a new protection does')
     .option('--no-secrets', 'Let every editor rotate secrets immediately')
     .option(
       '--approvers <list>',
@@ -161,7 +161,8 @@ function protectMany(
   const plan = (current: Protection): Protection => {
     if (lift) return { ...current, approvals: 0 };
     const { approvers = current.approvers, ...settings } = requested;
-    return { ...current, approvals: current.approvals || 1, ...settings, approvers: approvers ? [...approvers] : [] };
+    const defaults = current.approvals === 0 && { approvals: 1, secrets: true };
+    return { ...current, ...defaults, ...settings, approvers: approvers ? [...approvers] : [] };
   };
   const write = (project: Project): Promise<unknown> =>
     lift ? api.change('DELETE', protectionPath(project)) : setProtection(context, project, requested);
@@ -193,7 +194,7 @@ async function removeProtection(api: Api, project: Project, projectLabel: string
   const approvers = current.approvers?.map((approver) => approver.replaceAll(',', '\\,')).join();
   const settings = [
     `--approvals ${current.approvals || 1} --undo-hours ${current.undoHours} --emergency ${current.emergency}`,
-    ...(current.secrets ? ['--secrets'] : []),
+    ...(current.approvals > 0 && !current.secrets ? ['--no-secrets'] : []),
     ...(approvers ? [`--approvers ${quoteForShell(approvers)}`] : []),
   ];
   const protectAgain = `cg protect ${quoteForShell(projectLabel)} ${settings.join(' ')}`;

@@ -98,7 +98,7 @@ export function warnAboutExposedValues(
     const path = formatReferencePath({ key, pointer, name });
     out.message(
       `The previous value of ${path} is still visible in the history. Change that password or key, then run: cg ` +
-        `secret set ${quoteForShell(name)}${targetFlags}`,
+        `secret set ${quoteForShell(name)} --no-keep${targetFlags}`,
     );
   }
 }

@@ -17,9 +17,7 @@ import { formatWarning } from '../shared/risky-changes';
 
 export interface RotationOptions
   extends RolloutOptions, Pick<ChangeOptions, 'note' | 'request' | 'publishOnApproval' | 'emergency'> {
-  /**
-   * Whether to keep the previous value for an undo. By default, a change request keeps it and a direct write does not.
-   */
+  /** Whether to keep the previous value for an undo. By default, the server keeps it if it can be decrypted. */
   readonly keep?: boolean;
 }
 

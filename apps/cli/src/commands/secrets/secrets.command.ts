@@ -97,6 +97,7 @@ const valueAsArgumentError =
 
 const setHelp = `
 Without --request or --stages, configs that reference the secret get a new version immediately.
+Repeating the current value changes nothing.
 During a rollout, both the previous and the new value must work.
 A wrong password halts a rollout only if the service reconnects with it, as after a restart.
 A piped single line loses its final line break; a multi-line value is stored unchanged.`;
@@ -109,9 +110,11 @@ function setCommand(): Command {
     'Create or rotate a secret, reading its value from a prompt, standard input or a file',
     [
       '# Enter the value at a hidden prompt',
-      'cg secret set db-password --keep',
+      'cg secret set db-password',
       'openssl rand -hex 32 | cg secret set session-key',
       'cg secret set deploy-key --file id_ed25519',
+      '# Replace a leaked value, so that no undo can restore it',
+      'cg secret set db-password --no-keep',
       '# Try the new value on a few instances first, after any required approval',
       'cg secret set db-password --stages',
     ],
@@ -119,8 +122,8 @@ function setCommand(): Command {
     .argument('<name>', 'Secret name')
     .option('-f, --file <file>', 'Read the value verbatim from a file')
     .addOption(new Option('--create', 'Fail if the secret already exists').conflicts(requestOptionNames))
-    .option('--keep', 'Keep the previous value for seven days, for cg secret undo; discards any older one')
-    .option('--no-keep', 'Do not keep the previous value, which a change request does by default')
+    .option('--keep', 'Keep the previous value for seven days, for cg secret undo. This is the default')
+    .option('--no-keep', 'Discard the previous value, as after a leak')
     .addOption(expectedVersionOption().conflicts(['create', ...requestOptionNames]))
     .addHelpText('after', setHelp)
     // Reject extra arguments here, because commander's error would echo the secret.
@@ -152,8 +155,12 @@ async function setSecret(context: Context, name: string, options: SetOptions): P
     if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
     return abortCommand('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
   });
-  out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
+  const result = secret.isUnchanged
+    ? `Secret ${name} in ${project.name} already has this value (version ${secret.version}). Nothing was changed.`
+    : `Set secret ${name} in ${project.name} (version ${secret.version}).`;
+  out.object(secret, result);
   out.message((secret.warnings ?? []).map(formatWarning));
+  if (secret.isUnchanged) return;
   if (secret.undoableUntil) out.message(`To undo it within seven days, run: cg secret undo ${name}${targetFlags}`);
   await reportSecretUsage(context, project, secret);
   await warnAboutUnresolvedReferences({ api, out, targetFlags }, project, secret);

@@ -160,6 +160,6 @@ async function adviseRotation({ api, out }: Context, key: string, removed: reado
     for (const { name, usedBy } of await listSecrets(api, owner))
       if (usedBy.includes(key))
         out.message(
-          `A former consumer may still know the secret ${name}. Rotate it: cg secret set ${name} -p ${quoteForShell(owner.label)}`,
+          `A former consumer may still know the secret ${name}. Rotate it: cg secret set ${name} --no-keep -p ${quoteForShell(owner.label)}`,
         );
 }

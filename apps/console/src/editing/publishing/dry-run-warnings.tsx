@@ -125,7 +125,7 @@ function PlaintextWarning({ previews }: { previews: readonly ApiSchemas['DryRunI
     <Alert color="orange" icon={<Icon name="alert" />} title="The old value remains in the history">
       Anyone with access can still read the old value of{' '}
       <UserText>{truncate([...new Set(names)].join(', '), 500)}</UserText>. Change that password or key at its source,
-      then rotate the secret.
+      then rotate the secret without keeping the previous value.
     </Alert>
   );
 }

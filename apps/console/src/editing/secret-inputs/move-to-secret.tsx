@@ -52,7 +52,8 @@ export function MoveToSecret({
       ) : (
         <Text size="sm">
           The field's value becomes the secret's value, which only services can read. If it was published before, it
-          remains readable in the history, so change that password or key and then rotate the secret.
+          remains readable in the history, so change that password or key and then rotate the secret without keeping the
+          previous value.
         </Text>
       )}
     </SecretDialog>

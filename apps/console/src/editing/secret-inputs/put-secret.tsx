@@ -28,7 +28,8 @@ interface PutSecretProps {
 const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
-function notifySaved({ projectId, name, usedBy }: Secret): void {
+function notifySaved({ projectId, name, usedBy, isUnchanged }: Secret): void {
+  if (isUnchanged) return reportPublished(`The secret ${name} already has this value. Nothing was changed.`, []);
   const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
   reportPublished(
     `Saved secret ${name}.${consequence}`,
@@ -42,7 +43,7 @@ const versionOfMissingSecret = 0;
 export function PutSecret({ projectId, name: fixedName, existing, onClose }: PutSecretProps) {
   const [name, setName] = useState(fixedName ?? '');
   const [value, setValue] = useState('');
-  const [shouldKeepPrevious, setShouldKeepPrevious] = useInputState(existing !== undefined);
+  const [shouldKeepPrevious, setShouldKeepPrevious] = useInputState(true);
   const [note, setNote] = useInputState('');
   // Reusing the name of a deleted secret can need approval, which only the server's rejection reveals. The dialog then
   // treats that name as a rotation, so that the user can open a change request.
@@ -54,6 +55,8 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
     onClose();
   };
   const saveSecret = usePutSecret(projectId, onSaved, existing && sendStrictly);
+  // By default, the server keeps the previous value unless it cannot be decrypted.
+  const keepPrevious = shouldKeepPrevious ? undefined : false;
   const asksForName = fixedName === undefined;
   const canOpenChangeRequest = existing !== undefined || name === nameNeedingApproval;
   const label = existing ? 'Rotate secret' : 'Add secret';
@@ -67,8 +70,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       {
         name,
         value,
-        // Nodes of earlier releases reject this field even if it is false.
-        keepPrevious: shouldKeepPrevious || undefined,
+        keepPrevious,
         emergency,
         expectedVersion: existing?.version ?? versionOfMissingSecret,
       },
@@ -79,7 +81,7 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
     const body = {
       value,
       note,
-      keepPrevious: shouldKeepPrevious,
+      keepPrevious,
       stages,
       checks,
       ignore,

@@ -47,9 +47,6 @@ export const usePutSecret = (
       return sendWrite((query) =>
         dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params: { ...params, query }, body })),
       ).catch((error: unknown) => {
-        // An urgent rotation must not wait for an upgrade to finish.
-        if (body.keepPrevious && hasCode(error, 'cluster-upgrading'))
-          throw new Error('The previous value cannot be kept during an upgrade. Turn that off to rotate now.');
         if (!hasCode(error, 'version-conflict')) throw error;
         void queryClient.invalidateQueries(secretsQuery(projectId));
         throw new Error(

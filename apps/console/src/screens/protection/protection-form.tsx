@@ -94,8 +94,8 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   const requested = {
     ...formValues,
     undoHours: Number(hours),
-    // Nodes before 0.6.0 reject these fields, so they are sent only to set or to clear them.
-    ...((coversSecrets || current.secrets) && { secrets: coversSecrets }),
+    // An existing protection that never covered secrets leaves that setting of each environment alone.
+    ...((coversSecrets || current.secrets || current.approvals === 0) && { secrets: coversSecrets }),
     ...((approvers.length > 0 || current.approvers) && { approvers }),
   };
   const isUnchanged =

@@ -26,7 +26,7 @@ async function copyConfigs(projectId: string): Promise<void> {
 const protect = (projectId: string): Promise<unknown> =>
   retryWrite((header) => {
     const params = { path: { projectId }, header };
-    return dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { approvals: 1, secrets: true } }));
+    return dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { approvals: 1 } }));
   });
 
 interface NewEnvironment {

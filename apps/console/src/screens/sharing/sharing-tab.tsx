@@ -121,7 +121,10 @@ function UnshareDialog({ projectId, share: { key, consumer, isLinked }, onClose 
       ) : (
         <p>The consumer has no copy now, and can no longer link the config.</p>
       )}
-      <p>If the consumer could ever read a secret in this config, rotate that secret afterwards.</p>
+      <p>
+        If the consumer could ever read a secret in this config, rotate that secret afterwards, without keeping the
+        previous value.
+      </p>
     </FormDialog>
   );
 }

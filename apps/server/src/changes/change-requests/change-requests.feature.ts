@@ -20,7 +20,7 @@ import {
   openChangeRequestV5,
 } from './commands/open-change-request.command';
 import { openRotation, openRotationV2 } from './commands/open-rotation.command';
-import { publishRotation } from './commands/publish-rotation.command';
+import { publishRepeatedRotation, publishRotation } from './commands/publish-rotation.command';
 import { rejectChangeRequest } from './commands/reject-change-request.command';
 import { removeProtection } from './commands/remove-protection.command';
 import { restoreProjectV2 } from './commands/restore-project.command';
@@ -54,6 +54,7 @@ export const changeRequestsFeature: Feature = {
     openRotation,
     openRotationV2,
     publishRotation,
+    publishRepeatedRotation,
     setProtection,
     setProtectionV2,
     removeProtection,

@@ -2,7 +2,7 @@ import { ChangeRequestMachine, formatOutcome } from '../../../../../test/support
 import { root } from '../../../../../test/support/content/config-machine';
 import { newestClusterVersion } from '../../common/release';
 import { reencryptAllSecrets } from '../../content/secret-values/commands/reencrypt-secrets.command';
-import { putSecretInEmergency } from '../../content/secrets/commands/put-secret.command';
+import { putSecretV3 } from '../../content/secrets/commands/put-secret.command';
 import { undoSecretV3 } from '../../content/secrets/commands/undo-secret.command';
 import { hourMs } from '../../content/write-gate/write-policy.rules';
 import { changeRequests } from '../../content/write-gate/tables/change-request.table';
@@ -32,7 +32,7 @@ function aRotation(initialSettings?: object, clusterVersion: number = newestClus
   if (initialSettings) protect(initialSettings);
   const leak = { id: 'leak', reason: 'It has leaked.' };
   for (const version of [1, 2])
-    machine.run(putSecretInEmergency, { ...write(version), keepPrevious: true, emergency: leak }, root);
+    machine.run(putSecretV3, { ...write(version), keepPrevious: true, emergency: leak }, root);
   return { machine, protect, undo };
 }
 

@@ -60,6 +60,7 @@ export class SecretsController {
     summary: 'Set or rotate a secret',
     description:
       'Creates the secret or replaces its value. Configs that reference it get a new version immediately. ' +
+      'Repeating the current value changes nothing, and is recorded in the audit log. ' +
       'If the protection has `secrets`, a name that ever had a value needs `emergency` or a change request. ' +
       'Requires the `editor` role.',
   })
@@ -81,7 +82,7 @@ export class SecretsController {
     operationId: 'undoSecret',
     summary: 'Undo the last rotation of a secret',
     description:
-      'Rotates to the value that `keepPrevious` kept, and keeps nothing. If the protection has `secrets`, ' +
+      'Rotates to the value that the last rotation kept, and keeps nothing. If the protection has `secrets`, ' +
       'this needs `emergency` after the undo window. It also does while a newer, halted rotation is open. ' +
       'Requires the `editor` role.',
   })

@@ -36,7 +36,12 @@ export class PutSecretDto extends PickType(ChangeIntentDto, ['emergency']) {
   @Max(maxVersion, versionMessage)
   readonly expectedVersion?: number;
 
-  @ApiPropertyOptional({ example: true, description: 'Keep the replaced value for seven days, to allow an undo.' })
+  @ApiPropertyOptional({
+    example: true,
+    description:
+      'Whether to keep the replaced value for seven days, to allow an undo. If omitted, it is kept unless it cannot ' +
+      'be decrypted. Pass false if it has leaked.',
+  })
   @IsOptional()
   @IsBoolean({ message: 'must be true or false' })
   readonly keepPrevious?: boolean;
@@ -101,6 +106,9 @@ export class SecretDto extends StampedDto {
 
   @ApiProperty(nameProperty)
   readonly updatedByName: string | null;
+
+  @ApiPropertyOptional({ example: true, description: 'Present in the response to a write of the current value.' })
+  readonly isUnchanged?: boolean;
 
   @WarningsProperty()
   readonly warnings?: readonly Warning[];

@@ -1,7 +1,8 @@
 import type { Feature } from '../../storage/consensus/command.registry';
 import { deleteSecret } from './commands/delete-secret.command';
 import { purgeKeptSecret } from './commands/purge-kept-secret.command';
-import { putSecret, putSecretKeepingPrevious, putSecretInEmergency } from './commands/put-secret.command';
+import { putSecret, putSecretKeepingPrevious, putSecretV3 } from './commands/put-secret.command';
+import { repeatSecret } from './commands/repeat-secret.command';
 import { undoSecret, undoSecretInEmergency, undoSecretV3 } from './commands/undo-secret.command';
 
 /** Creates, rotates and deletes secrets. This layer is above `configs/`, because a rotation also changes configs. */
@@ -9,7 +10,8 @@ export const secretsFeature: Feature = {
   commands: [
     putSecret,
     putSecretKeepingPrevious,
-    putSecretInEmergency,
+    putSecretV3,
+    repeatSecret,
     undoSecret,
     undoSecretInEmergency,
     undoSecretV3,

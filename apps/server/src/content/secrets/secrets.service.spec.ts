@@ -61,7 +61,7 @@ async function aProject(schema: JsonValue) {
     machine,
     schemaId,
     serviceWith,
-    put: (value: string, keepPrevious = false, expectedVersion?: number) =>
+    put: (value: string, keepPrevious?: boolean, expectedVersion?: number) =>
       secrets.put(secret, { value, keepPrevious, expectedVersion }, aContext()),
     undo: (expectedVersion?: number) => secrets.undo(secret, { expectedVersion }, aContext()),
     countKeptAfterPurge: async () => {
@@ -114,8 +114,13 @@ it('reports an error even if its truncated path equals that of a secret', async 
 it('does not keep a value that it cannot decrypt', async () => {
   const { put, serviceWith } = await aProject({});
   await put('lost');
-  const rotation = serviceWith(`b:${'n'.repeat(32)}`).put(secret, { value: 'new', keepPrevious: true }, aContext());
-  await expect(rotation).rejects.toThrow('without keeping it');
+  const service = serviceWith(`b:${'n'.repeat(32)}`);
+  const insisting = service.put(secret, { value: 'new', keepPrevious: true }, aContext());
+  await expect(insisting).rejects.toThrow('without keeping it');
+  expect(await service.put(secret, { value: 'new' }, aContext())).toMatchObject({
+    version: 2,
+    undoableUntil: undefined,
+  });
 });
 
 it('applies the content size limit after resolving secrets', async () => {
@@ -182,7 +187,7 @@ describe('a kept value', () => {
   async function aRotation() {
     const project = await aProject({ minLength: 4 });
     await project.put('old');
-    const { updatedAt, undoableUntil = '' } = await project.put('newer', true);
+    const { updatedAt, undoableUntil = '' } = await project.put('newer');
     return { ...project, rotatedAtMs: Date.parse(updatedAt), undoableUntil };
   }
 
@@ -193,12 +198,26 @@ describe('a kept value', () => {
     await expect(undo(2)).rejects.toMatchObject({ code: 'content-invalid' });
   });
 
-  it('is not overwritten by repeating the rotation', async () => {
-    const { machine, put } = await aRotation();
-    await expect(put('newer', true)).rejects.toMatchObject({ code: 'validation-failed' });
+  it('survives a repetition of the current value, which changes nothing', async () => {
+    const { machine, put, undoableUntil } = await aRotation();
+    expect(await put('newer')).toMatchObject({ version: 2, isUnchanged: true, undoableUntil });
     await expect(put('newer', true, 1)).rejects.toMatchObject({ code: 'version-conflict' });
     expect(machine.state.of(keptSecrets).get('p1', 'db')).toMatchObject({ version: 1 });
-    expect(await put('third', true)).toMatchObject({ version: 3 });
+    expect(await put('third')).not.toHaveProperty('isUnchanged');
+  });
+
+  it('is discarded by a repetition that keeps nothing, as after a leak', async () => {
+    const { put } = await aRotation();
+    expect(await put('newer', false)).toMatchObject({ version: 3, undoableUntil: undefined });
+    expect(await put('newer', false)).toMatchObject({ version: 3, isUnchanged: true });
+  });
+
+  it('survives a repetition during an upgrade, which succeeds only if nothing is kept', async () => {
+    const { machine, put, undo } = await aRotation();
+    machine.state.clusterVersion = 9;
+    await expect(put('newer')).rejects.toMatchObject({ code: 'cluster-upgrading' });
+    await undo();
+    expect(await put('old')).toMatchObject({ version: 4, undoableUntil: undefined });
   });
 
   it.each(['undo', 'rotation', 'deletion'])('is dropped by the next %s', async (change) => {
@@ -221,12 +240,5 @@ describe('a kept value', () => {
     machine.run(deleteProject, { projectId: 'p1', ifMatch: null }, root);
     expect(machine.state.withDeleted(keptSecrets).size).toBe(1);
     expect(await countKeptAfterPurge()).toBe(0);
-  });
-
-  it('is refused until all nodes are upgraded, unlike a plain rotation', async () => {
-    const { machine, put } = await aProject({});
-    machine.state.clusterVersion = 4;
-    await put('old');
-    await expect(put('new', true)).rejects.toMatchObject({ code: 'cluster-upgrading' });
   });
 });

@@ -19,17 +19,15 @@ import { KeyComparison } from '../../storage/encryption/key-comparison';
 import { actorName } from '../../access/roles/actor-name.rules';
 import { SchemaChecks } from '../schemas/schema-checks';
 import { validateAndPropose } from '../../storage/consensus/validate-and-propose';
+import type { CommandChoice } from '../../storage/consensus/validate-and-propose';
 import { enforceIntentLimits } from '../write-gate/change-intent';
 import type { Emergency } from '../write-gate/change-intent.rules';
 import { findEmergencyRejection, writeRulesOf } from '../write-gate/write-policy.rules';
 import { deleteSecret } from './commands/delete-secret.command';
-import {
-  putSecret,
-  putSecretKeepingPrevious,
-  requireVersion,
-  putSecretInEmergency,
-} from './commands/put-secret.command';
-import type { SecretName, DirectSecretWrite, PutSecret } from './commands/put-secret.command';
+import { putSecretV3, requireVersion } from './commands/put-secret.command';
+import type { SecretName, DirectSecretWrite, PutSecret, WrittenSecret } from './commands/put-secret.command';
+import { repeatSecret } from './commands/repeat-secret.command';
+import type { Repeatable } from './commands/repeat-secret.command';
 import { rejectNotKept, undoSecretV3 } from './commands/undo-secret.command';
 import { secretNamesIn } from '../secret-values/secret-references';
 import { withRedactedErrors } from '../secret-values/secret-validation';
@@ -46,6 +44,7 @@ import { secrets } from '../secret-values/secrets.table';
 import { FutureUsage } from './future-usage';
 import { pendingRotationsOf } from './pending-rotations.rules';
 import { authorizeDirectWrite, protectsSecrets, undoHoursOfRotation } from './secret-protection.rules';
+import type { Rotation } from './secret-protection.rules';
 import type { PutSecretDto, SecretDto, UndoSecretDto } from './secrets.dto';
 import { termsOf } from '../write-gate/write-warnings';
 import { findRotationWarnings } from './rotation-warnings';
@@ -90,31 +89,44 @@ export class SecretsService {
   }
 
   async put(secret: SecretName, dto: PutSecretDto, context: RequestContext): Promise<SecretDto> {
-    const command = dto.keepPrevious ? putSecretKeepingPrevious : putSecret;
-    this.consensus.requireSupported(command);
     requireName(secret.name);
     requireValue(dto.value);
-    const { keepPrevious = false, expectedVersion } = dto;
-    if (keepPrevious) this.requireCurrentDecryptable(secret);
+    const { value, expectedVersion } = dto;
     const emergency = this.#toEmergency(secret, dto, context);
-    const prepare = async (): Promise<DirectSecretWrite> => {
+    const prepare = async (): Promise<DirectSecretWrite & Repeatable> => {
       const { state, now } = this.consensus;
       if (protectsSecrets(state, secret.projectId))
         requireVersion(secretOf(state, secret.projectId, secret.name), expectedVersion ?? null);
-      // This precedes the comparison, or an editor who cannot rotate the secret could test guesses of its value.
+      // Whatever can reject the write outside the log precedes the comparison, or an editor could test guesses unseen.
       authorizeDirectWrite(state, { ...secret, emergency }, context, now);
       context.warningReport?.record(findRotationWarnings(state, secret.projectId, secret.name), termsOf(dto));
-      if (keepPrevious) this.requireNotRepeated(secret, dto);
-      const write = await this.prepareWrite(secret, dto.value, expectedVersion);
-      return emergency ? { ...write, emergency, keepPrevious } : write;
+      const keepPrevious = this.shouldKeepPrevious(secret, dto);
+      const write = await this.prepareWrite(secret, value, expectedVersion);
+      const repetition = this.findRepetition(secret, value, { keepPrevious });
+      return { ...write, keepPrevious, ...(emergency && { emergency }), ...repetition };
     };
-    return this.#store(emergency ? putSecretInEmergency : command, secret, prepare, context);
+    return this.#store(({ repetition }) => (repetition ? repeatSecret : putSecretV3), secret, prepare, context);
   }
 
-  requireCurrentDecryptable({ projectId, name }: SecretName): void {
+  /** A rotation keeps the previous value by default, unless it cannot be decrypted. */
+  shouldKeepPrevious({ projectId, name }: SecretName, { keepPrevious }: Pick<PutSecretDto, 'keepPrevious'>): boolean {
     const current = secretOf(this.consensus.state, projectId, name);
-    if (current && this.values.tryDecrypt(current) === undefined)
+    const isLost = current !== undefined && this.values.tryDecrypt(current) === undefined;
+    if (isLost && keepPrevious)
       reject('validation-failed', 'The previous value cannot be decrypted. Rotate the secret without keeping it.');
+    return keepPrevious ?? !isLost;
+  }
+
+  /**
+   * Returns `repetition` if the write would change nothing. One that keeps no previous value still has an effect while
+   * a value is kept: it discards that value, which may have leaked.
+   */
+  findRepetition(secret: SecretName, value: string, { keepPrevious }: Pick<Rotation, 'keepPrevious'>): Repeatable {
+    const { state, now } = this.consensus;
+    const current = secretOf(state, secret.projectId, secret.name);
+    const hasKeptValue = keptValueOf(state, secret, now) !== undefined;
+    if (!current || (hasKeptValue && !keepPrevious)) return {};
+    return this.values.tryDecrypt(current) === value ? { repetition: { hasKeptValue } } : {};
   }
 
   /** Returns undefined if there is no approval to bypass. */
@@ -122,18 +134,6 @@ export class SecretsService {
     if (!dto.emergency || !protectsSecrets(this.consensus.state, projectId)) return undefined;
     enforceIntentLimits(this.consensus, dto, [projectId], context);
     return { id: randomUUID(), reason: dto.emergency };
-  }
-
-  /** Repeating a rotation would overwrite the kept value with the current one, so an undo would restore nothing. */
-  requireNotRepeated(secret: SecretName, { value, expectedVersion }: PutSecretDto): void {
-    const { state, now } = this.consensus;
-    const current = secretOf(state, secret.projectId, secret.name);
-    if (!current || !keptValueOf(state, secret, now)) return;
-    // The version comes first, or a wrong version would let an editor test guesses without rotating the secret.
-    requireVersion(current, expectedVersion ?? null);
-    if (this.values.tryDecrypt(current) !== value) return;
-    const message = `is already the value of ${secret.name}. The secret was not changed, so you can still undo the last rotation`;
-    reject('validation-failed', { errors: [{ pointer: '/value', message }] });
   }
 
   async undo(secret: SecretName, dto: UndoSecretDto, context: RequestContext): Promise<SecretDto> {
@@ -151,7 +151,7 @@ export class SecretsService {
       const write = await this.prepareWrite(secret, value, expectedVersion);
       return emergency ? { ...write, emergency } : write;
     };
-    return this.#store(undoSecretV3, secret, prepare, context);
+    return this.#store(() => undoSecretV3, secret, prepare, context);
   }
 
   /**
@@ -201,15 +201,16 @@ export class SecretsService {
   }
 
   async #store(
-    command: typeof putSecret,
+    command: CommandChoice<DirectSecretWrite & Repeatable, WrittenSecret>,
     secret: SecretName,
-    prepare: () => Promise<DirectSecretWrite>,
+    prepare: () => Promise<DirectSecretWrite & Repeatable>,
     context: RequestContext,
   ): Promise<SecretDto> {
     await this.keys.recheckIfNoUsableKey();
-    await validateAndPropose(this.consensus, command, prepare, context);
+    const { result } = await validateAndPropose(this.consensus, command, prepare, context);
     const row = secretOf(this.consensus.state, secret.projectId, secret.name) ?? reject('secret-not-found');
-    return this.#toDto(row, await this.#findUsage(secret.projectId, [row]), context);
+    const dto = this.#toDto(row, await this.#findUsage(secret.projectId, [row]), context);
+    return result.isUnchanged ? { ...dto, isUnchanged: true } : dto;
   }
 
   async delete(secret: SecretName, expectedVersion: number | undefined, context: RequestContext): Promise<void> {

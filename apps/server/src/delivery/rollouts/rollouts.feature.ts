@@ -1,7 +1,7 @@
 import type { Feature } from '../../storage/consensus/command.registry';
 import { finishRollout, haltOnEvidence, updateRollout } from './commands/conduct-rollout.command';
 import { controlRollout } from './commands/control-rollout.command';
-import { startRotation, finishRotation } from './commands/roll-out-rotation.command';
+import { startRotation, finishRepeatedRotation, finishRotation } from './commands/roll-out-rotation.command';
 import { setSafeguards, setSafeguardsV2 } from './commands/set-safeguards.command';
 import { startRollout } from './commands/start-rollout.command';
 import { storeEvidence } from './commands/store-evidence.command';
@@ -17,6 +17,7 @@ export const rolloutsFeature: Feature = {
     storeEvidence,
     startRotation,
     finishRotation,
+    finishRepeatedRotation,
     setSafeguards,
     setSafeguardsV2,
     succeedClusterV2,

@@ -158,7 +158,7 @@ const content: ExampleBodies = {
   putSecret: {
     Minimal: { value: 's3cret' },
     'Create, but never overwrite': { value: 's3cret', expectedVersion: 0 },
-    'Rotate, and allow an undo': { value: 'n3w-s3cret', keepPrevious: true },
+    'Replace a leaked value': { value: 'n3w-s3cret', keepPrevious: false },
   },
   createRotation: { Minimal: { value: 'n3w-s3cret' }, 'In stages': { value: 'n3w-s3cret', stages } },
   undoSecret: { Minimal: {} },
@@ -239,7 +239,7 @@ const changeRequests: ExampleBodies = {
   setProtection: {
     Minimal: { approvals: 1 },
     'Listed approvers': { approvals: 1, approvers: [placeholders.USER_EMAIL.value] },
-    'Secrets too, and no emergencies': { approvals: 1, secrets: true, emergency: 'nobody' },
+    'No emergencies': { approvals: 1, emergency: 'nobody' },
   },
 };
 

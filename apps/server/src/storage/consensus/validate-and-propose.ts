@@ -18,6 +18,11 @@ const contentionDetail = {
   retryAfterSeconds: 1,
 };
 
+/** Selects the command if that depends on the result of the validation. */
+export type CommandChoice<Payload extends object, Result extends CommandResult> = (
+  payload: Payload,
+) => CommandDefinition<Payload, Result>;
+
 /**
  * Validates against the current state and proposes the result, starting over if a schema changed in between. `apply`
  * only compares versions, so content is never validated twice or by a node with a different validator.
@@ -27,7 +32,7 @@ const contentionDetail = {
  */
 export async function validateAndPropose<Payload extends object, Result extends CommandResult>(
   consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated' | 'state'>,
-  command: CommandDefinition<Payload, Result>,
+  command: CommandDefinition<Payload, Result> | CommandChoice<Payload, Result>,
   prepare: () => Promise<Payload>,
   context: RequestContext,
   { maxAttempts = defaultMaxAttempts } = {},
@@ -36,7 +41,8 @@ export async function validateAndPropose<Payload extends object, Result extends 
     const repeated = consensus.findRepeated<Result>(context);
     if (repeated) return repeated;
     try {
-      return await consensus.execute(command, await prepare(), context);
+      const payload = await prepare();
+      return await consensus.execute(typeof command === 'function' ? command(payload) : command, payload, context);
     } catch (error) {
       if (!(error instanceof Rejected)) throw error;
       // Another attempt with the same Idempotency-Key may have been applied during validation.

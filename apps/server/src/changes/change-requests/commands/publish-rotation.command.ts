@@ -2,6 +2,13 @@ import { extendedProtection } from '../../../access/projects/protection.rules';
 import { anyUser } from '../../../access/users/users.permissions';
 import type { PutSecret, WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
 import { writeSecret, putSecret } from '../../../content/secrets/commands/put-secret.command';
+import type { Repeatable } from '../../../content/secrets/commands/repeat-secret.command';
+import {
+  keepCurrentValue,
+  repeatSecret,
+  repeatingSecrets,
+  toRotation,
+} from '../../../content/secrets/commands/repeat-secret.command';
 import { defineCommand } from '../../../storage/consensus/command';
 import { recordPublished } from '../../changesets/publication.rules';
 import { requireNoStages, requirePublishableRotation } from '../rules/rotation.rules';
@@ -28,4 +35,24 @@ export const publishRotation = defineCommand<PublishRotation, WrittenSecret>({
     ...putSecret.audit(payload, result),
     summary: `rotate secret ${payload.name} by change request ${payload.requestId}`,
   }),
+});
+
+/** Publishes a rotation whose value the secret already has. Only the change request changes. */
+export const publishRepeatedRotation = defineCommand<PublishRotation & Repeatable, WrittenSecret>({
+  type: repeatSecret.type,
+  version: 2,
+  ...repeatingSecrets,
+  before: { command: publishRotation, payload: toRotation },
+  requires: anyUser,
+  allowsApiTokens: true,
+  apply(state, payload, context) {
+    const { changeRequest } = requirePublishableRotation(state, context, payload.requestId);
+    requireNoStages(changeRequest);
+    recordPublished(state, changeRequest, [], context);
+    return keepCurrentValue(state, payload, context);
+  },
+  audit(payload, result) {
+    const record = repeatSecret.audit(payload, result);
+    return { ...record, summary: `${record.summary} by change request ${payload.requestId}` };
+  },
 });

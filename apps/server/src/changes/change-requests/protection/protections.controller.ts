@@ -66,7 +66,7 @@ export class ProtectionsController {
     operationId: 'setProtection',
     summary: 'Protect a project',
     description:
-      'Requires an approved change request for config changes in the project. Project admins can add or tighten ' +
+      'Requires an approved change request for changes of configs and secrets. Project admins can add or tighten ' +
       'protection. Only system administrators can weaken it.',
   })
   @Writes(ProtectionDto, { problems: ['project-not-found', 'source-less-protected', 'cluster-upgrading'] })
@@ -77,7 +77,9 @@ export class ProtectionsController {
   ): Promise<ProtectionDto> {
     const { approvals, undoHours = defaultProtection.undoHours, emergency = defaultProtection.emergency } = dto;
     const approvers = dto.approvers && parseApprovers(this.consensus.state, projectId, dto.approvers);
-    const payload = { projectId, approvals, undoHours, emergency, secrets: dto.secrets, approvers };
+    // An existing protection keeps its setting if the payload has none.
+    const secrets = dto.secrets ?? (protectionOf(this.consensus.state, projectId) ? undefined : true);
+    const payload = { projectId, approvals, undoHours, emergency, secrets, approvers };
     precheckAccess(this.consensus, setProtectionV2, payload, context);
     const { result } = await this.consensus.execute(setProtectionV2, payload, context);
     return toDto(this.consensus.state, result);

@@ -71,7 +71,9 @@ export class SetProtectionDto {
   readonly emergency?: EmergencyRole;
 
   @ApiPropertyOptional({
-    description: 'Whether approvals and required stages also apply to secrets. Unchanged if omitted.',
+    description:
+      'Whether approvals and required stages also apply to secrets. If omitted, a new protection covers them, and ' +
+      'an existing one keeps its setting.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsBoolean({ message: 'must be true or false' })

@@ -51,6 +51,8 @@ const keepForMs = 7 * 24 * 60 * 60 * 1000;
 export interface WrittenSecret {
   readonly name: string;
   readonly version: number;
+  /** Set if the secret already had the value. */
+  readonly isUnchanged?: true;
 }
 
 export interface SecretWrite extends PutSecret {
@@ -70,8 +72,7 @@ export function writeSecret(state: WritableState, write: SecretWrite, context: A
   const referencingConfigs = findReferencingConfigs(state, projectId, name);
   enforceRotationLimits(name, referencingConfigs);
   // Halting removes the candidates of a rotation, which would otherwise go on to try this value in place of theirs.
-  for (const pending of state.of(pendingSecrets).list('byProject', [projectId]))
-    if (pending.name === name) haltRollout(state, pending.requestId, `The secret ${name} was changed.`, context);
+  haltRotations(state, write, `The secret ${name} was changed.`, context);
   const referencingCandidates = findReferencingCandidates(state, projectId, name);
   requireConfigsUnchangedSince(state, [...referencingConfigs, ...referencingCandidates], checkedIndex);
   const stamp = current && current.sealed !== null ? { ...current, ...stampChange(context) } : stampCreation(context);
@@ -88,6 +89,11 @@ export function writeSecret(state: WritableState, write: SecretWrite, context: A
   if (referencingCandidates.length > 0) state.emit(rolloutChanged({ projectId }));
   if (keepPrevious && current) keepValue(state, current, context);
   return { name, version };
+}
+
+export function haltRotations(state: WritableState, secret: SecretName, reason: string, context: ApplyContext): void {
+  for (const pending of state.of(pendingSecrets).list('byProject', [secret.projectId]))
+    if (pending.name === secret.name) haltRollout(state, pending.requestId, reason, context);
 }
 
 function keepValue(
@@ -126,7 +132,7 @@ export const putSecret = defineCommand<DirectSecretWrite, WrittenSecret>({
   }),
 });
 
-/** Also keeps the replaced value for an undo. It has no fallback, which would silently lose that value. */
+/** Also keeps the replaced value for an undo. */
 export const putSecretKeepingPrevious: typeof putSecret = defineCommand({
   ...putSecret,
   version: 2,
@@ -135,7 +141,7 @@ export const putSecretKeepingPrevious: typeof putSecret = defineCommand({
 });
 
 /** Like version 1, but only this version's payload may have `emergency` and `keepPrevious`. */
-export const putSecretInEmergency: typeof putSecret = defineCommand({
+export const putSecretV3: typeof putSecret = defineCommand({
   ...putSecret,
   version: 3,
   ...extendedProtection,

@@ -3,7 +3,10 @@
 import { extendedProtection } from '../../../access/projects/protection.rules';
 import { anyUser } from '../../../access/users/users.permissions';
 import type { PublishRotation } from '../../../changes/change-requests/commands/publish-rotation.command';
-import { publishRotation } from '../../../changes/change-requests/commands/publish-rotation.command';
+import {
+  publishRepeatedRotation,
+  publishRotation,
+} from '../../../changes/change-requests/commands/publish-rotation.command';
 import {
   requirePublishableRotation,
   requireStageableConfigs,
@@ -14,6 +17,12 @@ import { requireConfigsUnchangedSince } from '../../../content/configs/secret-us
 import { withSecretVersion, pendingVersion } from '../../../content/secret-values/secret.rules';
 import type { WrittenSecret } from '../../../content/secrets/commands/put-secret.command';
 import { writeSecret } from '../../../content/secrets/commands/put-secret.command';
+import type { Repeatable } from '../../../content/secrets/commands/repeat-secret.command';
+import {
+  keepCurrentValue,
+  repeatingSecrets,
+  toRotation,
+} from '../../../content/secrets/commands/repeat-secret.command';
 import { rolloutOfConfig, rolloutRunningError, saveRollout } from '../../../content/write-gate/rollout.rules';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
@@ -92,6 +101,26 @@ export const finishRotation = defineCommand<PublishRotation & JudgedState, Writt
   },
   audit(payload, result) {
     const record = publishRotation.audit(payload, result);
+    return { ...record, summary: `finish rollout: ${record.summary}` };
+  },
+});
+
+/** Finishes the rollout of a value that the secret already has, so no config gets a new version. */
+export const finishRepeatedRotation = defineCommand<PublishRotation & Repeatable & JudgedState, WrittenSecret>({
+  type: publishRepeatedRotation.type,
+  version: 3,
+  ...repeatingSecrets,
+  before: { command: finishRotation, payload: toRotation },
+  requires: theSystem,
+  apply(state, payload, context) {
+    const rollout = requireUnchanged(state, payload);
+    const { changeRequest } = requirePendingRotation(state, payload.requestId);
+    saveRollout(state, { ...rollout, state: 'finished' }, 'finished', context);
+    recordPublished(state, changeRequest, [], context);
+    return keepCurrentValue(state, payload, context);
+  },
+  audit(payload, result) {
+    const record = publishRepeatedRotation.audit(payload, result);
     return { ...record, summary: `finish rollout: ${record.summary}` };
   },
 });

@@ -19,7 +19,7 @@ import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { toPlainText } from '../../instances/reason.rules';
 import { finishRollout, haltOnEvidence, updateRollout } from '../commands/conduct-rollout.command';
 import type { UpdateRollout } from '../commands/conduct-rollout.command';
-import { finishRotation } from '../commands/roll-out-rotation.command';
+import { finishRepeatedRotation, finishRotation } from '../commands/roll-out-rotation.command';
 import type { PendingChangeset } from '../commands/start-rollout.command';
 import { hasLostLinks } from '../rule/consumers.rules';
 import { appsOf, isLastStage, progressOf, stageOf } from '../rule/progress.rules';
@@ -117,7 +117,8 @@ export class RolloutConductor implements LeaderTask, OnModuleInit {
   async #finishRotation({ requestId, modIndex }: RolloutEntity): Promise<void> {
     const write = await this.rotations.preparePublication(requirePendingRotation(this.consensus.state, requestId));
     if (activeRolloutOf(this.consensus.state, requestId)?.modIndex !== modIndex) return;
-    await this.consensus.executeAsSystem(finishRotation, { ...write, modIndex });
+    const command = write.repetition ? finishRepeatedRotation : finishRotation;
+    await this.consensus.executeAsSystem(command, { ...write, modIndex });
   }
 
   /**
