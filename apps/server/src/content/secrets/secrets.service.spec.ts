@@ -13,6 +13,7 @@ import { parseSettings } from '../../common/settings/settings';
 import type { ConfigVersions } from '../configs/history/config-versions';
 import { SchemaChangesService } from '../configs/schema-changes/schema-changes.service';
 import { SchemaImpact } from '../configs/schema-changes/schema-impact';
+import { selectCommandVersion } from '../../storage/consensus/command';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { History } from '../../storage/consensus/history';
 import { SchemaChecks } from '../schemas/schema-checks';
@@ -22,6 +23,7 @@ import { deleteProject } from '../../access/projects/commands/delete-project.com
 import { keptSecrets } from '../secret-values/secrets.table';
 import { deleteSecret } from './commands/delete-secret.command';
 import { purgeKeptSecret } from './commands/purge-kept-secret.command';
+import { repeatSecret } from './commands/repeat-secret.command';
 import type { FutureUsage } from './future-usage';
 import { KeptSecretPurge } from './kept-secret-purge';
 import { SecretsService } from './secrets.service';
@@ -212,12 +214,12 @@ describe('a kept value', () => {
     expect(await put('newer', false)).toMatchObject({ version: 3, isUnchanged: true });
   });
 
-  it('survives a repetition during an upgrade, which succeeds only if nothing is kept', async () => {
-    const { machine, put, undo } = await aRotation();
-    machine.state.clusterVersion = 9;
-    await expect(put('newer')).rejects.toMatchObject({ code: 'cluster-upgrading' });
-    await undo();
-    expect(await put('old')).toMatchObject({ version: 4, undoableUntil: undefined });
+  it('survives a repetition during an upgrade, which is written only if nothing is kept', () => {
+    const write = { ...secret, version: 2, sealed: 'a~value', expectedVersion: null, checkedIndex: 1 };
+    const select = (hasKeptValue: boolean) =>
+      selectCommandVersion(repeatSecret, { ...write, repetition: { hasKeptValue } }, 9);
+    expect(() => select(true)).toThrow('until every node is upgraded');
+    expect(select(false)).toEqual({ type: 'secret.put', version: 3, payload: { ...write, keepPrevious: false } });
   });
 
   it.each(['undo', 'rotation', 'deletion'])('is dropped by the next %s', async (change) => {
