@@ -281,7 +281,7 @@ export const requiredWorkSteps: readonly GoldenStep[] = [
   start('work-inheriting-start', inheriting, 'fay'),
 ];
 
-const rollback = staged('fleet-rollback', 7, 6, { isRollback: true });
+const rollback = staged('fleet-rollback', 7, 5, { isRollback: true });
 
 export const rollbackRequestSteps: readonly GoldenStep[] = [
   step('rollback-request-open', openChangeRequestV5, rollback, 'fay'),
