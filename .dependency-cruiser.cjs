@@ -2,7 +2,19 @@
 const serverGroups = {
   common: [],
   storage: ['database', 'redis', 'consensus', 'encryption', 'audit'],
-  access: ['limits', 'users', 'auth', 'roles', 'projects', 'teams', 'tokens', 'cli-login', 'sso', 'console'],
+  access: [
+    'limits',
+    'users',
+    'auth',
+    'roles',
+    'projects',
+    'teams',
+    'tokens',
+    'password-changes',
+    'cli-login',
+    'sso',
+    'console',
+  ],
   content: ['write-gate', 'schemas', 'secret-values', 'configs', 'secrets', 'delegation', 'shares'],
   changes: [
     'changesets',

@@ -817,7 +817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the configs of a project
@@ -974,7 +974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a config
@@ -1122,7 +1122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1255,7 +1255,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Search configs across projects
@@ -1308,7 +1308,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the latest config change in each project
@@ -1361,7 +1361,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the revisions of a config
@@ -1405,7 +1405,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a revision of a config
@@ -1466,7 +1466,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Compare two versions of a config
@@ -1637,7 +1637,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1696,7 +1696,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1747,7 +1747,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a schema
@@ -1807,7 +1807,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1924,7 +1924,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the cluster and its members
@@ -2322,7 +2322,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2443,7 +2443,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2497,7 +2497,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2548,7 +2548,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2602,7 +2602,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2653,7 +2653,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2790,7 +2790,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2832,7 +2832,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the retention policy of a project
@@ -2892,7 +2892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2963,7 +2963,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3403,7 +3403,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3462,7 +3462,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3524,7 +3524,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3590,7 +3590,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3632,7 +3632,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the safeguards of a project
@@ -3700,7 +3700,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3858,7 +3858,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the protection settings of a project
@@ -3925,7 +3925,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3968,7 +3968,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4388,7 +4388,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4450,7 +4450,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4513,7 +4513,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4848,7 +4848,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4892,7 +4892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the comments on a change request
@@ -4953,7 +4953,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5015,7 +5015,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5077,7 +5077,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Find out who could approve a change
@@ -5117,7 +5117,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Find out who can approve a change request
@@ -5306,7 +5306,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5808,7 +5808,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5865,7 +5865,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5910,7 +5910,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the consumers of shared configs
@@ -6082,7 +6082,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the configs that are shared with a project
@@ -6122,7 +6122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the delegation settings of a project
@@ -6180,7 +6180,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6224,7 +6224,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the secrets of a project
@@ -6346,7 +6346,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6465,7 +6465,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List schemas
@@ -6543,7 +6543,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6588,7 +6588,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the versions of a schema
@@ -6633,7 +6633,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a version of a schema
@@ -6754,7 +6754,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6806,12 +6806,198 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Exchange a login grant for tokens
       tags:
         - Authentication
+  /v1/users/{userId}:
+    patch:
+      description: Omitted fields are left unchanged.
+      operationId: updateUser
+      parameters:
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpdateUserDto"
+            examples:
+              Rename:
+                value:
+                  name: New name
+              Change your password:
+                description: In `password`, enter a new password. In `currentPassword`, enter your password.
+                value:
+                  password: NEW_PASSWORD
+                  currentPassword: PASSWORD
+              Reset a stolen password:
+                description: In `password`, enter a new password.
+                value:
+                  password: NEW_PASSWORD
+                  revokeTokens: true
+              Make a system administrator:
+                value:
+                  isAdmin: true
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UserDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated-9ed99"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/user-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`email-taken`: Email address already in use. `last-admin`: Last system administrator. `version-conflict`: Version conflict."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "412":
+          $ref: "#/components/responses/version-conflict"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Update a user
+      tags:
+        - Users
+    get:
+      description: Users can get their own account. System administrators can get any user.
+      operationId: getUser
+      parameters:
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+        - $ref: "#/components/parameters/If-None-Match-a9455"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UserDto"
+        "304":
+          description: "Not modified: the ETag in If-None-Match is still current."
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/user-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-48ee5"
+      security:
+        - bearer: []
+      summary: Get a user
+      tags:
+        - Users
+    delete:
+      description: Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The last system administrator cannot be deleted. History names the user until `DELETE /v1/deleted-users/{userId}`.
+      operationId: deleteUser
+      parameters:
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "With `dryRun`: a preview of the deletion."
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletionPreviewDto"
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/user-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`last-admin`: Last system administrator. `version-conflict`: Version conflict."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "412":
+          $ref: "#/components/responses/version-conflict"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-e9c6f"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Delete a user
+      tags:
+        - Users
   /v1/users/{userId}/tokens:
     get:
       description: Returns metadata only, never the token values. Expired tokens stay listed for 30 days. Available to the token owner and system administrators.
@@ -6930,7 +7116,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6983,7 +7169,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7032,7 +7218,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List teams
@@ -7092,7 +7278,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7134,7 +7320,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a team with its members and roles
@@ -7179,7 +7365,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7222,7 +7408,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7264,7 +7450,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7306,7 +7492,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the teams of a user, with their roles
@@ -7346,7 +7532,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the team roles of a project
@@ -7417,7 +7603,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7475,7 +7661,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7517,7 +7703,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7559,7 +7745,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the group roles of a project
@@ -7619,7 +7805,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7677,7 +7863,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7719,7 +7905,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7784,7 +7970,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List projects
@@ -7847,7 +8033,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7899,7 +8085,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a project
@@ -8099,7 +8285,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8140,12 +8326,68 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List API keys
       tags:
         - Projects
+<<<<<<< HEAD
+=======
+  /v1/projects/{projectId}/api-keys/{keyName}:
+    delete:
+      description: The key stops working immediately, and its streams close. Requires the `admin` role.
+      operationId: revokeApiKey
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - name: keyName
+          required: true
+          in: path
+          schema:
+            type: string
+          description: The name of the API key.
+          example: orders
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          description: "`project-not-found`: Project not found. `api-key-not-found`: API key not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Revoke a named API key
+      tags:
+        - Projects
+>>>>>>> 7551d5652 (feat: refuse common passwords, and offer to revoke API tokens with a new password)
   /v1/projects/{projectId}/permissions:
     get:
       description: Lets clients hide the actions that you cannot perform. Requires the `viewer` role.
@@ -8180,7 +8422,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get your permissions in a project
@@ -8217,7 +8459,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the current user
@@ -8259,7 +8501,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the roles of a user
@@ -8301,7 +8543,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the members of a project
@@ -8528,7 +8770,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the display names of SSO users
@@ -8771,7 +9013,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List your sessions
@@ -8869,7 +9111,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List users
@@ -8935,187 +9177,6 @@ paths:
       summary: Create a user
       tags:
         - Users
-  /v1/users/{userId}:
-    get:
-      description: Users can get their own account. System administrators can get any user.
-      operationId: getUser
-      parameters:
-        - $ref: "#/components/parameters/userId"
-        - $ref: "#/components/parameters/consistency-d8d2e"
-        - $ref: "#/components/parameters/maxStaleness"
-        - $ref: "#/components/parameters/minIndex-22386"
-        - $ref: "#/components/parameters/If-None-Match-a9455"
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              $ref: "#/components/headers/X-Config-Index"
-            X-Config-Age:
-              $ref: "#/components/headers/X-Config-Age"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/UserDto"
-        "304":
-          description: "Not modified: the ETag in If-None-Match is still current."
-          headers:
-            X-Config-Index:
-              $ref: "#/components/headers/X-Config-Index"
-            ETag:
-              $ref: "#/components/headers/ETag"
-        "400":
-          $ref: "#/components/responses/validation-failed-81c09"
-        "401":
-          $ref: "#/components/responses/unauthenticated"
-        "403":
-          $ref: "#/components/responses/forbidden"
-        "404":
-          $ref: "#/components/responses/user-not-found"
-        "429":
-          $ref: "#/components/responses/rate-limited"
-        "500":
-          $ref: "#/components/responses/internal-error"
-        "503":
-          $ref: "#/components/responses/no-leader"
-      security:
-        - bearer: []
-      summary: Get a user
-      tags:
-        - Users
-    patch:
-      description: Omitted fields are left unchanged.
-      operationId: updateUser
-      parameters:
-        - $ref: "#/components/parameters/userId"
-        - $ref: "#/components/parameters/Idempotency-Key"
-        - $ref: "#/components/parameters/If-Match"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/UpdateUserDto"
-            examples:
-              Rename:
-                value:
-                  name: New name
-              Change your password:
-                description: In `password`, enter a new password. In `currentPassword`, enter your password.
-                value:
-                  password: NEW_PASSWORD
-                  currentPassword: PASSWORD
-              Make a system administrator:
-                value:
-                  isAdmin: true
-      responses:
-        "200":
-          description: OK
-          headers:
-            X-Config-Index:
-              $ref: "#/components/headers/X-Config-Index"
-            ETag:
-              $ref: "#/components/headers/ETag"
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/UserDto"
-        "400":
-          $ref: "#/components/responses/validation-failed"
-        "401":
-          $ref: "#/components/responses/unauthenticated-9ed99"
-        "403":
-          $ref: "#/components/responses/forbidden"
-        "404":
-          $ref: "#/components/responses/user-not-found"
-        "408":
-          $ref: "#/components/responses/request-timeout"
-        "409":
-          description: "`email-taken`: Email address already in use. `last-admin`: Last system administrator. `version-conflict`: Version conflict."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-        "412":
-          $ref: "#/components/responses/version-conflict"
-        "413":
-          $ref: "#/components/responses/payload-too-large"
-        "415":
-          $ref: "#/components/responses/unsupported-media-type"
-        "422":
-          $ref: "#/components/responses/value-not-representable"
-        "429":
-          $ref: "#/components/responses/rate-limited"
-        "500":
-          $ref: "#/components/responses/internal-error"
-        "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
-        "504":
-          $ref: "#/components/responses/outcome-unknown"
-      security:
-        - bearer: []
-      summary: Update a user
-      tags:
-        - Users
-    delete:
-      description: Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The last system administrator cannot be deleted. History names the user until `DELETE /v1/deleted-users/{userId}`.
-      operationId: deleteUser
-      parameters:
-        - $ref: "#/components/parameters/userId"
-        - $ref: "#/components/parameters/Idempotency-Key"
-        - $ref: "#/components/parameters/If-Match"
-        - $ref: "#/components/parameters/dryRun"
-      responses:
-        "200":
-          description: "With `dryRun`: a preview of the deletion."
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DeletionPreviewDto"
-        "204":
-          description: Done
-          headers:
-            X-Config-Index:
-              $ref: "#/components/headers/X-Config-Index"
-        "400":
-          $ref: "#/components/responses/validation-failed"
-        "401":
-          $ref: "#/components/responses/unauthenticated"
-        "403":
-          $ref: "#/components/responses/forbidden"
-        "404":
-          $ref: "#/components/responses/user-not-found"
-        "408":
-          $ref: "#/components/responses/request-timeout"
-        "409":
-          description: "`last-admin`: Last system administrator. `version-conflict`: Version conflict."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
-        "412":
-          $ref: "#/components/responses/version-conflict"
-        "413":
-          $ref: "#/components/responses/payload-too-large"
-        "415":
-          $ref: "#/components/responses/unsupported-media-type"
-        "422":
-          $ref: "#/components/responses/value-not-representable"
-        "429":
-          $ref: "#/components/responses/rate-limited"
-        "500":
-          $ref: "#/components/responses/internal-error"
-        "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
-        "504":
-          $ref: "#/components/responses/outcome-unknown"
-      security:
-        - bearer: []
-      summary: Delete a user
-      tags:
-        - Users
   /v1/users/{userId}/restore:
     post:
       description: Restores a user within 24 hours of deletion, with their password and roles. Sessions and API tokens are not restored, so the user must log in again. To find restorable users, use `GET /v1/users?deleted=true`. System administrators only.
@@ -9170,7 +9231,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9223,7 +9284,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the names of deleted users
@@ -9263,7 +9324,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9528,7 +9589,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Compare projects, environments or points in time
@@ -9701,7 +9762,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List values by environment
@@ -9741,7 +9802,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Check whether values have changed
@@ -9906,7 +9967,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List projects with their environments and connected services
@@ -9960,7 +10021,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List who can read or change each project
@@ -10000,7 +10061,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List what a user leaves behind
@@ -10041,7 +10102,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List what a member leaves behind in a project
@@ -10280,7 +10341,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List instances
@@ -10476,7 +10537,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10581,7 +10642,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List audit records
@@ -10618,7 +10679,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Verify the audit log
@@ -10655,7 +10716,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the Redis mirror status
@@ -10698,7 +10759,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Rebuild the Redis mirror
@@ -10742,7 +10803,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Take a backup
@@ -18887,6 +18948,42 @@ components:
         - tokenType
         - expiresIn
         - user
+    UpdateUserDto:
+      type: object
+      properties:
+        email:
+          type: string
+          format: email
+          maxLength: 254
+          example: ada@example.com
+        name:
+          type: string
+          nullable: true
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: Ada King
+          x-omitempty: true
+        password:
+          type: string
+          minLength: 8
+          maxLength: 128
+          format: password
+          example: correct horse battery staple
+          description: A new password, which must not be common. Setting it ends all of the user's sessions.
+        currentPassword:
+          type: string
+          minLength: 8
+          maxLength: 128
+          format: password
+          example: correct horse battery staple
+          description: Required to change your own password or email address.
+        revokeTokens:
+          type: boolean
+          description: "With `password`: also revokes all of the user's API tokens, which a new password otherwise leaves valid. Set it if someone else may have used the account."
+        isAdmin:
+          type: boolean
+          description: Only system administrators can change this field.
     TokenDto:
       type: object
       properties:
@@ -19898,6 +19995,7 @@ components:
           maxLength: 128
           format: password
           example: correct horse battery staple
+          description: Must not be a common password, or consist mostly of names.
         name:
           type: string
           nullable: true
@@ -19978,39 +20076,6 @@ components:
       required:
         - items
         - nextCursor
-    UpdateUserDto:
-      type: object
-      properties:
-        email:
-          type: string
-          format: email
-          maxLength: 254
-          example: ada@example.com
-        name:
-          type: string
-          nullable: true
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: Ada King
-          x-omitempty: true
-        password:
-          type: string
-          minLength: 8
-          maxLength: 128
-          format: password
-          example: correct horse battery staple
-          description: A new password. Setting it ends all of the user's sessions.
-        currentPassword:
-          type: string
-          minLength: 8
-          maxLength: 128
-          format: password
-          example: correct horse battery staple
-          description: Required to change your own password and, with AUTH_RULES=strict, your own email address.
-        isAdmin:
-          type: boolean
-          description: Only system administrators can change this field.
     RestoreUserDto:
       type: object
       properties:
@@ -23471,7 +23536,7 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     no-leader:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
       content:
         application/problem+json:
           schema:
@@ -23482,8 +23547,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    no-leader-146e9:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+    no-leader-48ee5:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
       content:
         application/problem+json:
           schema:

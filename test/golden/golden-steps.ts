@@ -64,6 +64,7 @@ import { sharedRequestSteps } from './golden-shared-request-steps';
 import { teamAndCopySteps } from './golden-team-steps';
 import { step } from './golden-step';
 import type { GoldenStep } from './golden-step';
+import { passwordChangeSteps } from './golden-password-steps';
 import { suspensionSteps } from './golden-suspension-steps';
 import { backupTokenSteps, tokenRevocationSteps, tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
@@ -449,4 +450,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...auditTokenSteps,
   ...rollbackRequestSteps,
   ...repeatedSecretSteps,
+  ...passwordChangeSteps,
 ];

@@ -47,6 +47,10 @@ import {
 import { createErasableUser, createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import { deleteUser } from '../../apps/server/src/access/users/commands/delete-user.command';
 import { hardDeleteUser } from '../../apps/server/src/access/users/commands/hard-delete-user.command';
+import {
+  resetPasswordAndRevokeTokens,
+  updateUserAndRevokeTokens,
+} from '../../apps/server/src/access/password-changes/commands/change-password-and-revoke-tokens.command';
 import { resetPassword } from '../../apps/server/src/access/users/commands/reset-password.command';
 import { restoreUser } from '../../apps/server/src/access/users/commands/restore-user.command';
 import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
@@ -97,10 +101,17 @@ const users: readonly ProposalGenerator[] = [
     ...context.maybe('checkedPasswordHash', () => context.passwordHash()),
   })),
   generatorFor(hardDeleteUser, (context) => ({ userId: context.userId(), ifMatch: context.ifMatch('users') })),
-  generatorFor(resetPassword, (context) => ({
+  ...[resetPassword, resetPasswordAndRevokeTokens].map((command) =>
+    generatorFor(command, (context) => ({
+      userId: context.userId(),
+      passwordHash: context.newId('hash'),
+      nodeId: 'node-1',
+    })),
+  ),
+  generatorFor(updateUserAndRevokeTokens, (context) => ({
     userId: context.userId(),
+    ifMatch: context.ifMatch('users'),
     passwordHash: context.newId('hash'),
-    nodeId: 'node-1',
   })),
   generatorFor(beginSession, (context) => {
     const userId = context.userId();

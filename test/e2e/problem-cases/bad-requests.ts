@@ -48,7 +48,7 @@ const bodies: readonly Case[] = [
       (shop) => {
         const extraFields = {
           '/v1/schemas': { content: {} },
-          '/v1/users': { email: 'b@example.com', password: 'x'.repeat(8) },
+          '/v1/users': { email: 'b@example.com', password: 'nine purple lanterns' },
         };
         return shop.asAdmin('post', path, { name: ' \t ', ...(extraFields as Record<string, object>)[path] });
       },
@@ -102,7 +102,7 @@ const bodies: readonly Case[] = [
     ),
   ),
   invalidBody('an invalid email address', '/email', (shop) =>
-    shop.asAdmin('post', '/v1/users', { email: 'a', password: 'x'.repeat(8) }),
+    shop.asAdmin('post', '/v1/users', { email: 'a', password: 'nine purple lanterns' }),
   ),
   invalidBody('changing one’s own password without the current one', '/currentPassword', (shop) =>
     shop.asViewer('patch', `/v1/users/${shop.viewer.userId}`, { password: 'another password' }),

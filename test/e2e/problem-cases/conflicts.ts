@@ -11,7 +11,7 @@ const duplicates: readonly Case[] = [
     shop.asAdmin('post', shop.configPath('/erasures'), { versions: [1] }),
   ),
   conflict('a duplicate email address', 'email-taken', (shop) =>
-    shop.asAdmin('post', '/v1/users', { email: shop.viewer.email.toUpperCase(), password: 'x'.repeat(8) }),
+    shop.asAdmin('post', '/v1/users', { email: shop.viewer.email.toUpperCase(), password: 'nine purple lanterns' }),
   ),
   conflict("another user's email address", 'email-taken', (shop) =>
     shop.asAdmin('patch', `/v1/users/${shop.viewer.userId}`, { email: shop.world.admin.email }),

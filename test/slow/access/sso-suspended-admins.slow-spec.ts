@@ -1,4 +1,4 @@
-import { PasswordReset } from '../../../apps/server/src/access/users/password-reset';
+import { PasswordReset } from '../../../apps/server/src/access/password-changes/password-reset';
 import { MockProvider } from '../../support/access/mock-provider';
 import { PlainBrowser } from '../../support/access/plain-browser';
 import { expectProblem } from '../../support/http/problem';
@@ -41,7 +41,10 @@ describe('a system administrator who was removed at the identity provider', () =
 
   it.each<[string, (user: SsoUser, password: string) => Promise<unknown>]>([
     ['an admin', ({ id }, password) => sso.world.asAdmin('patch', `/v1/users/${id}`).send({ password }).expect(200)],
-    ['reset-password', ({ email }, password) => sso.world.app.get(PasswordReset).reset({ email, password })],
+    [
+      'reset-password',
+      ({ email }, password) => sso.world.app.get(PasswordReset).reset({ email, password, revokeTokens: false }),
+    ],
   ])(
     'unlinks a suspended user and deletes their API tokens when %s sets a new password',
     async (_label, setPassword) => {

@@ -29,7 +29,7 @@ const stringFields: Readonly<Record<string, () => readonly [Method, string, stri
   'the name of a user': () => [
     'post',
     '/v1/users',
-    `{"email":"${unique('u')}@example.com","password":"12345678","name":*}`,
+    `{"email":"${unique('u')}@example.com","password":"nine purple lanterns","name":*}`,
   ],
   'an updated user name': () => ['patch', `/v1/users/${world.admin.userId}`, '{"name":*}'],
   'an updated email': () => ['patch', `/v1/users/${world.admin.userId}`, '{"email":*}'],

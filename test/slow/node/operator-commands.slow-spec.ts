@@ -82,11 +82,26 @@ describe("operator commands on a node's machine", () => {
       ]);
     });
 
+    it('names the API tokens that it leaves, and revokes them with --revoke-tokens', async () => {
+      const { id } = await client.call<{ id: string }>('GET', '/v1/auth/me');
+      const { token } = await client.call<{ token: string }>('POST', `/v1/users/${id}/tokens`, { name: 'deploy' });
+      const tokenStatus = async () =>
+        (await fetch(`${client.url}/v1/auth/me`, { headers: { authorization: `Bearer ${token}` } })).status;
+      const password = 'chosen by the operator';
+      expect((await reset(['--password-stdin'], password)).output).toMatch(/not revoked: deploy\. .* --revoke-tokens/);
+      expect(await tokenStatus()).toBe(200);
+      expect((await reset(['--password-stdin', '--revoke-tokens'], password)).output).toMatch(
+        /tokens have been revoked/,
+      );
+      expect(await tokenStatus()).toBe(401);
+      await client.logIn(adminEmail, password);
+    });
+
     it('lists the administrators when the user is unknown', async () => {
       const output =
         'Nothing was changed. No user has the email address ada@nowhere. The administrators are admin@example.com.\n';
       expect(await reset(['ada@nowhere'])).toEqual({ code: 1, output });
-      const root = { email: 'root@example.com', password: 'another administrator', isAdmin: true };
+      const root = { email: 'root@example.com', password: 'nine purple lanterns', isAdmin: true };
       await client.call('POST', '/v1/users', root);
       expect(await reset([])).toEqual({
         code: 1,

@@ -31,7 +31,7 @@ describe('a security notice', () => {
 
   it('is sent to the old address after an email change', async () => {
     const user = await world.aUser();
-    await change(user, user, { email: `${unique('moved')}@example.com` }).expect(200);
+    await change(user, user, { email: `${unique('moved')}@example.com`, currentPassword: user.password }).expect(200);
     expect(await mailer.waitForNotices(user.userId, 1)).toMatchObject([{ kind: 'email-changed', email: user.email }]);
   });
 

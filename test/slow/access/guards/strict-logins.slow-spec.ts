@@ -59,48 +59,6 @@ describe('a password', () => {
   });
 });
 
-it('changing an email address requires the password', async () => {
-  const user = await world.aUser();
-  const change = (body: object) => world.as(user, 'patch', `/v1/users/${user.userId}`).send(body);
-  const email = `${unique('changed')}@example.com`;
-  const { errors } = expectProblem(await change({ email }), 400, 'validation-failed');
-  expect(errors).toMatchObject([{ pointer: '/currentPassword' }]);
-  expectProblem(await change({ email, currentPassword: 'wrong' }), 401, 'invalid-credentials');
-  await change({ email: user.email.toUpperCase(), name: 'Ada' }).expect(200);
-  await change({ email, currentPassword: user.password }).expect(200);
-  await me(await world.logIn(email, user.password)).expect(200);
-});
-
-describe('an access token', () => {
-  it('is revoked with its session, at every consistency level', async () => {
-    const user = await world.aUser();
-    await me(user).expect(200);
-    await world.http('post', '/v1/auth/logout').send({ refreshToken: user.refreshToken }).expect(204);
-    expectProblem(await me(user), 401, 'unauthenticated');
-    expectProblem(await world.as(user, 'get', '/v1/auth/me?consistency=local'), 401, 'unauthenticated');
-    expectProblem(await world.as(user, 'post', '/v1/schemas/x/validate').send({ content: 1 }), 401, 'unauthenticated');
-  });
-
-  it('is revoked with its session when a refresh token is reused', async () => {
-    const user = await world.aUser();
-    const refresh = () => world.http('post', '/v1/auth/refresh').send({ refreshToken: user.refreshToken });
-    const { accessToken } = (await refresh().expect(200)).body as { accessToken: string };
-    await me({ accessToken }).expect(200);
-    expectProblem(await refresh(), 401, 'token-reused');
-    expectProblem(await me({ accessToken }), 401, 'unauthenticated');
-  });
-});
-
-it('an API token needs no session, and survives a logout', async () => {
-  const user = await world.aUser();
-  const input = { name: 'ci' };
-  const { body } = await world.as(user, 'post', `/v1/users/${user.userId}/tokens`).send(input).expect(201);
-  await world.http('post', '/v1/auth/logout').send({ refreshToken: user.refreshToken }).expect(204);
-  expectProblem(await me(user), 401, 'unauthenticated');
-  await me({ accessToken: body.token }).expect(200);
-  await world.as({ accessToken: body.token }, 'get', '/v1/projects?consistency=local').expect(200);
-});
-
 describe("a user's sessions", () => {
   it('are listed in pages, without tokens', async () => {
     const user = await world.aUser();

@@ -232,6 +232,18 @@ it('user password revokes the old password and its sessions', async () => {
   expect(unknownUser).toMatchObject({ code: 2, err: like(/User nobody@example\.com was not found/) });
 });
 
+it('user password names the API tokens that it leaves, and revokes them with --revoke-tokens', async () => {
+  const user = await world.aUser();
+  const { body } = await world.as(user, 'post', `/v1/users/${user.userId}/tokens`).send({ name: 'deploy' }).expect(201);
+  const useToken = () => world.as({ accessToken: body.token }, 'get', '/v1/auth/me');
+  const reset = (...flags: readonly string[]) =>
+    shell.with({}, 'another horse battery\n', 'user', 'password', user.email, '--password-stdin', ...flags);
+  expect(await reset()).toMatchObject({ code: 0, err: like(/were not revoked: deploy\. .* --revoke-tokens/) });
+  await useToken().expect(200);
+  expect(await reset('--revoke-tokens')).toMatchObject({ code: 0, err: like(/Revoked their API tokens/) });
+  await useToken().expect(401);
+});
+
 it('webhook create --chat includes environments, and --format slack gets the same events from the server', async () => {
   const { id, name } = await world.aProject();
   await world.asAdmin('post', `/v1/projects/${id}/environments`).send({ name: 'live' }).expect(201);

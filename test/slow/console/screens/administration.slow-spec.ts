@@ -100,20 +100,39 @@ describeConsole('administration in the console', () => {
     expect((await logIn('another long password')).status).toBe(401);
   });
 
+  it("lists and revokes another user's API tokens, one by one or with a new password", async () => {
+    const member = await world.aUser();
+    const tokensPath = `/v1/users/${member.userId}/tokens`;
+    const tokenNames = async () =>
+      (await world.asAdmin('get', tokensPath)).body.items.map(({ name }: { name: string }) => name);
+    for (const name of ['deploy', 'laptop']) await world.as(member, 'post', tokensPath).send({ name }).expect(201);
+    await page.goto(`${world.url}/console/users/${member.userId}`);
+    await confirm('Revoke laptop', 'Revoke');
+    await page.getByText('Token revoked').waitFor();
+    expect(await tokenNames()).toEqual(['deploy']);
+
+    await page.goto(`${world.url}/console/users?q=${member.email}`);
+    await button(`Edit ${member.email}`).click();
+    await page.getByLabel('New password', { exact: true }).fill('another long password');
+    await page.getByLabel('Also revoke all API tokens').check();
+    await inDialog('Save').click();
+    await page.getByText(`Updated ${member.email}`).waitFor();
+    expect(await tokenNames()).toEqual([]);
+  });
+
   it('revokes one session, and all sessions on a password change or on signing out everywhere', async () => {
     const member = await world.aUser();
     const visitor = await ConsoleUser.with(browser, world.url);
     const { page: visitorPage } = visitor;
     await visitor.signIn(member, '/account');
-    /** Access tokens work until they expire, so check the refresh token. */
-    const isRenewed = async ({ refreshToken }: Session): Promise<boolean> =>
-      (await world.http('post', '/v1/auth/refresh').send({ refreshToken })).status === 200;
+    const isActive = async (session: Session): Promise<boolean> =>
+      (await world.as(session, 'get', '/v1/auth/me')).status === 200;
     // The first row is this browser, which has no Revoke button.
     await visitorPage.getByRole('table').first().getByRole('button', { name: 'Revoke', exact: true }).click();
     await visitorPage.getByLabel('Your password', { exact: true }).fill(member.password);
     await inDialog('Revoke', visitorPage).click();
     await visitorPage.getByText('Session revoked').waitFor();
-    expect(await isRenewed(member)).toBe(false);
+    expect(await isActive(member)).toBe(false);
 
     const { email } = member;
     const password = 'another long password';
@@ -132,7 +151,7 @@ describeConsole('administration in the console', () => {
     await visitorPage.getByLabel('Your password', { exact: true }).fill(password);
     await inDialog('Sign out everywhere', visitorPage).click();
     await visitorPage.getByLabel('Email').waitFor();
-    expect(await isRenewed(elsewhere)).toBe(false);
+    expect(await isActive(elsewhere)).toBe(false);
     await visitor.close();
   });
 

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { type Api, isId } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { promptFor, readLine } from '../../terminal/prompt';
+import { confirm, promptFor, readLine } from '../../terminal/prompt';
 import type { ChangeRequest } from '../change-requests/change-request';
 import { shortId } from '../change-requests/change-request';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
@@ -77,20 +77,49 @@ const createCommand = (): Command =>
       }),
     );
 
+interface PasswordOptions {
+  readonly passwordStdin?: true;
+  readonly revokeTokens?: true;
+}
+
 const passwordCommand = (): Command =>
-  defineCommand('password', "Reset another user's password and revoke their sessions", [
+  defineCommand('password', "Reset another user's password and end their sessions", [
     'cg user password ada@example.com',
+    'cg user password ada@example.com --revoke-tokens',
   ])
     .argument('<email>', "User's email address")
     .option('--password-stdin', 'Read the password from standard input instead of prompting')
+    .option('--revoke-tokens', "Also revoke the user's API tokens, in case someone else has used the account")
     .addHelpText('after', '\nA suspended SSO user is also unlinked from SSO, and their API tokens are deleted.')
     .action(
-      withContext(async ({ api, out }, email: string, { passwordStdin }: Options) => {
+      withContext(async ({ api, out }, email: string, options: PasswordOptions) => {
         const { id } = await findUser(api, email);
-        await api.change('PATCH', `/v1/users/${id}`, { password: await readNewPassword(passwordStdin) });
+        const password = await readNewPassword(options.passwordStdin);
+        const revokeTokens = options.revokeTokens ?? (await offerToRevoke(email, await listTokenNames(api, id)));
+        await api.change('PATCH', `/v1/users/${id}`, { password, revokeTokens });
         out.message(`Reset the password of ${email}, who must log in again.`);
+        if (revokeTokens) return out.message('Revoked their API tokens.');
+        const keptTokens = await listTokenNames(api, id);
+        if (keptTokens.length > 0)
+          out.message(
+            `Their API tokens were not revoked: ${keptTokens.join(', ')}. If someone else may have used the account, ` +
+              'run this again with --revoke-tokens.',
+          );
       }),
     );
+
+async function listTokenNames(api: Api, userId: string): Promise<readonly string[]> {
+  const tokens = await api.list<ApiSchemas['TokenDto']>(`/v1/users/${userId}/tokens`);
+  return tokens.map(({ name }) => name);
+}
+
+/** Returns false if there is no terminal to ask on. */
+async function offerToRevoke(email: string, tokenNames: readonly string[]): Promise<boolean> {
+  if (tokenNames.length === 0) return false;
+  return await confirm(
+    `Also revoke the API tokens of ${email} (${tokenNames.join(', ')}), which stops whatever uses them?`,
+  );
+}
 
 const deleteCommand = (): Command =>
   defineCommand('delete', 'Delete a user, including their roles and API tokens', [
@@ -101,8 +130,7 @@ const deleteCommand = (): Command =>
     .action(
       withContext(async ({ api, out, targetFlags }, email: string, { yes }: { readonly yes?: true }) => {
         const { id } = await findUser(api, email);
-        const tokens = yes ? [] : await api.list<ApiSchemas['TokenDto']>(`/v1/users/${id}/tokens`);
-        const names = tokens.map(({ name }) => name).join(', ');
+        const names = yes ? '' : (await listTokenNames(api, id)).join(', ');
         const description = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
         for (const line of await describePendingRequests(api, id)) out.message(line);
         const preview = await confirmDeletion(api, { path: `/v1/users/${id}`, description, kind: 'other', yes });

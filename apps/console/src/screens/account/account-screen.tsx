@@ -14,6 +14,7 @@ import { notifySuccess } from '../../ui/notices';
 import { Screen } from '../../ui/screen';
 import { RelativeTime } from '../../ui/relative-time';
 import { Table, RowButton } from '../../ui/table';
+import { RevokeTokensCheckbox } from './revoke-tokens-checkbox';
 import { Tokens } from './tokens';
 import { useChange } from '../../ui/use-change';
 import { ErrorAlert } from '../../ui/error-alert';
@@ -146,14 +147,19 @@ function RevokeSessionsDialog({ revocation, onClose }: { revocation: Revocation;
 function ChangePassword({ userId }: { userId: string }) {
   const [currentPassword, setCurrentPassword] = useInputState('');
   const [password, setPassword] = useInputState('');
+  const [revokeTokens, setRevokeTokens] = useState(false);
   const changePassword = useChange(
     (_input: undefined, header) =>
       dataOf(
-        api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body: { currentPassword, password } }),
+        api.PATCH('/v1/users/{userId}', {
+          params: { path: { userId }, header },
+          body: { currentPassword, password, ...(revokeTokens && { revokeTokens }) },
+        }),
       ),
     {
-      invalidates: [['logins']],
-      successMessage: () => 'Password changed. All your sessions have been revoked.',
+      invalidates: [['logins'], ['tokens']],
+      successMessage: () =>
+        `Password changed. All your sessions${revokeTokens ? ' and API tokens' : ''} have been revoked.`,
       onDone: () => {
         setCurrentPassword('');
         setPassword('');
@@ -178,6 +184,7 @@ function ChangePassword({ userId }: { userId: string }) {
           value={password}
           onChange={setPassword}
         />
+        <RevokeTokensCheckbox userId={userId} checked={revokeTokens} onChange={setRevokeTokens} />
         {changePassword.error && <ErrorAlert error={changePassword.error} />}
         <Group>
           <Button type="submit" variant="default" loading={changePassword.isPending}>

@@ -15,10 +15,43 @@ import { RelativeTime } from '../../ui/relative-time';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
 
-/** The API tokens that let automation act as this user. */
+/** The current user's API tokens, and the button that creates one. */
 export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }) {
-  const list = useInfiniteQuery(apiTokensQuery(userId));
   const [isCreating, createDialog] = useDisclosure();
+  return (
+    <>
+      <TokenTable userId={userId} owner="you" />
+      <Group>
+        <Button variant="default" onClick={createDialog.open}>
+          Create token
+        </Button>
+      </Group>
+      {isCreating && <CreateToken userId={userId} isAdmin={isAdmin} onClose={createDialog.close} />}
+    </>
+  );
+}
+
+const wordingByOwner = {
+  you: {
+    none: 'You have no API tokens.',
+    sameRole: 'same as you',
+    everything: 'do everything you can',
+    everywhere: 'all your projects',
+  },
+  user: {
+    none: 'This user has no API tokens.',
+    sameRole: 'same as the user',
+    everything: 'do everything the user can',
+    everywhere: 'all their projects',
+  },
+};
+
+type Owner = keyof typeof wordingByOwner;
+
+/** The API tokens that let automation act as a user, each with a button that revokes it. */
+export function TokenTable({ userId, owner }: { userId: string; owner: Owner }) {
+  const list = useInfiniteQuery(apiTokensQuery(userId));
+  const wording = wordingByOwner[owner];
   const revoke = useChange(
     (tokenId: string, header) =>
       dataOf(api.DELETE('/v1/users/{userId}/tokens/{tokenId}', { params: { path: { userId, tokenId }, header } })),
@@ -29,7 +62,7 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
       <QueryView query={list} height={80}>
         {(items) =>
           items.length === 0 ? (
-            <p>You have no API tokens.</p>
+            <p>{wording.none}</p>
           ) : (
             <Table columns={['Name', 'Maximum role', 'Last used', 'Expires']} hasActions>
               {items.map(({ id, name, role, scope, projectId, lastUsedOn, expiresAt }) => (
@@ -37,7 +70,7 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
                   <td>
                     <UserText>{name}</UserText>
                   </td>
-                  <td data-label="Maximum role">{scope ? scopeLabels[scope] : (role ?? 'same as you')}</td>
+                  <td data-label="Maximum role">{scope ? scopeLabels[scope] : (role ?? wording.sameRole)}</td>
                   <td className="col-narrow" data-label="Last used">
                     {lastUsedOn ? formatDay(lastUsedOn) : 'never'}
                   </td>
@@ -51,7 +84,8 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
                       message={
                         <>
                           <p>
-                            This token can <TokenAbilities role={role} scope={scope} projectId={projectId} />.{' '}
+                            This token can{' '}
+                            <TokenAbilities role={role} scope={scope} projectId={projectId} owner={owner} />.{' '}
                             {lastUsedOn ? `It was last used on ${formatDay(lastUsedOn)}.` : 'It has never been used.'}
                           </p>
                           <p>
@@ -70,12 +104,6 @@ export function Tokens({ userId, isAdmin }: { userId: string; isAdmin: boolean }
         }
       </QueryView>
       <LoadMore {...list} />
-      <Group>
-        <Button variant="default" onClick={createDialog.open}>
-          Create token
-        </Button>
-      </Group>
-      {isCreating && <CreateToken userId={userId} isAdmin={isAdmin} onClose={createDialog.close} />}
     </>
   );
 }
@@ -86,20 +114,22 @@ const formatDay = (date: string): string => dayFormat.format(new Date(date));
 
 const scopeLabels = { backup: 'backups only', manage: 'admin, with settings', audit: 'audits only' };
 
-function TokenAbilities({ role, scope, projectId }: Pick<ApiSchemas['TokenDto'], 'role' | 'scope' | 'projectId'>) {
+type TokenAbilitiesProps = Pick<ApiSchemas['TokenDto'], 'role' | 'scope' | 'projectId'> & { readonly owner: Owner };
+
+function TokenAbilities({ role, scope, projectId, owner }: TokenAbilitiesProps) {
+  const { everything, everywhere } = wordingByOwner[owner];
   if (scope === 'backup') return 'back up the cluster';
   if (scope === 'audit') return 'read the audit log and the access review';
   return (
     <>
-      {scope === 'manage' ? 'manage roles and settings' : describeRole(role)} in{' '}
-      {projectId ? <ProjectName id={projectId} /> : 'all your projects'}
+      {scope === 'manage' ? 'manage roles and settings' : (describeRole(role) ?? everything)} in{' '}
+      {projectId ? <ProjectName id={projectId} /> : everywhere}
     </>
   );
 }
 
-const describeRole = (role: string | null): string =>
-  ({ viewer: 'read configs', editor: 'change configs', admin: 'create, change and delete configs' })[role ?? ''] ??
-  'do everything you can';
+const describeRole = (role: string | null): string | undefined =>
+  ({ viewer: 'read configs', editor: 'change configs', admin: 'create, change and delete configs' })[role ?? ''];
 
 function ProjectName({ id }: { id: string }) {
   const { data } = useQuery(projectQuery(id));

@@ -14,6 +14,7 @@ import { QueryView } from '../../ui/query-view';
 import { Screen } from '../../ui/screen';
 import { Table } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { TokenTable } from '../account/tokens';
 import { ProjectRoleCells } from '../teams/project-role-cells';
 import type { Grant } from '../teams/roles-by-project';
 import { groupByProject } from '../teams/roles-by-project';
@@ -23,7 +24,7 @@ import { RemoveFromTeam, useAddToTeam } from '../teams/team-membership';
 type User = ApiSchemas['UserDto'];
 type TeamWithRoles = Team & { readonly roles: readonly Grant[] };
 
-/** A user's teams and roles. Only system administrators can open the page of another user. */
+/** A user's teams, roles and API tokens. Only system administrators can open the page of another user. */
 export function UserScreen() {
   const { userId } = useParams({ from: '/users/$userId' });
   const query = useQuery(userQuery(userId));
@@ -71,6 +72,10 @@ function UserAccess({ user }: { user: User }) {
           </>
         )}
       </QueryView>
+      <Title order={2} mt="md">
+        API tokens
+      </Title>
+      <TokenTable userId={user.id} owner={user.id === currentUser?.id ? 'you' : 'user'} />
     </Screen>
   );
 }

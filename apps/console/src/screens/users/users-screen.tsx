@@ -24,6 +24,7 @@ import { RelativeTime } from '../../ui/relative-time';
 import { Screen } from '../../ui/screen';
 import { Table, RowButton } from '../../ui/table';
 import { UserText } from '../../ui/user-text';
+import { RevokeTokensCheckbox } from '../account/revoke-tokens-checkbox';
 import { PendingRequests } from './pending-requests';
 
 const toRestorableUser = ({ id, email }: Pick<ApiSchemas['UserDto'], 'id' | 'email'>): Restorable => ({
@@ -75,7 +76,7 @@ function AllUsers() {
   return (
     <Screen
       title="Users"
-      subtitle="Everyone who can sign in. Open a user to see their teams and roles."
+      subtitle="Everyone who can sign in. Open a user to see their teams, roles and API tokens."
       actions={
         <Button leftSection={<Icon name="add" />} onClick={createDialog.open}>
           Create user
@@ -196,7 +197,7 @@ function CreateUser({ onClose }: { onClose: () => void }) {
       <TextInput label="Name" description="Optional" autoComplete="off" value={name} onChange={setName} />
       <PasswordInput
         label="Initial password"
-        description="At least 8 characters. Ask the user to change it under “Sessions and tokens”."
+        description="At least 8 characters, and not a common password. Ask the user to change it under “Sessions and tokens”."
         autoComplete="new-password"
         required
         value={password}
@@ -224,16 +225,18 @@ function EditUser({ user, onClose }: EditUserProps) {
   const [name, setName] = useInputState(user.name ?? '');
   const [password, setPassword] = useInputState('');
   const [isAdmin, setIsAdmin] = useInputState(user.isAdmin);
+  const [revokeTokens, setRevokeTokens] = useState(false);
   const body = {
     ...(name !== (user.name ?? '') && { name: name || null }),
     ...(password && { password }),
+    ...(password && revokeTokens && { revokeTokens }),
     ...(isAdmin !== user.isAdmin && { isAdmin }),
   };
   const updateUser = useChange(
     (_input: undefined, header) =>
       dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
     {
-      invalidates: [['users'], ['me']],
+      invalidates: [['users'], ['me'], ['tokens']],
       successMessage: () => `Updated ${email}.`,
       onDone: onClose,
       showsErrorsInline: true,
@@ -266,6 +269,7 @@ function EditUser({ user, onClose }: EditUserProps) {
           onChange={setPassword}
         />
       )}
+      {password && <RevokeTokensCheckbox userId={userId} checked={revokeTokens} onChange={setRevokeTokens} />}
       <Checkbox
         label="System administrator"
         description="Full access to every project"

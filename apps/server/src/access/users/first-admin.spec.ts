@@ -2,8 +2,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
+import { aMachineWithUsers } from '../../../../../test/support/access/members';
+import { aConsensus } from '../../../../../test/support/storage/consensus';
 import { ProposingNode } from '../../../../../test/support/storage/proposing-node';
 import { AccessTokenSecrets } from '../auth/access-token-secrets';
+import type { AuthRules } from '../../common/settings/login-settings';
 import type { Settings } from '../../common/settings/settings';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { LeaderTasks } from '../../storage/consensus/leader-tasks';
@@ -13,30 +16,38 @@ import { passwordMatches } from './password';
 import { users } from './users.table';
 
 const tasks = { register: () => undefined } as unknown as LeaderTasks;
+const throwOnFatal = {
+  onFatal(error: Error): never {
+    throw error;
+  },
+};
 const firstAdminOf = (consensus: ConsensusService, settings: Settings) =>
-  new FirstAdmin(consensus, tasks, new PasswordRules(settings), settings);
+  new FirstAdmin(consensus, tasks, new PasswordRules(settings), settings, throwOnFatal);
 
-describe('ADMIN_PASSWORD with AUTH_RULES=strict', () => {
-  const start = (adminPassword: string, authRules: 'standard' | 'strict' = 'strict') =>
-    firstAdminOf({} as ConsensusService, { adminPassword, authRules } as Settings).onModuleInit();
+describe('ADMIN_PASSWORD', () => {
+  const perform = (adminPassword: string | null, authRules: AuthRules, consensus = new ProposingNode().service) =>
+    firstAdminOf(consensus, { adminPassword, authRules, dataDir: '/nowhere' } as Settings).perform();
 
-  it.each(['too short', 'qwertyuiop123', 'Password 2026!'])(
-    'fails startup for %j, without echoing the password',
-    async (password) => {
-      const message = await start(password).catch((error: Error) => error.message);
-      expect(message).toMatch(/^ADMIN_PASSWORD: got a password that .*; expected 12 to 128 characters/);
+  it.each([
+    ['password123', 'standard', /^ADMIN_PASSWORD: got a password that is too common; expected 8 to 128 characters/],
+    ['tq7vzk2m', 'strict', /^ADMIN_PASSWORD: got a password that .*; expected 12 to 128 characters/],
+  ] as const)(
+    'stops an empty cluster if it is %j under the %s rules, and is not echoed',
+    async (password, rules, expected) => {
+      const message = await perform(password, rules).catch((error: Error) => error.message);
+      expect(message).toMatch(expected);
       expect(message).not.toContain(password);
-      await start(password, 'standard');
     },
   );
 
-  it('is required and not generated', async () => {
-    const settings = { adminPassword: null, authRules: 'strict', dataDir: '/nowhere' } as Settings;
-    const { service } = new ProposingNode();
-    await expect(firstAdminOf(service, settings).perform()).rejects.toThrow(/^ADMIN_PASSWORD: got no value; expected/);
+  it('is required and not generated under the strict rules', async () => {
+    await expect(perform(null, 'strict')).rejects.toThrow(/^ADMIN_PASSWORD: got no value; expected/);
   });
 
-  it('accepts a long password', () => start('nine purple lanterns'));
+  it('may be common in a cluster that has users', async () => {
+    const { consensus } = aConsensus(aMachineWithUsers());
+    await expect(perform('password123', 'standard', consensus)).resolves.toBeUndefined();
+  });
 });
 
 describe('a node with empty or truncated secret files', () => {

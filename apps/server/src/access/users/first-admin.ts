@@ -8,6 +8,8 @@ import { printText } from '../../common/print';
 import { newestClusterVersion } from '../../common/release';
 import { InvalidSettingError } from '../../common/settings/setting';
 import { readSecret, readOrCreateSecret } from '../../common/settings/secret-file';
+import { CONSENSUS_OPTIONS } from '../../storage/consensus/consensus.options';
+import type { ConsensusOptions } from '../../storage/consensus/consensus.options';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { LeaderTask } from '../../storage/consensus/leader-tasks';
 import { LeaderTasks } from '../../storage/consensus/leader-tasks';
@@ -19,7 +21,11 @@ import { users } from './users.table';
 
 /** The same minimum as for ADMIN_PASSWORD. */
 const minPasswordLength = 8;
-const strictRequirements = '12 to 128 characters, not a common password and not just names (AUTH_RULES=strict)';
+const requirements = {
+  standard:
+    '8 to 128 characters, not a common password and not just names, such as the output of: openssl rand -hex 12',
+  strict: '12 to 128 characters, not a common password and not just names (AUTH_RULES=strict)',
+};
 /** Each round of leader tasks is half a second, and the nodes of a new cluster announce their versions within a second. */
 const maxRoundsToWait = 6;
 /** The path of the file that stores the generated password. */
@@ -36,26 +42,25 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
     private readonly tasks: LeaderTasks,
     private readonly passwordRules: PasswordRules,
     @Inject(SETTINGS) private readonly settings: Settings,
+    @Inject(CONSENSUS_OPTIONS) private readonly options: Pick<ConsensusOptions, 'onFatal'>,
   ) {
     // Validate an existing password file at startup, because a failure in the leader task would be retried forever.
     if (settings.adminPassword === null) readSecret(passwordFile(settings.dataDir), minPasswordLength);
   }
 
-  async onModuleInit(): Promise<void> {
-    const { adminEmail, adminPassword } = this.settings;
-    const violation =
-      adminPassword === null ? undefined : await this.passwordRules.findViolation(adminPassword, [adminEmail]);
-    if (violation !== undefined)
-      throw new InvalidSettingError('ADMIN_PASSWORD', `a password that ${violation}`, strictRequirements);
+  onModuleInit(): void {
     this.tasks.register(this);
   }
 
   async perform(): Promise<void> {
     if (this.consensus.state.of(users).size > 0) return;
-    const { adminEmail, adminPassword, authRules, dataDir, passwordPeppers } = this.settings;
-    // Strict rules forbid a generated password, because it would stay valid indefinitely.
-    if (adminPassword === null && authRules === 'strict')
-      throw new InvalidSettingError('ADMIN_PASSWORD', 'no value', strictRequirements);
+    const { adminEmail, adminPassword, dataDir, passwordPeppers } = this.settings;
+    // Only an empty cluster uses ADMIN_PASSWORD, so a weak one never stops the node of an existing cluster.
+    const unusable = await this.#describeUnusablePassword();
+    if (unusable !== undefined)
+      return this.options.onFatal(
+        new InvalidSettingError('ADMIN_PASSWORD', unusable, requirements[this.settings.authRules]),
+      );
     // A new cluster starts at version 1, whose command audits the address. An absent or older node must not block setup.
     if (this.consensus.state.clusterVersion < newestClusterVersion && ++this.#roundsWaited <= maxRoundsToWait) return;
     // The file is written before the command, so that a retry after a crash uses the same password.
@@ -73,5 +78,13 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
         `\n  First administrator: ${adminEmail}\n  Password (shown only once): ${password}\n\n`,
       );
     }
+  }
+
+  async #describeUnusablePassword(): Promise<string | undefined> {
+    const { adminEmail, adminPassword, authRules } = this.settings;
+    // Strict rules forbid a generated password, because it would stay valid indefinitely.
+    if (adminPassword === null) return authRules === 'strict' ? 'no value' : undefined;
+    const violation = await this.passwordRules.findViolation(adminPassword, [adminEmail]);
+    return violation && `a password that ${violation}`;
   }
 }

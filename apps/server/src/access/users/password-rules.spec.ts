@@ -22,7 +22,7 @@ describe('the strict password rules', () => {
     await expect(strict.findViolation(password)).resolves.toBe(violation);
     await expect(strict.require(password)).rejects.toMatchObject({
       code: 'validation-failed',
-      detail: { errors: [{ pointer: '/password', message: violation }] },
+      detail: { errors: [{ pointer: '/password', message: expect.stringContaining(violation) }] },
     });
   });
 
@@ -61,6 +61,19 @@ describe('the strict password rules', () => {
   });
 });
 
-it('adds no restrictions with the standard rules', async () => {
-  await expect(new PasswordRules({ authRules: 'standard' }).findViolation('password')).resolves.toBeUndefined();
+describe('the standard password rules', () => {
+  const standard = new PasswordRules({ authRules: 'standard' });
+
+  it.each([
+    ['password123', 'is too common'],
+    ['12345678', 'is too common'],
+    ['Summer2026!', 'is too common'],
+    ['ada.example', 'consists mostly of easily guessed names'],
+  ])('reject %s', async (password, violation) => {
+    await expect(standard.findViolation(password, ['ada@example.com'])).resolves.toBe(violation);
+  });
+
+  it('accept an uncommon password of eight characters', async () => {
+    await expect(standard.findViolation('tq7vzk2m')).resolves.toBeUndefined();
+  });
 });

@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Param, Patch, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import { PageOf, Reads, Writes } from '../../common/http/api-docs';
 import { Ctx } from '../../common/http/decorators';
@@ -8,8 +8,7 @@ import { Created, WithEtag } from '../../common/http/response.interceptor';
 import { Executes, Requires } from '../../storage/consensus/access.decorators';
 import { createErasableUser } from './commands/create-user.command';
 import { restoreUser } from './commands/restore-user.command';
-import { updateUser } from './commands/update-user.command';
-import { CreateUserDto, ListUsersQuery, RestoreUserDto, UpdateUserDto, UserDto } from './users.dto';
+import { CreateUserDto, ListUsersQuery, RestoreUserDto, UserDto } from './users.dto';
 import { selfOrSystemAdmin, systemAdmin } from './users.permissions';
 import { UsersService } from './users.service';
 
@@ -53,21 +52,6 @@ export class UsersController {
   @Reads(UserDto, { tagged: true, problems: ['forbidden', 'user-not-found'] })
   get(@Param('userId') userId: string) {
     return this.users.get(userId);
-  }
-
-  @Patch(':userId')
-  @Executes(updateUser)
-  @WithEtag()
-  @ApiOperation({
-    operationId: 'updateUser',
-    summary: 'Update a user',
-    description: 'Omitted fields are left unchanged.',
-  })
-  @Writes(UserDto, {
-    problems: ['email-taken', 'user-not-found', 'last-admin', 'invalid-credentials', 'version-conflict'],
-  })
-  update(@Param('userId') userId: string, @Body() dto: UpdateUserDto, @Ctx() context: RequestContext) {
-    return this.users.update(userId, dto, context);
   }
 
   @Post(':userId/restore')

@@ -14,7 +14,7 @@ export class CreateUserDto {
   @MaxLength(254)
   readonly email: string;
 
-  @ApiProperty(password)
+  @ApiProperty({ ...password, description: 'Must not be a common password, or consist mostly of names.' })
   @IsString()
   @Length(8, 128, { message: 'password must have 8 to 128 characters' })
   readonly password: string;
@@ -43,7 +43,10 @@ export class UpdateUserDto {
   @IsName()
   readonly name?: string | null;
 
-  @ApiPropertyOptional({ ...password, description: "A new password. Setting it ends all of the user's sessions." })
+  @ApiPropertyOptional({
+    ...password,
+    description: "A new password, which must not be common. Setting it ends all of the user's sessions.",
+  })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
   @Length(8, 128, { message: 'password must have 8 to 128 characters' })
@@ -51,11 +54,20 @@ export class UpdateUserDto {
 
   @ApiPropertyOptional({
     ...password,
-    description: 'Required to change your own password and, with AUTH_RULES=strict, your own email address.',
+    description: 'Required to change your own password or email address.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsStringUpTo(128)
   readonly currentPassword?: string;
+
+  @ApiPropertyOptional({
+    description:
+      "With `password`: also revokes all of the user's API tokens, which a new password otherwise leaves valid. Set it " +
+      'if someone else may have used the account.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsBoolean()
+  readonly revokeTokens?: boolean;
 
   @ApiPropertyOptional({ description: 'Only system administrators can change this field.' })
   @ValidateIf((_dto, value) => value !== undefined)

@@ -3,7 +3,6 @@ import { CredentialCheck } from './credential-check';
 import { DeletedUsersController } from './deleted-users.controller';
 import { FirstAdmin } from './first-admin';
 import { LoginHint } from './login-hint';
-import { PasswordReset } from './password-reset';
 import { PasswordRules } from './password-rules';
 import { PasswordHasher } from './password-hasher';
 import { SecurityNotices } from './security-notices';
@@ -12,16 +11,7 @@ import { UsersService } from './users.service';
 
 @Module({
   controllers: [UsersController, DeletedUsersController],
-  providers: [
-    UsersService,
-    CredentialCheck,
-    FirstAdmin,
-    LoginHint,
-    PasswordReset,
-    PasswordRules,
-    PasswordHasher,
-    SecurityNotices,
-  ],
-  exports: [UsersService, CredentialCheck, PasswordHasher, SecurityNotices],
+  providers: [UsersService, CredentialCheck, FirstAdmin, LoginHint, PasswordRules, PasswordHasher, SecurityNotices],
+  exports: [UsersService, CredentialCheck, PasswordRules, PasswordHasher, SecurityNotices],
 })
 export class UsersModule {}

@@ -8,13 +8,14 @@ import { etagOf } from '../../common/http/etag';
 import { ifMatchOf, withEtagInRejection } from '../../common/http/precondition';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
+import type { CommandDefinition } from '../../storage/consensus/command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { toDeletionView, deletedRows } from '../../storage/consensus/deletions/deletion.rules';
 import { createErasableUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
 import { restoreUser } from './commands/restore-user.command';
 import { unlinkUser } from './commands/unlink-user.command';
-import { updateUser } from './commands/update-user.command';
+import type { UpdateUser } from './commands/update-user.command';
 import { CredentialCheck } from './credential-check';
 import { PasswordRules } from './password-rules';
 import { PasswordHasher } from './password-hasher';
@@ -87,7 +88,12 @@ export class UsersService {
     return (await this.consensus.execute(createErasableUser, payload, context)).result;
   }
 
-  async update(userId: string, dto: UpdateUserDto, context: RequestContext): Promise<PublicUser> {
+  async update(
+    command: CommandDefinition<UpdateUser, PublicUser>,
+    userId: string,
+    dto: Omit<UpdateUserDto, 'revokeTokens'>,
+    context: RequestContext,
+  ): Promise<PublicUser> {
     const { password, currentPassword: _checked, email, ...change } = dto;
     if (password !== undefined) {
       const user = this.consensus.state.of(users).get(userId);
@@ -106,7 +112,7 @@ export class UsersService {
     const { result, repeated } = await this.#withEtagInRejection(
       userId,
       context,
-      this.consensus.execute(updateUser, payload, context),
+      this.consensus.execute(command, payload, context),
     );
     if (previousUser && !repeated) {
       if (password !== undefined) this.#sendNotice('password-changed', previousUser, context);
@@ -162,13 +168,13 @@ export class UsersService {
     return (await verifiedUser).passwordHash;
   }
 
-  /** The email address counts as a credential only with AUTH_RULES=strict, and only if it actually changes. */
+  /** The email address counts as a credential only if it actually changes. */
   #findChangedCredential(
     user: UserEntity,
     { password, email }: UpdateUserDto,
   ): 'password' | 'email address' | undefined {
     if (password !== undefined) return 'password';
-    if (email === undefined || this.settings.authRules === 'standard') return undefined;
+    if (email === undefined) return undefined;
     return normalizeEmail(email) === user.email ? undefined : 'email address';
   }
 }

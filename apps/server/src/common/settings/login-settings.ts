@@ -44,7 +44,7 @@ export const loginSettings = {
     ...text('8 to 128 characters', /^[^]{8,128}$/),
     secret: true,
     description:
-      "The first administrator's password. If unset, one is generated and stored in DATA_DIR/admin-password (mode 0600).",
+      "The first administrator's password, which must not be a common one. If unset, one is generated and stored in DATA_DIR/admin-password (mode 0600).",
   }),
   jwtSecrets: optional({
     name: 'JWT_SECRETS',
@@ -82,7 +82,7 @@ export const loginSettings = {
     expected: authRules.join(' or '),
     parse: (value): AuthRules | undefined => authRules.find((rules) => rules === value),
     description:
-      '`strict` follows OWASP ASVS level 2: passwords need at least 12 characters and must not be common, and a ' +
+      '`strict` follows OWASP ASVS level 2: passwords need at least 12 characters, and a ' +
       'session expires after 12 hours, or after 30 minutes without a refresh. Must be the same on all nodes.',
   }),
   securityNoticesUrl: optional({

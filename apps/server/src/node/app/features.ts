@@ -10,6 +10,7 @@ import { CommandRegistry } from '../../storage/consensus/command.registry';
 import type { Feature } from '../../storage/consensus/command.registry';
 import { delegationFeature } from '../../content/delegation/delegation.feature';
 import { environmentsFeature } from '../../changes/environments/environments.feature';
+import { passwordChangesFeature } from '../../access/password-changes/password-changes.feature';
 import { projectsFeature } from '../../access/projects/projects.feature';
 import { retentionFeature } from '../../changes/retention/retention.feature';
 import { rolesFeature } from '../../access/roles/roles.feature';
@@ -34,6 +35,7 @@ const features: readonly Feature[] = [
   projectsFeature,
   teamsFeature,
   tokensFeature,
+  passwordChangesFeature,
   ssoFeature,
   cliLoginFeature,
   schemasFeature,

@@ -74,6 +74,7 @@ const access: ExampleBodies = {
   updateUser: {
     Rename: { name: 'New name' },
     'Change your password': { password: 'NEW_PASSWORD', currentPassword: 'PASSWORD' },
+    'Reset a stolen password': { password: 'NEW_PASSWORD', revokeTokens: true },
     'Make a system administrator': { isAdmin: true },
   },
   restoreUser: { Minimal: {}, 'With another email address': { email: 'restored@example.com' } },

@@ -148,6 +148,11 @@ function printBanner(settings: Settings, port: number, login: string, isNew: boo
  * durable.
  */
 function exitOnFatalError(error: Error): void {
+  // Some settings can be judged only once the node knows the cluster's state.
+  if (error instanceof InvalidSettingError) {
+    printText(process.stderr, `${error.message}\n`);
+    process.exit(2);
+  }
   // For a log mismatch, the message says what to do and the stack would not help.
   exitImmediately(error instanceof LogMismatch ? error.message : (error.stack ?? error.message));
 }

@@ -23,7 +23,7 @@ export async function runDemo(port: number): Promise<never> {
   process.on('uncaughtException', fail);
   if (process.env['npm_lifecycle_event']) exitWithParent();
   print('Starting the demo: a bookshop with staging, production and a running storefront.');
-  const password = randomBytes(6).toString('hex');
+  const password = randomBytes(10).toString('hex');
   try {
     await requireFreePort(port);
     const node = startTemporaryNode({ port, email: visitorEmail, password }, fail);

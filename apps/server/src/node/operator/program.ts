@@ -90,8 +90,13 @@ export function recoverCommand(invocation = `${programName} recover`): Command {
     );
 }
 
+interface ResetOptions {
+  readonly passwordStdin?: boolean;
+  readonly revokeTokens?: boolean;
+}
+
 function resetPasswordCommand(): Command {
-  return createCommand('reset-password', { usage: '[E-MAIL] [--password-stdin]' })
+  return createCommand('reset-password', { usage: '[E-MAIL] [--password-stdin] [--revoke-tokens]' })
     .summary("reset a user's password from a node's machine")
     .description(
       "Reset a user's password in the running cluster and end all their sessions. Run it on any node's machine, " +
@@ -99,8 +104,11 @@ function resetPasswordCommand(): Command {
     )
     .argument('[e-mail]', "the user's email address; optional if there is only one administrator")
     .option('--password-stdin', 'read the password from stdin or a prompt instead of generating one')
-    .action(async (email: string | undefined, { passwordStdin }: { readonly passwordStdin?: boolean }) => {
-      const args = [...(email === undefined ? [] : [email]), ...(passwordStdin ? ['--password-stdin'] : [])];
+    .option('--revoke-tokens', "also revoke the user's API tokens, in case someone else has used the account")
+    .action(async (email: string | undefined, { passwordStdin, revokeTokens }: ResetOptions) => {
+      const args = email === undefined ? [] : [email];
+      if (passwordStdin) args.push('--password-stdin');
+      if (revokeTokens) args.push('--revoke-tokens');
       process.exitCode = await (await import('./reset-password.js')).resetPassword(args);
     });
 }

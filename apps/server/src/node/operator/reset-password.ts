@@ -9,12 +9,17 @@ import { callLocalSocket, hasLocalSocket } from '../../common/local-socket';
 import { requireNodeDirectory } from '../../common/node-directory';
 import { printText } from '../../common/print';
 import { readSetting, InvalidSettingError } from '../../common/settings/setting';
-import type { PasswordResetResponse, PasswordResetRequest } from '../../access/users/password-reset';
+import type {
+  CompletedReset,
+  PasswordResetResponse,
+  PasswordResetRequest,
+} from '../../access/password-changes/password-reset';
 
-const usage = `Usage: config-guardian reset-password [E-MAIL] [--password-stdin]
+const usage = `Usage: config-guardian reset-password [E-MAIL] [--password-stdin] [--revoke-tokens]
 
 Reset a user's password in the running cluster and end all their sessions. Run it on any node's machine, with that node's DATA_DIR, as the node's user or as root. The email address is optional if there is only one administrator.
-A new password is generated and printed. With --password-stdin, it is read from stdin or a prompt instead.`;
+A new password is generated and printed. With --password-stdin, it is read from stdin or a prompt instead.
+With --revoke-tokens, the user's API tokens are revoked too.`;
 
 /** The password could not be reset. The message says what to do. */
 class ResetError extends Error {
@@ -29,7 +34,7 @@ class ResetError extends Error {
 /** Returns the exit code: 0 on success, 1 on failure, 2 for a usage error. */
 export async function resetPassword(args: readonly string[]): Promise<number> {
   try {
-    const { email, readsPassword } = readArguments(args);
+    const { email, readsPassword, revokeTokens } = readArguments(args);
     // Read only DATA_DIR, so that invalid values of other settings do not prevent a reset.
     const configuredDirectory = readSetting(settingDefinitions.dataDir, process.env, () => undefined) ?? '';
     // Replicas that share a database have no local log, but do have the socket.
@@ -37,23 +42,30 @@ export async function resetPassword(args: readonly string[]): Promise<number> {
       ? resolve(configuredDirectory)
       : requireNodeDirectory(configuredDirectory);
     const password = readsPassword ? await readPassword() : null;
-    const response = await sendRequest(dataDir, { email, password });
+    const response = await sendRequest(dataDir, { email, password, revokeTokens });
     if ('code' in response) throw new ResetError(describeFailure(response));
     const userLabel = `${response.email}${response.isAdmin ? ', an administrator' : ''}`;
     const summary =
       response.generated === null
         ? `Changed the password of ${userLabel}.`
         : `New password for ${userLabel}: ${response.generated}`;
-    printText(
-      process.stdout,
-      `${summary}\nAll of this user's sessions have been ended.\n${passwordFileHint(dataDir, response)}`,
-    );
+    printText(process.stdout, `${summary}\nAll of this user's sessions have been ended.\n`);
+    printText(process.stdout, revokeTokens ? 'Their API tokens have been revoked.\n' : keptTokensHint(response));
+    printText(process.stdout, passwordFileHint(dataDir, response));
     return 0;
   } catch (error) {
     if (!(error instanceof ResetError || error instanceof InvalidSettingError)) throw error;
     printText(process.stderr, `${error.message}\n`);
     return error instanceof ResetError ? error.exitCode : 2;
   }
+}
+
+function keptTokensHint({ keptTokens }: CompletedReset): string {
+  if (keptTokens.length === 0) return '';
+  return (
+    `Their API tokens were not revoked: ${keptTokens.join(', ')}. If someone else may have used the account, run this ` +
+    'again with --revoke-tokens.\n'
+  );
 }
 
 /** Points out that the initial password file may now be outdated. A user-chosen password is never written to a file. */
@@ -65,11 +77,13 @@ function passwordFileHint(dataDir: string, { isAdmin }: { readonly isAdmin: bool
 
 function readArguments(input: readonly string[]) {
   try {
-    const options = { 'password-stdin': { type: 'boolean', default: false } } as const;
+    const flag = { type: 'boolean', default: false } as const;
+    const options = { 'password-stdin': flag, 'revoke-tokens': flag };
     const { values, positionals } = parseArgs({ args: [...input], options, allowPositionals: true });
     const [email = null, ...extra] = positionals;
     // Reject extra arguments: one may be a password, which every user of this machine could see.
-    if (extra.length === 0) return { email, readsPassword: values['password-stdin'] };
+    if (extra.length === 0)
+      return { email, readsPassword: values['password-stdin'], revokeTokens: values['revoke-tokens'] };
   } catch {
     // Fall through to the usage message.
   }
@@ -96,6 +110,8 @@ function describeFailure({ code, detail }: Extract<PasswordResetResponse, { read
     case 'no-leader':
     case 'timeout':
       return `The cluster has no leader or is not responding; check the node's /ready endpoint. Nothing was changed. (${detail})`;
+    case 'cluster-upgrading':
+      return 'Nothing was changed. --revoke-tokens works once all nodes are upgraded. Until then, omit it and run: cg token revoke';
     case 'outcome-unknown':
       return 'The cluster did not respond in time, so the password may or may not have been changed. Try again.';
     default:

@@ -39,6 +39,7 @@ export class ConsensusModule {
         Spool,
       ],
       exports: [
+        CONSENSUS_OPTIONS,
         CommandRegistry,
         NodeDatabase,
         Readiness,

@@ -13,24 +13,35 @@ import { describeErrors, reject, Rejected } from '../../common/problems/rejected
 import { Readiness } from '../../common/readiness';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { resetPassword } from './commands/reset-password.command';
-import { unlinkUser } from './commands/unlink-user.command';
-import { PasswordRules } from './password-rules';
-import { PasswordHasher } from './password-hasher';
-import { SecurityNotices } from './security-notices';
-import type { UserEntity } from './user.entity';
-import { normalizeEmail } from './user.rules';
-import { users } from './users.table';
+import { tokens } from '../tokens/tokens.table';
+import { resetPassword } from '../users/commands/reset-password.command';
+import { unlinkUser } from '../users/commands/unlink-user.command';
+import { PasswordRules } from '../users/password-rules';
+import { PasswordHasher } from '../users/password-hasher';
+import { SecurityNotices } from '../users/security-notices';
+import type { UserEntity } from '../users/user.entity';
+import { normalizeEmail } from '../users/user.rules';
+import { users } from '../users/users.table';
+import { resetPasswordAndRevokeTokens } from './commands/change-password-and-revoke-tokens.command';
 
 export interface PasswordResetRequest {
   /** Null selects the only administrator. */
   readonly email: string | null;
   /** Null generates a password. */
   readonly password: string | null;
+  readonly revokeTokens: boolean;
+}
+
+export interface CompletedReset {
+  readonly email: string;
+  readonly isAdmin: boolean;
+  readonly generated: string | null;
+  /** The names of the API tokens that the user still has. */
+  readonly keptTokens: readonly string[];
 }
 
 export type PasswordResetResponse =
-  | { readonly email: string; readonly isAdmin: boolean; readonly generated: string | null }
+  | CompletedReset
   | { readonly code: RejectionCode | 'internal'; readonly detail: string };
 
 const timeoutMs = 15_000;
@@ -87,7 +98,7 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     return JSON.stringify(await this.reset(JSON.parse(request) as PasswordResetRequest).catch(toErrorResponse));
   }
 
-  async reset({ email, password }: PasswordResetRequest): Promise<PasswordResetResponse> {
+  async reset({ email, password, revokeTokens }: PasswordResetRequest): Promise<PasswordResetResponse> {
     if (this.readiness.reason !== null) reject('not-ready', this.readiness.reason);
     const deadline = Deadline.after(timeoutMs);
     await this.consensus.barrier(linearizable, deadline);
@@ -98,11 +109,16 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     const passwordHash = await this.hasher.hash(newPassword, deadline);
     const context = this.#createContext(userId, deadline);
     const { nodeId } = this.settings;
-    const { result } = await this.consensus.execute(resetPassword, { userId, passwordHash, nodeId }, context);
+    const command = revokeTokens ? resetPasswordAndRevokeTokens : resetPassword;
+    const { result } = await this.consensus.execute(command, { userId, passwordHash, nodeId }, context);
     if (result.suspendedAt) await this.consensus.executeAsSystem(unlinkUser, { userId });
     const { actorId, requestId } = context;
     this.notices.send({ kind: 'password-changed', userId, email: user.email, actorId, requestId });
-    return { email: user.email, isAdmin, generated: password === null ? newPassword : null };
+    const keptTokens = Array.from(
+      this.consensus.state.withDeleted(tokens).list('byUser', [userId]),
+      ({ name }) => name,
+    );
+    return { email: user.email, isAdmin, generated: password === null ? newPassword : null, keptTokens };
   }
 
   #findUser(email: string | null): UserEntity {
