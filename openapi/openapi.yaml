@@ -10757,7 +10757,13 @@ paths:
     post:
       description: Restores into a new, empty single-node cluster. The whole backup is verified before anything changes, and the node then briefly returns 503. Users and passwords are replaced by those in the backup. Requires a system administrator.
       operationId: restoreBackup
-      parameters: []
+      parameters:
+        - name: withoutSecrets
+          required: false
+          in: query
+          description: Restore even if this node lacks keys that the backup needs. Those secrets stay encrypted. Defaults to `false`.
+          schema:
+            type: boolean
       requestBody:
         required: true
         content:
@@ -10794,7 +10800,7 @@ paths:
         "415":
           $ref: "#/components/responses/unsupported-media-type"
         "422":
-          description: "`backup-invalid`: Invalid backup."
+          description: "`backup-invalid`: Invalid backup. `backup-keys-missing`: Backup needs other encryption keys."
           content:
             application/problem+json:
               schema:

@@ -42,7 +42,8 @@ spec:
                 - |
                   umask 077
                   cd "$BACKUPS"
-                  node /app/dist/apps/server/src/backup-command.js --url "$URL" --out "$(date -u +%Y-%m-%dT%H%M%S).gz"
+                  # The chart's nodes read their keys from a Secret, of which you keep a copy.
+                  node /app/dist/apps/server/src/backup-command.js --url "$URL" --out "$(date -u +%Y-%m-%dT%H%M%S).gz" --no-keys-out
                   ls | grep '^2.*[.]gz$' | head -n -14 | xargs -r rm
               env:
                 - name: BACKUPS

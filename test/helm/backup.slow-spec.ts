@@ -36,7 +36,7 @@ describe('the nightly backup', () => {
     };
     expect(run('exit 1')).toBe(1);
     expect(readdirSync(backups)).toHaveLength(20);
-    expect(run('[ "$2 $3 $4" = "--url http://node --out" ] && touch "$5"')).toBe(0);
+    expect(run('[ "$2 $3 $4 $6" = "--url http://node --out --no-keys-out" ] && touch "$5"')).toBe(0);
     const remaining = readdirSync(backups).sort();
     expect(remaining).toHaveLength(14);
     expect(remaining.slice(0, -1)).toEqual(old.slice(-13));

@@ -31,14 +31,14 @@ describe('a single node without SECRETS_KEYS', () => {
     expect(await project.read(node)).toBe('first');
   });
 
-  it('restores on another machine with warnings about the key and the pepper, and serves its secrets once it has a copy of the key', async () => {
+  it('restores --without-secrets on another machine with warnings about the key and the pepper, and serves its secrets once it has a copy of the key', async () => {
     const backup = join(cluster.directory, 'backup.gz');
     writeFileSync(backup, (await takeBackup(cluster, node)).bytes);
     const otherCluster = await ClusterOfProcesses.create({ size: 1 });
     try {
       const restored = otherCluster.node('node-1');
       const variables = { ...(await restored.environment()), ...standalone };
-      expect(await new OperatorCommand('restore', [backup], variables).ended).toEqual({
+      expect(await new OperatorCommand('restore', [backup, '--without-secrets'], variables).ended).toEqual({
         code: 0,
         output: expect.stringMatching(
           /Warning: Cannot decrypt 1 secret \(key "generated-.*DATA_DIR\/secrets-keys.*\s+Warning: PASSWORD_PEPPERS lacks the key "old"/,

@@ -24,8 +24,9 @@ export async function restoreBackup(
   { admin }: ClusterOfProcesses,
   node: ClusterNode,
   bytes: Buffer,
+  query = '',
 ): Promise<RestoreResult> {
-  const response = await fetch(`${node.url}/v1/cluster/restore`, {
+  const response = await fetch(`${node.url}/v1/cluster/restore${query}`, {
     method: 'POST',
     headers: { ...admin.authorization, 'content-type': 'application/gzip' },
     body: new Uint8Array(bytes),

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Release } from '../../released/release';
 import { newestRelease, olderReleases } from '../../released/release-names';
+import { secretsKeys } from '../../support/content/secret-services';
 import { NodeProcess } from '../../support/node/node-process';
 import { OperatorCommand } from '../../support/node/operator-command';
 import { temporaryDirectory } from '../../support/postgres/postgres-directory';
@@ -12,7 +13,8 @@ import { withReplicas } from './with-replicas';
 
 describe.each([newestRelease, ...sampleBySeed(olderReleases)])('the data directory of release %s', (name) => {
   const release = new Release(name);
-  const { variables } = release;
+  // The first releases had no key, and the node encrypts the URLs of their chat webhooks.
+  const variables = { SECRETS_KEYS: secretsKeys, ...release.variables };
   const directory = temporaryDirectory();
   let node: NodeProcess | undefined;
   afterEach(() => node?.kill());

@@ -235,7 +235,7 @@ describe('secret values do not appear', () => {
     expect(secretCanary.foundIn(text)).toEqual([]);
   });
 
-  it('in a backup, which restores without the key and serves the values once it has the key', async () => {
+  it('in a backup, which restores without the key only on request, and serves the values once it has the key', async () => {
     const { bytes } = await takeBackup(cluster, node);
     const text = gunzipSync(bytes);
     expect(publicCanary.foundIn(text)).not.toEqual([]);
@@ -244,7 +244,11 @@ describe('secret values do not appear', () => {
     try {
       await other.start();
       const [restored] = other.nodes as [ClusterNode];
-      expect(await restoreBackup(other, restored, bytes)).toMatchObject({ status: 200 });
+      expect(await restoreBackup(other, restored, bytes)).toMatchObject({
+        status: 422,
+        body: { code: 'backup-keys-missing' },
+      });
+      expect(await restoreBackup(other, restored, bytes, '?withoutSecrets=true')).toMatchObject({ status: 200 });
       await restored.untilReady();
       const rejected = await readAsService(restored.url, shop);
       expect(rejected.status).toBe(503);

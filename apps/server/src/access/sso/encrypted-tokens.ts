@@ -7,6 +7,7 @@ export const tokenPurpose = 'refresh token of the provider';
 
 export const encryptedTokens: EncryptedColumn<ProviderSessionEntity> = {
   noun: 'SSO refresh token',
+  tables: [providerSessions.name],
   rows: (state) => state.of(providerSessions).all(),
   ciphertextOf: ({ token }) => (token ? { sealed: token, purpose: tokenPurpose } : undefined),
 };

@@ -58,6 +58,13 @@ export const unprocessableProblems = {
       'The upload is not a Config Guardian backup, is truncated or modified, or requires a newer release; the ' +
       'detail says which. Nothing was changed.',
   },
+  'backup-keys-missing': {
+    status: 422,
+    title: 'Backup needs other encryption keys',
+    explanation:
+      'The backup has secrets that this node cannot decrypt. Start the node with their keys in SECRETS_KEYS, or ' +
+      'restore with `withoutSecrets=true`. Nothing was changed.',
+  },
   'config-not-text': {
     status: 422,
     title: 'Config is not text',

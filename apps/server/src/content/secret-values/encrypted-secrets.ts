@@ -28,6 +28,7 @@ export function identityOf(secret: SecretIdentity): SecretIdentity {
 
 export const encryptedSecrets: EncryptedColumn<EncryptedSecret> = {
   noun: 'secret',
+  tables: [secrets.name, keptSecrets.name, pendingSecrets.name],
   // Includes deleted projects, because they can be restored.
   rows: (state) => [
     ...state.withDeleted(secrets).all(),

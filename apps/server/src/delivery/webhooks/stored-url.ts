@@ -20,6 +20,7 @@ export function ciphertextOf({ id, url }: StoredUrl): Ciphertext | undefined {
 
 export const encryptedUrls: EncryptedColumn<WebhookEntity> = {
   noun: 'webhook URL',
+  tables: [webhooks.name],
   // Includes deleted webhooks, because they can be restored.
   rows: (state) => state.withDeleted(webhooks).all(),
   ciphertextOf,

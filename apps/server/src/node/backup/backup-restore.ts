@@ -17,7 +17,7 @@ import type { VerifiedBackup } from './restore-backup';
 import { withBackup } from './restore-backup';
 import { Spool } from '../../storage/consensus/spool';
 import { Keyring } from '../../storage/encryption/keyring';
-import type { RestoredDto } from './backup.dto';
+import type { RestoredDto, RestoreQuery } from './backup.dto';
 
 const maxBytes = 1024 ** 3;
 const maxAttempts = 5;
@@ -38,7 +38,7 @@ export class BackupRestore {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'passwordPeppers'>,
   ) {}
 
-  async restore(request: Request, response: Response): Promise<RestoredDto> {
+  async restore(request: Request, response: Response, { withoutSecrets = false }: RestoreQuery): Promise<RestoredDto> {
     if (this.#isInProgress)
       reject('overloaded', { detail: 'A restore is already in progress on this node.', retryAfterSeconds: 5 });
     this.#requireEmpty();
@@ -59,6 +59,7 @@ export class BackupRestore {
           registry,
           keyring,
           peppers: this.settings.passwordPeppers ?? [],
+          withoutSecrets,
           appliedIndex,
           sharesDatabase,
         },

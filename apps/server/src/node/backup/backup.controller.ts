@@ -1,4 +1,4 @@
-import { Controller, Get, HttpCode, Post, Req, Res } from '@nestjs/common';
+import { Controller, Get, HttpCode, Post, Query, Req, Res } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
 import type { Request, Response } from 'express';
 import { LongRunning } from '../../common/http/response.interceptor';
@@ -11,7 +11,7 @@ import { mayTakeBackups } from '../../access/tokens/tokens.permissions';
 import { systemAdmin } from '../../access/users/users.permissions';
 import { BackupDownload } from './backup-download';
 import { BackupRestore } from './backup-restore';
-import { RestoredDto } from './backup.dto';
+import { RestoredDto, RestoreQuery } from './backup.dto';
 
 @ApiTags('Cluster')
 @ApiBearerAuth()
@@ -58,8 +58,10 @@ export class BackupController {
       'the node then briefly returns 503. Users and passwords are replaced by those in the backup. Requires a ' +
       'system administrator.',
   })
-  @AcceptsStream('application/gzip', RestoredDto, { problems: ['cluster-not-empty', 'backup-invalid'] })
-  restore(@Req() request: Request, @Res({ passthrough: true }) response: Response) {
-    return this.restorer.restore(request, response);
+  @AcceptsStream('application/gzip', RestoredDto, {
+    problems: ['cluster-not-empty', 'backup-invalid', 'backup-keys-missing'],
+  })
+  restore(@Query() query: RestoreQuery, @Req() request: Request, @Res({ passthrough: true }) response: Response) {
+    return this.restorer.restore(request, response, query);
   }
 }

@@ -1,4 +1,15 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsFlag } from '../../common/http/validation/is-flag';
+
+export class RestoreQuery {
+  @ApiPropertyOptional({
+    type: Boolean,
+    default: false,
+    description: 'Restore even if this node lacks keys that the backup needs. Those secrets stay encrypted.',
+  })
+  @IsFlag()
+  readonly withoutSecrets?: boolean;
+}
 
 export class RestoredDto {
   @ApiProperty({

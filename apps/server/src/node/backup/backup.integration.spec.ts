@@ -26,7 +26,7 @@ describe('backup and restore', () => {
   let source: PersistedNode;
   let lines: string[];
 
-  const { tables } = aRowRegistry();
+  const { tables, encryptedColumns } = aRowRegistry();
   const openDataSource = async (): Promise<DataSource> => {
     const database = await aMigratedDatabase();
     databases.push(database);
@@ -35,7 +35,7 @@ describe('backup and restore', () => {
     return dataSource;
   };
   const unpack = (file: Buffer) =>
-    unpackBackup(Readable.from([file]), tables, { directory, clusterId: owner.clusterId });
+    unpackBackup(Readable.from([file]), { tables, encryptedColumns }, { directory, clusterId: owner.clusterId });
   const gzipLines = (list: readonly string[]): Buffer => gzipSync(list.join(''));
 
   beforeEach(async () => {
@@ -71,7 +71,7 @@ describe('backup and restore', () => {
   it('restores at an index above the one that the target node has already applied', async () => {
     const appliedIndex = startIndexOf('another cluster', 10 ** 14);
     const options = { directory, clusterId: owner.clusterId, minIndex: appliedIndex };
-    const { snapshot } = await unpackBackup(Readable.from([gzipLines(lines)]), tables, options);
+    const { snapshot } = await unpackBackup(Readable.from([gzipLines(lines)]), { tables, encryptedColumns }, options);
     expect(snapshot.index).toBe(startIndexOf(owner.clusterId, appliedIndex));
     expect(snapshot.index).toBeGreaterThan(appliedIndex);
   });

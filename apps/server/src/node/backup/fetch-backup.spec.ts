@@ -33,7 +33,7 @@ const fetchInto = (file: string, request: Partial<BackupRequest> = {}): Promise<
     file,
     allowStale: false,
     overwrite: true,
-    tables: [],
+    registry: { tables: [], encryptedColumns: [] },
     ...request,
   });
 };

@@ -2,10 +2,9 @@ import { createReadStream } from 'node:fs';
 import { access, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { describeProxyResponse, isNodeProblem } from '@config-guardian/values';
-import type { TableDefinition } from '../../storage/consensus/state/table-definition';
 import { InvalidBackupError } from './backup-format';
 import { verifyBackup } from './unpack-backup';
-import type { UnpackedBackup } from './unpack-backup';
+import type { KnownTables, UnpackedBackup } from './unpack-backup';
 
 interface Login {
   readonly email: string;
@@ -23,7 +22,7 @@ export interface BackupRequest {
   readonly file: string;
   /** Whether an existing file may be overwritten. */
   readonly overwrite: boolean;
-  readonly tables: readonly TableDefinition<object, string>[];
+  readonly registry: KnownTables;
 }
 
 /** The backup could not be downloaded or written. */
@@ -56,7 +55,7 @@ export async function fetchBackup(
   for (const attempt of attempts) {
     try {
       const body = await openBackup(attempt, request.credentials);
-      return { ...(await saveVerified(body, file, request.tables)), ...attempt, failures };
+      return { ...(await saveVerified(body, file, request.registry)), ...attempt, failures };
     } catch (error) {
       if (!(error instanceof BackupFailed || error instanceof InvalidBackupError)) throw error;
       failures.push(error.message.includes(attempt.url) ? error.message : `${attempt.url}: ${error.message}`);
@@ -74,12 +73,12 @@ export async function fetchBackup(
 async function saveVerified(
   body: ReadableStream<Uint8Array>,
   file: string,
-  tables: BackupRequest['tables'],
+  registry: KnownTables,
 ): Promise<SavedBackup> {
   const partialFile = `${file}.part`;
   try {
     await saveToFile(body, partialFile);
-    const verifiedBackup = await verifyBackup(createReadStream(partialFile), tables);
+    const verifiedBackup = await verifyBackup(createReadStream(partialFile), registry);
     const { size: bytes } = await stat(partialFile);
     await rename(partialFile, file);
     const directory = await open(dirname(file), 'r');

@@ -14,12 +14,12 @@ import { sharedOwner } from '../../storage/consensus/shared-database/shared-stat
 import { installSnapshot, InvalidSnapshotError } from '../../storage/consensus/snapshots/install-snapshot';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { BackupHeader } from './backup-format';
-import { describeUndecryptable, KeyInventory } from '../../storage/encryption/key-inventory';
 import type { Keyring } from '../../storage/encryption/keyring';
 import { activeRolloutOf } from '../../content/write-gate/rollout.rules';
 import { missingPepperOf } from '../../access/users/password';
 import { users } from '../../access/users/users.table';
 import { InvalidBackupError } from './backup-format';
+import { checkKeys } from './backup-keys';
 import { firstEntry } from './first-entry';
 import type { UnpackedBackup } from './unpack-backup';
 import { unpackBackup } from './unpack-backup';
@@ -43,6 +43,8 @@ export interface RestoringNode {
   readonly registry: CommandRegistry;
   readonly keyring: Keyring;
   readonly peppers: readonly NamedSecret[];
+  /** Whether to restore even if `keyring` cannot decrypt all values. */
+  readonly withoutSecrets: boolean;
   /** The index that this process has applied. Requests that are waiting for an index must never see a lower one. */
   readonly appliedIndex?: number;
   /** True if the tables belong to all replicas rather than to one node. */
@@ -51,11 +53,20 @@ export interface RestoringNode {
 
 /**
  * Verifies the backup and unpacks it into the `spool` directory, where it stays until `use` finishes. Throws
- * InvalidBackupError.
+ * InvalidBackupError, or rejects if the node lacks keys.
  */
 export async function withBackup<Result>(
   source: Readable,
-  { spool, nodeId, registry, keyring, peppers, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
+  {
+    spool,
+    nodeId,
+    registry,
+    keyring,
+    peppers,
+    withoutSecrets,
+    appliedIndex = 0,
+    sharesDatabase = false,
+  }: RestoringNode,
   use: (verifiedBackup: VerifiedBackup) => Promise<Result>,
 ): Promise<Result> {
   await mkdir(spool, { recursive: true, mode: 0o700 });
@@ -63,7 +74,7 @@ export async function withBackup<Result>(
   try {
     const initialLog = singleNodeLog(nodeId);
     const { clusterId } = initialLog.identity;
-    const unpacked = await unpackBackup(source, registry.tables, { directory, clusterId, minIndex: appliedIndex });
+    const unpacked = await unpackBackup(source, registry, { directory, clusterId, minIndex: appliedIndex });
     const { clusterVersion } = unpacked.backup;
     if (clusterVersion > newestClusterVersion) {
       const supported = `but this build supports up to ${newestClusterVersion}`;
@@ -71,9 +82,10 @@ export async function withBackup<Result>(
         `the backup requires cluster version ${clusterVersion}, ${supported}: restore it with a newer build`,
       );
     }
+    const keyWarning = await checkKeys(unpacked, keyring, withoutSecrets);
     const owner = sharesDatabase ? sharedOwner(clusterId) : initialLog.identity;
     // oxlint-disable-next-line react/rules-of-hooks -- `use` is the caller's callback, not a React hook.
-    return await use(toVerifiedBackup(unpacked, initialLog, owner, directory, { keyring, peppers }));
+    return await use(toVerifiedBackup(unpacked, initialLog, owner, directory, { keyWarning, peppers }));
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
@@ -103,7 +115,7 @@ function toVerifiedBackup(
   { identity, configuration }: InitialLog,
   newOwner: NodeIdentity,
   directory: string,
-  { keyring, peppers }: Pick<RestoringNode, 'keyring' | 'peppers'>,
+  { keyWarning, peppers }: Pick<RestoringNode, 'peppers'> & { readonly keyWarning: string | undefined },
 ): VerifiedBackup {
   const { index, term } = snapshot;
   const succession = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
@@ -118,9 +130,8 @@ function toVerifiedBackup(
       const { machine } = await installation.catch((error: unknown) => {
         throw error instanceof InvalidSnapshotError ? new InvalidBackupError(error.message) : error;
       });
-      const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).scan(machine.state);
       const warnings = [
-        describeUndecryptable(undecryptable, keyring.keyIds),
+        keyWarning,
         describeLogTimeLead(backup.lastAtMs - Date.now()),
         ...describeMissingPeppers(machine.state, peppers),
         ...describeRollouts(machine.state),

@@ -11,7 +11,8 @@ import { historyFile } from '../../storage/consensus/snapshots/install-snapshot'
 import { toLine, splitLines } from '../../storage/consensus/snapshots/snapshot-lines';
 import type { SnapshotHeader, SnapshotRow } from '../../storage/consensus/snapshots/snapshot-lines';
 import { currentFile } from '../../storage/consensus/snapshots/take-snapshot';
-import type { TableDefinition } from '../../storage/consensus/state/table-definition';
+import type { CommandRegistry } from '../../storage/consensus/command.registry';
+import type { EncryptedColumn } from '../../storage/consensus/encrypted-column';
 import type { BackupFooter, BackupHeader } from './backup-format';
 import { tablesInBackup, InvalidBackupError } from './backup-format';
 
@@ -22,11 +23,15 @@ const maxLineBytes = 256 * 1024 ** 2;
 type TableKind = 'current' | 'history';
 type Sink = (kind: TableKind, text: string) => Promise<unknown>;
 
+export type KnownTables = Pick<CommandRegistry, 'tables' | 'encryptedColumns'>;
+
 export interface UnpackedBackup {
   readonly backup: BackupHeader;
   /** The header of the snapshot that is built from the backup. */
   readonly snapshot: SnapshotHeader;
   readonly rows: number;
+  /** The rows that have an encrypted value, by column. */
+  readonly encryptedRows: ReadonlyMap<EncryptedColumn, readonly object[]>;
 }
 
 export interface UnpackOptions {
@@ -42,14 +47,14 @@ export interface UnpackOptions {
  */
 export async function unpackBackup(
   source: Readable,
-  tables: readonly TableDefinition<object, string>[],
+  registry: KnownTables,
   { directory, clusterId, minIndex = 0 }: UnpackOptions,
 ): Promise<UnpackedBackup> {
   const current = await open(join(directory, currentFile), 'w');
   const history = await open(join(directory, historyFile), 'w');
   try {
     const files = { current, history };
-    const unpacker = new Unpacker(tables, (kind, text) => files[kind].appendFile(text), clusterId, minIndex);
+    const unpacker = new Unpacker(registry, (kind, text) => files[kind].appendFile(text), clusterId, minIndex);
     const unpacked = await unpack(source, unpacker);
     await Promise.all([current.sync(), history.sync()]);
     return unpacked;
@@ -59,10 +64,8 @@ export async function unpackBackup(
 }
 
 /** Verifies a backup as `unpackBackup` does, without writing anything. */
-export const verifyBackup = (
-  source: Readable,
-  tables: readonly TableDefinition<object, string>[],
-): Promise<UnpackedBackup> => unpack(source, new Unpacker(tables, () => Promise.resolve(), '', 0));
+export const verifyBackup = (source: Readable, registry: KnownTables): Promise<UnpackedBackup> =>
+  unpack(source, new Unpacker(registry, () => Promise.resolve(), '', 0));
 
 async function unpack(source: Readable, unpacker: Unpacker): Promise<UnpackedBackup> {
   const unzipped = createGunzip();
@@ -93,6 +96,7 @@ function toBackupError(error: unknown): unknown {
 /** Verifies a backup line by line, and converts it to the two files of a snapshot. */
 class Unpacker {
   readonly #kinds: ReadonlyMap<string, TableKind>;
+  readonly #encryptedRows: ReadonlyMap<EncryptedColumn, object[]>;
   readonly #hash = createHash('sha256');
   readonly #buffers: Record<TableKind, string> = { current: '', history: '' };
   #backup: BackupHeader | undefined;
@@ -102,12 +106,13 @@ class Unpacker {
   #auditHead = firstAuditHead;
 
   constructor(
-    tables: readonly TableDefinition<object, string>[],
+    { tables, encryptedColumns }: KnownTables,
     private readonly write: Sink,
     private readonly clusterId: string,
     private readonly minIndex: number,
   ) {
     this.#kinds = new Map(tablesInBackup(tables).map(({ name, kind }) => [name, kind]));
+    this.#encryptedRows = new Map(encryptedColumns.map((column) => [column, []]));
   }
 
   async readLine(line: string): Promise<void> {
@@ -133,7 +138,7 @@ class Unpacker {
     }
     await this.#flush('current', 0);
     await this.#flush('history', 0);
-    return { backup, snapshot, rows: footer.rows };
+    return { backup, snapshot, rows: footer.rows, encryptedRows: this.#encryptedRows };
   }
 
   #readHeader(header: BackupHeader): void {
@@ -153,6 +158,8 @@ class Unpacker {
     if (!kind) throw new InvalidBackupError(`the backup contains table ${table}, which is unknown to this release`);
     this.#rows += 1;
     if (table === 'audit_records') this.#verifyAuditRecord(row as AuditRecordEntity);
+    for (const [column, rows] of this.#encryptedRows)
+      if (column.tables.includes(table) && column.ciphertextOf(row)) rows.push(row);
     this.#buffers[kind] += `${line}\n`;
     await this.#flush(kind, flushThresholdChars);
   }

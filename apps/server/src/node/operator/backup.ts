@@ -1,11 +1,14 @@
 import 'reflect-metadata';
 import { isApiToken } from '../../access/auth/api-token';
+import { neededKeysOf, saveGeneratedKeys } from '../backup/backup-keys';
 import { fetchBackup } from '../backup/fetch-backup';
 import type { BackupRequest } from '../backup/fetch-backup';
+import type { UnpackedBackup } from '../backup/unpack-backup';
 import { printText } from '../../common/print';
 import { optional, readSetting } from '../../common/settings/setting';
 import type { Settings } from '../../common/settings/settings';
 import { parseSettings } from '../../common/settings/settings';
+import { isGeneratedKey } from '../../storage/encryption/node-keys';
 import { createRegistry } from '../app/features';
 import { runCommand, printLines, UsageError } from './operator-command';
 
@@ -14,6 +17,8 @@ export interface BackupOptions {
   readonly url?: readonly string[];
   readonly force?: boolean;
   readonly allowStale?: boolean;
+  /** The file to save generated keys in, or false if they are already saved. */
+  readonly keysOut?: string | false;
 }
 
 /** Not one of the node's settings, because only this command reads it. */
@@ -28,26 +33,48 @@ const backupToken = optional({
 /** Downloads a backup from any node of a running cluster, and verifies it before giving the file its final name. */
 export const backUp = (options: BackupOptions): Promise<void> => runCommand(() => downloadAndReport(options));
 
-async function downloadAndReport({ url, out, force = false, allowStale = false }: BackupOptions): Promise<void> {
+async function downloadAndReport(options: BackupOptions): Promise<void> {
+  const { url, out, force = false, allowStale = false } = options;
   const settings = parseSettings(process.env);
-  const { backup, rows, bytes, isStale, failures } = await fetchBackup({
+  const saved = await fetchBackup({
     urls: url ?? [`http://${settings.host}:${settings.port}`],
     credentials: readCredentials(settings),
     allowStale,
     file: out,
     overwrite: force,
-    tables: createRegistry().tables,
+    registry: createRegistry(),
   });
+  const { backup, rows, bytes, isStale, failures } = saved;
   if (failures.length > 0) {
     const warning = isStale ? 'this backup may lack the latest writes' : 'not every node could provide a backup';
     printText(process.stderr, `Warning: ${warning}. ${failures.join('\n')}\n`);
   }
+  const keys = await secureKeys(saved, settings.dataDir, options);
   printLines(
     `Saved and verified ${out}: ${rows} rows in ${bytes} bytes.`,
     `  cluster     ${backup.clusterId}, from ${backup.nodeId} at ${backup.takenAt}`,
     `  index       ${backup.index}`,
     `  state hash  ${backup.stateHash}`,
+    `  needs keys  ${keys}`,
   );
+}
+
+/** Throws if a key that the backup needs may exist only on the node's disk. Returns a description of the keys. */
+async function secureKeys(backup: UnpackedBackup, dataDir: string, { out, keysOut }: BackupOptions): Promise<string> {
+  const keys = neededKeysOf(backup);
+  const generated = keys.filter(isGeneratedKey).join(', ');
+  if (generated === '' || keysOut === false) return keys.join(', ') || 'none';
+
+  const failure = `${out} was written, but its secrets need the key ${generated}, which the node generated in its DATA_DIR.`;
+  if (keysOut === undefined)
+    throw new Error(
+      `${failure} If that disk is lost, so are the secrets.\nRepeat the command with --force, and either with ` +
+        '--keys-out FILE to save the key, or with --no-keys-out if you already have a copy.',
+    );
+  await saveGeneratedKeys(backup, dataDir, keysOut).catch((error: Error) => {
+    throw new Error(`${failure}\nCannot save the key: ${error.message}`);
+  });
+  return `${keys.join(', ')} (the generated key is saved in ${keysOut})`;
 }
 
 function readCredentials({ adminEmail: email, adminPassword: password }: Settings): BackupRequest['credentials'] {

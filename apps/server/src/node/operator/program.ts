@@ -3,6 +3,7 @@ import { settingDefinitions } from '../../common/settings/settings';
 import { release } from '../../common/release';
 import { printText } from '../../common/print';
 import type { BackupOptions } from './backup';
+import type { RestoreOptions } from './restore';
 
 const programName = 'config-guardian';
 const commonSettings = ['host', 'port', 'dataDir', 'databaseUrl', 'adminEmail', 'adminPassword', 'logLevel'] as const;
@@ -64,6 +65,12 @@ export function backupCommand(invocation?: string): Command {
     .option('--url <url>', 'comma-separated node URLs, tried in order (default: from HOST and PORT)', parseUrls)
     .option('--force', 'overwrite an existing file')
     .option('--allow-stale', "if a current backup is impossible, save what the node's database holds")
+    .option(
+      '--keys-out <file>',
+      'save the key that the node generated in DATA_DIR, if the backup needs it',
+      requireNonEmpty,
+    )
+    .option('--no-keys-out', 'confirm that you already have a copy of the generated key')
     .action(async (options: BackupOptions) => (await import('./backup.js')).backUp(options));
 }
 
@@ -71,10 +78,12 @@ export function restoreCommand(invocation?: string): Command {
   return createCommand('restore', { invocation, usage: 'FILE' })
     .summary('restore a backup into a stopped, empty node')
     .description(
-      'Restore a backup into the node at DATA_DIR and DATABASE_URL. The node must be stopped and contain no data.',
+      'Restore a backup into the node at DATA_DIR and DATABASE_URL. The node must be stopped and contain no data. ' +
+        'It needs the keys of the backup in SECRETS_KEYS or SECRETS_KEYS_FILE.',
     )
     .argument('<file>', 'the backup file')
-    .action(async (file: string) => (await import('./restore.js')).restore(file));
+    .option('--without-secrets', 'restore even if keys are missing; their secrets stay encrypted')
+    .action(async (file: string, options: RestoreOptions) => (await import('./restore.js')).restore(file, options));
 }
 
 export function recoverCommand(invocation = `${programName} recover`): Command {

@@ -2,6 +2,7 @@ import 'reflect-metadata';
 import { createReadStream } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { checkKeys } from '../backup/backup-keys';
 import { requireEmptyCluster } from '../backup/empty-cluster.rules';
 import type { VerifiedBackup } from '../backup/restore-backup';
 import { withBackup } from '../backup/restore-backup';
@@ -16,24 +17,30 @@ import { createRegistry } from '../app/features';
 import type { RestoredDto } from '../backup/backup.dto';
 import { withStoppedNode, runCommand, printLines, UsageError } from './operator-command';
 
-/** Restores a backup into this node, which must be empty and stopped. */
-export const restore = (file: string): Promise<void> => runCommand(() => restoreFrom(file));
+export interface RestoreOptions {
+  readonly withoutSecrets?: boolean;
+}
 
-async function restoreFrom(file: string): Promise<void> {
+/** Restores a backup into this node, which must be empty and stopped. */
+export const restore = (file: string, options: RestoreOptions): Promise<void> =>
+  runCommand(() => restoreFrom(file, options));
+
+async function restoreFrom(file: string, { withoutSecrets = false }: RestoreOptions): Promise<void> {
   await access(file, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
     throw new UsageError(
       code === 'EACCES' ? `Cannot read ${file}: permission denied.` : `The file ${file} does not exist.`,
     );
   });
   if ((await stat(file)).isDirectory()) throw new UsageError(`${file} is a directory. Specify a backup file.`);
-  const prepare = (settings: Settings): Promise<void> => prepareNewNode(settings, file);
+  const prepare = (settings: Settings): Promise<void> => prepareNewNode(settings, file, withoutSecrets);
   await withStoppedNode(prepare, async (node, settings) => {
     const { nodeId, registry } = node;
     const { dataDir } = settings;
     const spool = join(dataDir, 'spool');
     const keyring = new Keyring(settings);
     const peppers = settings.passwordPeppers ?? [];
-    await withBackup(createReadStream(file), { spool, nodeId, registry, keyring, peppers }, async (verifiedBackup) => {
+    const restoringNode = { spool, nodeId, registry, keyring, peppers, withoutSecrets };
+    await withBackup(createReadStream(file), restoringNode, async (verifiedBackup) => {
       const { machine } = await node.state();
       requireEmptyCluster(machine.state, node.membersOf(machine).length);
       printBackup(verifiedBackup);
@@ -45,13 +52,15 @@ async function restoreFrom(file: string): Promise<void> {
 }
 
 /**
- * Prepares a new node if there is none, but only after checking that the file is a backup. Prints the path, in case
- * DATA_DIR is mistyped.
+ * Prepares a new node if there is none, but only after checking that the file is a backup whose keys it has. Prints
+ * the path, in case DATA_DIR is mistyped.
  */
-async function prepareNewNode({ dataDir, nodeId }: Settings, file: string): Promise<void> {
+async function prepareNewNode(settings: Settings, file: string, withoutSecrets: boolean): Promise<void> {
+  const { dataDir, nodeId } = settings;
   if (containsNode(dataDir)) return;
   requireUsableForNode(dataDir);
-  await verifyBackup(createReadStream(file), createRegistry().tables);
+  const backup = await verifyBackup(createReadStream(file), createRegistry());
+  await checkKeys(backup, new Keyring(settings), withoutSecrets);
   printLines(`There is no node in ${resolve(dataDir)} (DATA_DIR) yet; creating ${nodeId} there.`, '');
   prepareDataDirectory(dataDir);
   beginRestore(dataDir, file);
@@ -84,7 +93,7 @@ function printResult(
     `  state hash  ${stateHash} (matches the backup)`,
     '',
     ...warnings.flatMap((warning) => [`Warning: ${warning}`, '']),
-    'Next: start this node. All users and passwords, including administrators, come from the backup.',
+    'Next: start this node with the same variables. All users and passwords come from the backup.',
     'Add other nodes with CLUSTER_JOIN, each with an empty DATA_DIR and an empty database.',
   );
 }

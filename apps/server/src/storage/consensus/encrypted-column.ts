@@ -11,6 +11,8 @@ export interface Ciphertext {
 export interface EncryptedColumn<Row extends object = object> {
   /** A singular noun for messages, such as `secret`. */
   readonly noun: string;
+  /** The names of the tables that have the column. */
+  readonly tables: readonly string[];
   rows(state: StateView): Iterable<Row>;
   /** Returns undefined if the row has no encrypted value. */
   ciphertextOf(row: Row): Ciphertext | undefined;

@@ -7,6 +7,7 @@ import type { Ciphertext, EncryptedColumn } from '../consensus/encrypted-column'
 import type { StateView } from '../consensus/state/state';
 import type { Undecryptable } from './key-agreement.rules';
 import type { Keyring } from './keyring';
+import { isGeneratedKey } from './node-keys';
 import type { KeyId } from './node-keys';
 
 export interface KeyUsage {
@@ -33,14 +34,18 @@ export class KeyInventory {
     private readonly fallback?: StringCipher,
   ) {}
 
-  async scan(state: StateView): Promise<KeyUsage> {
+  scan(state: StateView): Promise<KeyUsage> {
+    return this.scanRows((column) => column.rows(state));
+  }
+
+  async scanRows(rowsOf: (column: EncryptedColumn) => Iterable<object>): Promise<KeyUsage> {
     const decryptable = new Map<KeyId, number>();
     const undecryptable: Undecryptable[] = [];
     const slicer = new TimeSlicer();
     for (const column of this.columns) {
       const countByMissingKey = new Map<string, number>();
       // Copy the rows, because the state can change between time slices.
-      for (const row of [...column.rows(state)]) {
+      for (const row of [...rowsOf(column)]) {
         if (!this.#keyByRow.has(row)) this.#keyByRow.set(row, this.#keyOf(column.ciphertextOf(row)));
         const key = this.#keyByRow.get(row);
         if (typeof key === 'string') countByMissingKey.set(key, (countByMissingKey.get(key) ?? 0) + 1);
@@ -63,14 +68,18 @@ export class KeyInventory {
 }
 
 /** Describes the values that a node cannot decrypt and how to fix that. Returns undefined if there are none. */
-export function describeUndecryptable(values: readonly Undecryptable[], keys: readonly KeyId[]): string | undefined {
+export function describeUndecryptable(
+  values: readonly Undecryptable[],
+  keys: readonly KeyId[],
+  nextStep = 'restart the node',
+): string | undefined {
   if (values.length === 0) return undefined;
   const parts = values.map(({ noun, kid, count }) => {
     const cause = keys.some((key) => key.kid === kid) ? 'has a different value' : 'is missing';
     return `${formatCount(count, noun)} (key "${kid}" ${cause})`;
   });
-  const hint = values.some(({ kid }) => kid.startsWith('generated-'))
+  const hint = values.some(({ kid }) => isGeneratedKey(kid))
     ? ' A generated key is in DATA_DIR/secrets-keys of the node that created it.'
     : '';
-  return `Cannot decrypt ${listNames(parts)}. Put the right key into SECRETS_KEYS and restart the node.${hint}`;
+  return `Cannot decrypt ${listNames(parts)}. Put the right key into SECRETS_KEYS and ${nextStep}.${hint}`;
 }

@@ -29,6 +29,10 @@ export const isSingleNode = ({ clusterSecrets, consensus }: KeySettings): boolea
  */
 export const generatedKeyPath = (dataDir: string): string => resolve(dataDir, 'secrets-keys');
 
+const generatedPrefix = 'generated-';
+
+export const isGeneratedKey = (kid: string): boolean => kid.startsWith(generatedPrefix);
+
 /**
  * Generates a key for a single node that has none, and returns the path of the new file. Cluster nodes never generate
  * one, because each would get a different key.
@@ -37,7 +41,8 @@ export function generateMissingKey(settings: KeySettings): string | undefined {
   if (!isSingleNode(settings) || loadKeys(settings).length > 0) return undefined;
   const path = generatedKeyPath(settings.dataDir);
   // The name is random too, so that it never collides with the key of a backup from another machine.
-  readOrCreateSecret(path, 0, () => `generated-${randomBytes(4).toString('hex')}:${randomBytes(32).toString('hex')}`);
+  const kid = `${generatedPrefix}${randomBytes(4).toString('hex')}`;
+  readOrCreateSecret(path, 0, () => `${kid}:${randomBytes(32).toString('hex')}`);
   return path;
 }
 
@@ -52,7 +57,7 @@ export function loadKeys({ secretsKeys, dataDir }: KeySettings): readonly NamedS
   return [...configured, ...readGeneratedKeys(dataDir).filter((key) => !isConfigured(key))];
 }
 
-function readGeneratedKeys(dataDir: string): readonly NamedSecret[] {
+export function readGeneratedKeys(dataDir: string): readonly NamedSecret[] {
   const path = generatedKeyPath(dataDir);
   const text = readSecret(path, 0);
   const keys = text === undefined ? [] : parseNamedSecrets(text);
