@@ -88,6 +88,7 @@ export function toDocument(content: Content, formOf: SecretForm) {
     limit: content['/limit'],
     host: content['/host'],
     password: formOf(String(content['/password'])),
+    ...('/token' in content && { token: content['/token'] }),
     retry: { count: content['/retry/count'], ...(delay !== undefined && { delay }) },
     tags: tagsOf(content).map((cell) => cell.slice('/tags/'.length)),
   };
@@ -102,7 +103,7 @@ export function toPatch(content: MaybeContent, cells: Cells, formOf: SecretForm)
         : { op: 'remove', path: `/tags/${tagsOf(content).indexOf(path)}` };
     if (value === undefined) return { op: 'remove', path };
     return {
-      op: path === '/retry/delay' ? 'add' : 'replace',
+      op: path === '/retry/delay' || path === '/token' ? 'add' : 'replace',
       path,
       value: path === '/password' ? formOf(String(value)) : value,
     };

@@ -39,6 +39,13 @@ describe('a node', () => {
     expect(steps.join('\n')).toMatch(/with secrets.* -> 200[^]*approve rotation .* -> 200/);
   }, 500_000);
 
+  it('agrees with it when risks are refused and accepted', async () => {
+    const steps: string[] = [];
+    for (const seed of [13, 39]) expect(await runSequence(node, seed, steps)).toBeUndefined();
+    expect(steps.join('\n')).toMatch(/: accept plain-password/);
+    expect(steps.join('\n')).toMatch(/: do not accept /);
+  }, 500_000);
+
   it('agrees with it when configs are linked, and each copy equals its source', async () => {
     const steps: string[] = [];
     expect(await runSequence(node, linkSeed, steps)).toBeUndefined();

@@ -38,6 +38,7 @@ interface Plan {
 interface Proposal extends Plan {
   readonly items: readonly { projectId: string; key: string }[];
   readonly reverts?: number;
+  readonly isRollback?: true;
   readonly leftAlone?: readonly { projectId: string; key: string }[];
 }
 
@@ -72,7 +73,7 @@ function anOverride(scenario: Scenario, { configs }: Project): { config: Config;
 async function applyProposal(
   scenario: Scenario,
   description: string,
-  { items, reverts }: Proposal,
+  { items, reverts, isRollback }: Proposal,
   writes: readonly Write[],
   mayBeGone = false,
   undoes?: Intent['undoes'],
@@ -80,12 +81,12 @@ async function applyProposal(
   expectPlan(scenario, description, { items }, writes);
   if (items.length === 0) return;
   const { intent, fields } = anIntent(scenario);
-  const input = { title: 'Change', items, reverts, ...fields };
+  const input = { title: 'Change', items, reverts, isRollback, ...fields };
   await scenario.perform(
     description,
     [intent.by, 'POST', '/v1/changesets', input],
     () => scenario.model.commit(writes, { ...intent, undoes }),
-    mayBeGone,
+    { mayBeGone },
   );
 }
 
@@ -241,7 +242,7 @@ export const operations: Readonly<Record<string, Operation>> = {
           if (writes.length === 0) refuse('only deleted temporary configs');
           model.commit(writes, { ...intent, undoes: { change, isComplete: true } });
         },
-        isUndoWriteGone(change),
+        { mayBeGone: isUndoWriteGone(change) },
       );
     },
   },
@@ -270,7 +271,7 @@ export const operations: Readonly<Record<string, Operation>> = {
             [{ config, after: target.content, baseVersion: target.baseVersion, isRollback: true, isForced: true }],
             intent,
           ),
-        isRestoreGone(config, target),
+        { mayBeGone: isRestoreGone(config, target) },
       );
     },
   },

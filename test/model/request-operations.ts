@@ -31,7 +31,7 @@ export async function openRequest(
   description: string,
   plan: () => readonly Item[],
   input: object,
-  options: RequestOptions,
+  { addsPassword, ...options }: RequestOptions & { readonly addsPassword?: boolean },
 ): Promise<void> {
   const { model } = scenario;
   const { fields, timing } = toInput(scenario, options);
@@ -39,7 +39,7 @@ export async function openRequest(
     `open request ${model.requests.length}${timing}: ${description}`,
     [by, 'POST', '/v1/requests', { ...fields, ...input }],
     () => new ChangeRequest(model, by, plan(), options),
-    options.reverts && isUndoWriteGone(options.reverts),
+    { mayBeGone: options.reverts && isUndoWriteGone(options.reverts), addsPassword },
   );
   if (ids) scenario.requests.set(model.requests.at(-1)!, ids);
 }
@@ -69,7 +69,7 @@ async function post(
     `${action} ${request.name}`,
     [by, 'POST', `/v1/requests/${id}/${action}`, input ?? { hash }],
     applyToModel,
-    (action === 'publish' || action === 'update') && isBlockedByErasure(request),
+    { mayBeGone: (action === 'publish' || action === 'update') && isBlockedByErasure(request) },
   );
   if (ids) scenario.requests.set(request, ids);
 }
@@ -169,7 +169,7 @@ export const reopen = onRequest(
         `reopen ${request.name} as request ${scenario.model.requests.length}`,
         [by, 'POST', `/v1/requests/${id}/reopen`, { hash }],
         () => request.reopen(by),
-        isBlockedByErasure(request),
+        { mayBeGone: isBlockedByErasure(request) },
       );
       if (ids) scenario.requests.set(scenario.model.requests.at(-1)!, ids);
     });

@@ -51,7 +51,7 @@ export const rolloutOperations: Readonly<Record<string, Operation>> = {
         `start ${request.name}${unstaged ? ' or publish it unstaged' : ''}`,
         [by, 'POST', '/v1/rollouts', { requestId, hash, unstaged }],
         () => request.start(by, { allowsUnstaged: unstaged }),
-        isBlockedByErasure(request),
+        { mayBeGone: isBlockedByErasure(request) },
       );
     },
   ),

@@ -7,6 +7,7 @@ import { keepCopy, linkOperations, removeLinks } from './link-operations';
 import type { ControlledNode } from './node';
 import { NodeView } from './node-view';
 import { operations, prepare, rareOperations } from './operations';
+import { writePassword } from './password-operations';
 import { runDueWork } from './request-model';
 import { checkHistory, requireUsedVersionsKept, retentionOperations } from './retention-operations';
 import { rolloutOperations } from './rollout-operations';
@@ -25,6 +26,7 @@ const chooseMix = ({
   hasRotations,
   hasLinks,
   hasKeptCopies,
+  hasRisks,
 }: Scenario): Operation[] =>
   Object.values({
     ...operations,
@@ -35,6 +37,7 @@ const chooseMix = ({
     ...(hasFieldPromotions && { promoteFields }),
     ...(hasLinks && linkOperations),
     ...(hasKeptCopies && { keepCopy }),
+    ...(hasRisks && { writePassword }),
   }).flatMap((operation) => Array.from({ length: operation.weight * random.pick([1, 1, 1, 4])! }, () => operation));
 
 /**

@@ -7,6 +7,8 @@ import { Model, Project, Refusal, reviewerRoles, roleOf, roles } from './model';
 import type { Change, Config, Person, Reviewer } from './model';
 import type { ControlledNode, Response } from './node';
 import type { ChangeRequest, Item } from './request-model';
+import { isRefusedRisk, sendWrite } from './risks';
+import type { HttpRequest } from './risks';
 
 export type Caller = Reviewer | 'root';
 
@@ -56,6 +58,8 @@ export class Scenario {
   /** Every nineteenth sequence also has a second project, and shares and links configs. */
   readonly hasLinks: boolean;
   readonly hasKeptCopies: boolean;
+  /** Every thirteenth sequence also writes plain passwords, and does not accept every risk. */
+  readonly hasRisks: boolean;
   readonly referTo = (secret: string): object =>
     secret === this.model.templatedSecret ? { $template: `{{secret ${secret}}}` } : { $secret: secret };
   readonly instances = new Instances(this);
@@ -78,6 +82,7 @@ export class Scenario {
     this.hasRareOperations = seed % 5 === 0;
     this.hasRetention = seed % 7 === 0;
     this.hasFieldPromotions = seed % 17 === 0;
+    this.hasRisks = seed % 13 === 0;
     this.hasKeptCopies = seed % 23 === 0;
     this.hasLinks = seed % 19 === 0 || this.hasKeptCopies;
     if (this.hasLinks) this.model.allProjects.push(new Project('checkout'));
@@ -182,13 +187,18 @@ export class Scenario {
    */
   async perform<Body>(
     description: string,
-    [by, method, path, input]: readonly [Caller, string, string, object?],
+    request: HttpRequest,
     applyToModel: (status: number) => unknown,
-    mayBeGone = false,
+    {
+      mayBeGone = false,
+      addsPassword = false,
+    }: { mayBeGone?: boolean | undefined; addsPassword?: boolean | undefined } = {},
   ): Promise<Body | undefined> {
+    const [by, , path, input] = request;
     const isEmergency = /emergency/.test(path + JSON.stringify(input)) && !path.endsWith('/protection');
-    const { status, body } = await this.send<Body>(by, method, path, input);
+    const { status, body } = await sendWrite<Body>(this, request, addsPassword);
     this.steps.push(`${by}: ${description}${isEmergency ? ' (emergency)' : ''} -> ${status}`);
+    if (isRefusedRisk({ status, body })) return undefined;
     if (mayBeGone && isGone({ status, body })) return undefined;
     if (status < 300) this.accepted.push({ by, path, isEmergency, body });
     let refusal: string | undefined;

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { Random } from '../sim/random';
 import { adminEmail, unique } from '../support/node/world';
 import type { ControlledNode } from './node';
+import { isRefusedRisk } from './risks';
 
 type Slots = readonly (number | undefined)[];
 
@@ -218,7 +219,12 @@ export class TextSequence {
   }
 
   async #send<Body>(method: string, path: string, input?: object) {
-    return this.node.send<Body>(await this.node.sessionOf(adminEmail), method, path, input);
+    const session = await this.node.sessionOf(adminEmail);
+    const response = await this.node.send<Body>(session, method, path, input);
+    // These sequences edit lines next to temporary ones on purpose.
+    return isRefusedRisk(response)
+      ? this.node.send<Body>(session, method, `${path}?accept=expiry-changed`, input)
+      : response;
   }
 
   async #call<Body>(method: string, path: string, input?: object): Promise<Body> {

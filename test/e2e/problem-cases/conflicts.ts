@@ -28,10 +28,10 @@ const duplicates: readonly Case[] = [
     await shop.world.aSchema({}, name);
     return shop.asAdmin('post', shop.projectPath('/import'), { format: 1, schemas: { [name]: true } });
   }),
-  conflict('a strict write that empties a config', 'risky-change', async (shop) => {
+  conflict('a write that empties a config', 'risky-change', async (shop) => {
     const key = unique('config');
     await shop.world.aConfig(shop.project, await shop.world.aSchema({}), key);
-    return shop.asAdmin('put', shop.projectPath(`/configs/${key}?strict=true`), { content: {}, expectedVersion: 1 });
+    return shop.asAdmin('put', shop.projectPath(`/configs/${key}`), { content: {}, expectedVersion: 1 });
   }),
   conflict('a duplicate project name', 'name-taken', (shop) =>
     shop.asAdmin('post', '/v1/projects', { name: shop.project.name }),
