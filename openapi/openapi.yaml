@@ -817,7 +817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the configs of a project
@@ -974,7 +974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a config
@@ -1122,7 +1122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1255,7 +1255,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Search configs across projects
@@ -1308,7 +1308,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the latest config change in each project
@@ -1361,7 +1361,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the revisions of a config
@@ -1405,7 +1405,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a revision of a config
@@ -1466,7 +1466,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Compare two versions of a config
@@ -1637,7 +1637,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1696,7 +1696,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1747,7 +1747,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a schema
@@ -1807,7 +1807,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1924,7 +1924,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the cluster and its members
@@ -2322,7 +2322,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2443,7 +2443,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2497,7 +2497,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2548,7 +2548,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2602,7 +2602,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2653,7 +2653,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2790,7 +2790,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2832,7 +2832,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the retention policy of a project
@@ -2892,7 +2892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2963,7 +2963,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3403,7 +3403,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3462,7 +3462,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3524,7 +3524,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3590,7 +3590,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3632,7 +3632,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the safeguards of a project
@@ -3700,7 +3700,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3858,7 +3858,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the protection settings of a project
@@ -3925,7 +3925,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3968,7 +3968,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4388,7 +4388,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4450,7 +4450,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4513,7 +4513,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4848,7 +4848,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4892,7 +4892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the comments on a change request
@@ -4953,7 +4953,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5015,7 +5015,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5077,7 +5077,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Find out who could approve a change
@@ -5117,7 +5117,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Find out who can approve a change request
@@ -5306,7 +5306,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5808,7 +5808,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5865,7 +5865,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5910,7 +5910,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the consumers of shared configs
@@ -6082,7 +6082,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the configs that are shared with a project
@@ -6122,7 +6122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the delegation settings of a project
@@ -6180,7 +6180,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6224,7 +6224,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the secrets of a project
@@ -6346,7 +6346,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6465,7 +6465,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List schemas
@@ -6543,7 +6543,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6588,7 +6588,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the versions of a schema
@@ -6633,7 +6633,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a version of a schema
@@ -6754,7 +6754,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6806,7 +6806,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Exchange a login grant for tokens
@@ -6884,7 +6884,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6935,7 +6935,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a user
@@ -7116,7 +7116,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7169,7 +7169,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7218,7 +7218,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List teams
@@ -7278,7 +7278,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7320,7 +7320,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a team with its members and roles
@@ -7365,7 +7365,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7408,7 +7408,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7450,7 +7450,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7492,7 +7492,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the teams of a user, with their roles
@@ -7532,7 +7532,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the team roles of a project
@@ -7603,7 +7603,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7661,7 +7661,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7703,7 +7703,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7745,7 +7745,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the group roles of a project
@@ -7805,7 +7805,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7863,7 +7863,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7905,7 +7905,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7970,7 +7970,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List projects
@@ -8033,7 +8033,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8085,7 +8085,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a project
@@ -8285,7 +8285,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8326,7 +8326,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List API keys
@@ -8366,7 +8366,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get your permissions in a project
@@ -8403,7 +8403,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the current user
@@ -8445,7 +8445,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the roles of a user
@@ -8487,7 +8487,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the members of a project
@@ -8714,7 +8714,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the display names of SSO users
@@ -8957,7 +8957,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List your sessions
@@ -9055,7 +9055,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List users
@@ -9175,7 +9175,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9228,7 +9228,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the names of deleted users
@@ -9268,7 +9268,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9533,7 +9533,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Compare projects, environments or points in time
@@ -9706,7 +9706,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List values by environment
@@ -9746,7 +9746,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Check whether values have changed
@@ -9911,7 +9911,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List projects with their environments and connected services
@@ -9965,7 +9965,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List who can read or change each project
@@ -10005,7 +10005,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List what a user leaves behind
@@ -10046,7 +10046,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List what a member leaves behind in a project
@@ -10285,7 +10285,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List instances
@@ -10481,7 +10481,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10586,7 +10586,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List audit records
@@ -10623,7 +10623,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Verify the audit log
@@ -10660,7 +10660,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the Redis mirror status
@@ -10703,7 +10703,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Rebuild the Redis mirror
@@ -10747,7 +10747,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Take a backup
@@ -23486,7 +23486,7 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     no-leader:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
       content:
         application/problem+json:
           schema:
@@ -23497,8 +23497,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    no-leader-48ee5:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+    no-leader-146e9:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
       content:
         application/problem+json:
           schema:
