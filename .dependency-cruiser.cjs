@@ -116,10 +116,10 @@ module.exports = {
       to: { pathNot: '^libs/client/src/common/(flag|sha256-prefix)\\.ts$' },
     },
     {
-      name: 'values-in-formats-import-one-library',
+      name: 'values-in-formats-import-two-libraries',
       severity: 'error',
       from: { path: '^libs/values/src/formats/', pathNot: '\\.spec\\.ts$' },
-      to: { pathNot: ['^libs/values/src/(?!yaml/)', '^node_modules/toml-eslint-parser/'] },
+      to: { pathNot: ['^libs/values/src/(?!yaml/)', '^node_modules/(toml-eslint-parser|@exodus/bytes)/'] },
     },
     {
       name: 'values-in-yaml-import-one-library',

@@ -48,8 +48,7 @@ class Overrides:
 
 
 def _read_patches(path: Path) -> dict[str, str]:
-    content = path.read_bytes()
-    text = re.sub(r"\r\n?", "\n", content.decode(json.detect_encoding(content)))
+    text = path.read_text("utf-8-sig")
     for pattern in (_COMMENT, _TRAILING_COMMA):
         # Blanking keeps the line numbers for errors.
         text = re.sub(f"{_STRING}|{pattern}", lambda match: match[1] or re.sub(".", " ", match[0]), text, flags=re.S)

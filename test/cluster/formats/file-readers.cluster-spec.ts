@@ -43,7 +43,7 @@ describe('java.util.Properties', () => {
   itUnless(withoutJdk, 'reads and rejects the same files as the console and cg', () => {
     const samples = fc.sample(files, cases(10_000));
     expectJavaToRead(
-      samples.map((bytes) => ({ bytes, value: orNull(() => readProperties(decodeProperties(bytes)).value) })),
+      samples.map((bytes) => ({ bytes, value: orNull(() => readProperties(decodeProperties(bytes).text).value) })),
     );
     const accepted = samples.flatMap((bytes) => {
       const file = orNull(() => readConfigFile('-', bytes, 'properties'));

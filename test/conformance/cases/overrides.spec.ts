@@ -25,14 +25,22 @@ it('keep large integers exact', async () => {
   expect((await sdk.text('app')).match(/\d+/g)?.sort()).toEqual(['9007199254740993', '9007199254740995']);
 });
 
-it.each(['utf8', 'utf16le'] as const)(
-  'may be %s with a byte-order mark, comments and trailing commas',
-  async (encoding) => {
-    await startNode({ app: 1 });
-    await connectWith(Buffer.from('\ufeff{\r\n// "app": 1,\r\n"app": "ü", /* mine */\r\n}', encoding));
-    expect(await sdk.get('app')).toBe('ü');
-  },
-);
+it('may have a byte-order mark, comments and trailing commas', async () => {
+  await startNode({ app: 1 });
+  await connectWith('\ufeff{\r\n// "app": 1,\r\n"app": "ü", /* mine */\r\n}');
+  expect(await sdk.get('app')).toBe('ü');
+});
+
+it.each([
+  ['UTF-16', Buffer.from('\ufeff{"app": "a"}', 'utf16le')],
+  ['ISO-8859-1', Buffer.from('{"app": "ü"}', 'latin1')],
+])('fail the start if they are in %s', async (_encoding, bytes) => {
+  await startNode({ app: 1 });
+  await expect(connectWith(bytes)).rejects.toMatchObject({
+    code: 'invalid-option',
+    message: expect.stringMatching(/local\.json.*utf-8/i),
+  });
+});
 
 it.each(['{"app": hunter2}', '{"app": 1, "app": 2}', '{"app": null}', '{"app": {"port": 1}}', '', '[]'])(
   'fail the start with %j for a text, and the error names the file but no value',

@@ -148,8 +148,8 @@ it('accepts content saved with a byte-order mark and CRLF, and explains an unsup
   const text = '{\r\n\t"café": 1\r\n}\r\n';
   expect((await put(Buffer.from(`\ufeff${text}`)).expect(200)).text).toContain('"content":{"café":1}');
   for (const [encoding, detail] of [
-    ['utf16le', 'UTF-16'],
-    ['latin1', 'not UTF-8: found 0xE9'],
+    ['utf16le', 'Save the file as UTF-8'],
+    ['latin1', 'not valid UTF-8 at line 2'],
   ] as const)
     expect(expectProblem(await put(Buffer.from(text, encoding)), 400, 'malformed-json').detail).toContain(detail);
 });

@@ -110,7 +110,7 @@ describe('apply', () => {
     const unparsable = await shell.cg('apply', 'configs');
     expect(unparsable).toMatchObject({
       code: 1,
-      err: like(/mail\.yaml: .*0xFC at line 2.*\n.*web\.yaml:1: 1_000 is a number in some YAML parsers/),
+      err: like(/mail\.yaml:2: .*not valid UTF-8.*\n.*web\.yaml:1: 1_000 is a number in some YAML parsers/),
     });
     expect(await portOf('mail')).toBe('1');
   });

@@ -259,7 +259,7 @@ configs:
       expectProblem(await importFile(project, file), status, code);
     const latin = Buffer.from('format: 1\nconfigs:\n  a: {schema: grün, content: 1}\n', 'latin1');
     expect((await importProblem(latin, 400, 'malformed-file')).detail).toMatch(
-      /0xFC at line 3.*Save the file as UTF-8/,
+      /not valid UTF-8 at line 3.*Save the file as UTF-8/,
     );
     expect((await importProblem('format: 1\nconfigs:\n  a:\n    content: no\n', 400, 'malformed-file')).detail).toMatch(
       /^no is false in some YAML parsers .* at line 4/,

@@ -377,7 +377,6 @@ async function copyIfNewer(source: string, target: string): Promise<void> {
   if (from && from.mtimeMs > (to?.mtimeMs ?? 0)) await copyFile(source, target).catch(() => undefined);
 }
 
-/** Windows PowerShell writes redirected output as UTF-16. */
 const readKeyFile = async (path: string): Promise<string> => decodeFile(await readFile(path)).text;
 
 /**

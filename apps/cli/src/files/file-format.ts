@@ -27,9 +27,8 @@ export class FormatError extends Error {
     readonly lines: Lines,
     /** One-based. Undefined if the error concerns the whole file. */
     readonly line?: number,
-    options?: ErrorOptions,
   ) {
-    super(toLines(lines).join('\n'), options);
+    super(toLines(lines).join('\n'));
   }
 
   /** Returns `PATH:LINE: MESSAGE`, without the line if the error concerns the whole file. */
@@ -43,7 +42,7 @@ export function withFormatErrors<Result>(run: () => Result): Result {
   try {
     return run();
   } catch (error) {
-    throw error instanceof FileFormatError ? new FormatError(error.message, error.line, { cause: error }) : error;
+    throw error instanceof FileFormatError ? new FormatError(error.message, error.line) : error;
   }
 }
 

@@ -1,18 +1,17 @@
-import { detectFormat, readConfigFile, renderConfigFile } from './file-formats';
+import { readConfigFile, renderConfigFile } from './file-formats';
 
 it.each([
-  ['checkout.json', '', 'json'],
-  ['CHECKOUT.YAML', '', 'yaml'],
-  ['.env', '', 'env'],
+  ['CHECKOUT.YAML', '[80]', 'yaml'],
+  ['.env', 'PORT=80', 'env'],
   ['config/.env.local', 'PORT=80', 'env'],
   ['-', '{"port": 80}', 'json'],
   ['-', 'port: 80', 'yaml'],
   ['-', '# ours\nexport PORT=80\n\nHOST=db', 'env'],
   ['-', 'a=b', 'yaml'],
-  ['checkout.toml', 'a = 1', 'env'],
-  ['checkout.txt', '[80]', 'json'],
+  ['checkout.toml', 'a = 1', 'toml'],
+  ['checkout.txt', '[80]', 'text'],
 ])('detects the file %j with content %j as %s', (name, text, extension) => {
-  expect(detectFormat(name, text)).toBe(extension);
+  expect(readConfigFile(name, Buffer.from(text)).format).toBe(extension);
 });
 
 const read = (name: string, content: string | Buffer) => readConfigFile(name, Buffer.from(content));
@@ -42,8 +41,9 @@ it.each<readonly [string, string | Buffer, RegExp]>([
   ['a.yaml', 'names: [a, @name@]\n', /@name@ is a Maven placeholder/],
   ['a.yaml', 'owner: @ada\n', /cannot start with @/],
   ['a.toml', 'a = 1\nb = inf\n', /inf cannot be stored/],
-  ['a.conf', Buffer.from('caf\xe9', 'latin1'), /0xE9.*save it as UTF-8.*Base64/],
-  ['a.conf', Buffer.from('\ufeffa b;', 'utf16le'), /UTF-16.*Base64/],
+  ['a.conf', Buffer.from('caf\xe9', 'latin1'), /not valid UTF-8.*Base64/],
+  ['a.conf', Buffer.from('\ufeffa b;', 'utf16le'), /not valid UTF-8.*Base64.*--format/s],
+  ['a.toml', 'HOST=db\n', /Invalid TOML.*--format/s],
   ...['-', 'a.key', 'a.json', 'a.properties'].map((name) => [name, Buffer.from([0x1f, 0x8b, 8, 0]), /Base64/] as const),
 ])('rejects %s with the content %j', (name, content, message) => {
   expect(() => read(name, content)).toThrow(message);
@@ -74,25 +74,6 @@ it.each([
   expect(read(name, content).warnings).toEqual(
     lines.map((line) => ({ line, message: expect.stringContaining(message) })),
   );
-});
-
-describe('a file that release 0.3.0 read as values', () => {
-  it.each([
-    ['a.conf', 'PORT=80\n', { value: { PORT: '80' }, isUntyped: true }],
-    ['a.txt', '[80]', { value: [80], isUntyped: false }],
-    ['a.properties', 'a="x"', { value: { a: 'x' }, isUntyped: true }],
-    ['a.properties', 'a=x', undefined],
-    ['a.conf', 'listen 80;', undefined],
-  ])('offers that reading of %s with the content %j if it differs', (name, content, legacy) => {
-    expect(read(name, content).legacy).toEqual(legacy);
-  });
-
-  it.each([
-    ['a.toml', 'HOST=db\n', 'env'],
-    ['a.txt', Buffer.from('\ufeff{"HOST": "db"}', 'utf16le'), 'json'],
-  ])('is read that way with a warning if %s is invalid in the format of its name', (name, content, format) => {
-    expect(read(name, content)).toMatchObject({ value: { HOST: 'db' }, format, warnings: [{ line: 1 }] });
-  });
 });
 
 it.each([

@@ -1,12 +1,6 @@
-import { formatOfFileName, isJsonArray, isJsonObject, isSameJsonValue, templateText } from '@config-guardian/values';
+import { formatOfFileName, templateText } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
-import {
-  decodeProperties,
-  decodeText,
-  isLatin1,
-  rejectCarriageReturns,
-  UnsupportedValueError,
-} from '@config-guardian/values/formats';
+import { decodeProperties, decodeText, isLatin1, rejectCarriageReturns } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { plainScalarSource, secondDocumentMessage, unsupportedTagMessage } from '@config-guardian/values/yaml';
 import { toLines } from '../terminal/terminal-text';
@@ -14,7 +8,7 @@ import { envFile } from './env-file';
 import type { FileFormat } from './file-format';
 import { FormatError, lineAt, withFormatErrors } from './file-format';
 import type { FileText } from './file-text';
-import { decodeBytes, decodeFile, encodeEdit } from './file-text';
+import { decodeFile, encodeEdit } from './file-text';
 import { jsonFile } from './json-file';
 import { propertiesFile } from './properties-file';
 import { tomlFile } from './toml-file';
@@ -64,38 +58,19 @@ export interface FileValue {
 export interface ConfigFile extends FileValue {
   readonly format: FormatName;
   readonly warnings: readonly FileWarning[];
-  /**
-   * The object or array that release 0.3.0 read from this file, if it differs from `value`. That release guessed the
-   * format of text, TOML and .properties files from their content. Never set if the caller names the format.
-   */
-  readonly legacy?: FileValue;
 }
 
-/**
- * Reads a file in the given format, else in the one that its name implies, else in a guessed one. Throws `FormatError`.
- * With `isStrict`, a file that is invalid in the implied format is rejected even if release 0.3.0 accepted it.
- */
-export function readConfigFile(
-  name: string,
-  bytes: Buffer,
-  format?: FormatName,
-  { isStrict = false } = {},
-): ConfigFile {
+/** Reads a file in the given format, else in the one that its name implies, else in a guessed one. Throws `FormatError`. */
+export function readConfigFile(name: string, bytes: Buffer, format?: FormatName): ConfigFile {
   if (format !== undefined) return readAs(format, bytes);
   const impliedFormat = formatOfFileName(name);
   if (impliedFormat === undefined) return readGuessed(name, bytes);
-  if (isExtension(impliedFormat)) return readAs(impliedFormat, bytes);
-  const legacy = readLegacy(name, bytes);
   try {
-    const file = readAs(impliedFormat, bytes);
-    if (!legacy || isSameJsonValue(legacy.value, file.value)) return file;
-    return { ...file, legacy: { value: legacy.value, isUntyped: legacy.isUntyped } };
+    return readAs(impliedFormat, bytes);
   } catch (error) {
-    if (isStrict || !legacy || !(error instanceof FormatError) || error.cause instanceof UnsupportedValueError)
-      throw error;
-    // Files that release 0.3.0 accepted must keep working, such as unquoted NAME=value lines in a .toml file.
-    const message = `Read as ${legacy.format}, because it cannot be read as ${impliedFormat}. ${error.message}`;
-    return { ...legacy, warnings: [{ line: error.line ?? 1, message }, ...legacy.warnings] };
+    if (!(error instanceof FormatError) || isExtension(impliedFormat)) throw error;
+    const advice = `The file was read as ${impliedFormat}, because of its name. Specify another format with --format.`;
+    throw new FormatError([...toLines(error.lines), advice], error.line);
   }
 }
 
@@ -125,13 +100,13 @@ const escapeLatin1 = (bytes: Buffer): Buffer =>
 
 /** Decodes the text that the format's `read`, `edit` and `lineOf` take. Throws `FormatError`. */
 export function decodeConfigFile(format: FormatName, bytes: Buffer): FileText {
-  if (format === 'text')
-    return { text: withFormatErrors(() => decodeText(bytes)), encoding: 'utf-8', hasBom: false, lineBreak: '\n' };
-  if (format === 'properties' && isLatin1(bytes)) return decodeFile(bytes, 'latin1');
-  // Any text is a valid .properties file, so only its encoding can reveal a binary one.
-  if (format === 'properties') withFormatErrors(() => decodeProperties(bytes));
+  if (format === 'text') {
+    const text = withFormatErrors(() => decodeText(bytes));
+    return { text, original: text, encoding: 'utf-8', hasBom: false, lineBreak: '\n' };
+  }
+  if (format === 'properties') return decodeFile(bytes, decodeProperties);
   const file = decodeFile(bytes);
-  if (format === 'toml') withFormatErrors(() => rejectCarriageReturns(decodeBytes(bytes, file.encoding)));
+  if (format === 'toml') withFormatErrors(() => rejectCarriageReturns(file.original));
   return file;
 }
 
@@ -153,7 +128,6 @@ function readAs(format: FormatName, bytes: Buffer): ConfigFile {
       throw new FormatError(`${error.message} ${springAdvice} ${textAdvice}`, error.line);
     if (error.message.includes(unsupportedTagMessage))
       throw new FormatError(`${error.message} ${textAdvice}`, error.line);
-    if (bytes.includes(0) && !isUtf16Text(bytes)) withFormatErrors(() => decodeText(bytes));
     throw error;
   }
 }
@@ -164,14 +138,9 @@ const latin1Warning = (text: string): FileWarning => ({
     'The file is not UTF-8, so it is read as ISO-8859-1, as in Java. If it has another encoding, save it as UTF-8.',
 });
 
-/** Whether the bytes start like UTF-16: with a byte-order mark or an ASCII character, and no NUL after it. */
-const isUtf16Text = (bytes: Buffer): boolean =>
-  /^(?:\xff\xfe|\xfe\xff|[\t\n\r -~]\0|\0[\t\n\r -~])(?!\0\0)/.test(bytes.toString('latin1', 0, 4));
-
 function readGuessed(name: string, bytes: Buffer): ConfigFile {
-  if (!isUtf16Text(bytes)) withFormatErrors(() => decodeText(bytes));
   const { text } = decodeFile(bytes);
-  const format = detectFormat(name, text);
+  const format = guessFormat(text);
   let file: ConfigFile;
   try {
     file = readAs(format, bytes);
@@ -188,37 +157,18 @@ function readGuessed(name: string, bytes: Buffer): ConfigFile {
   return file;
 }
 
-function readLegacy(name: string, bytes: Buffer): ConfigFile | undefined {
-  try {
-    const file = readGuessed(name, bytes);
-    return isJsonObject(file.value) || isJsonArray(file.value) ? file : undefined;
-  } catch (error) {
-    if (error instanceof FormatError) return undefined;
-    throw error;
-  }
-}
-
-/** Detects a file's format from its name, such as `.env.local` or `WEB.JSON`, or else from its content. */
-export function detectFormat(name: string, text: string): Extension {
-  const extension = /[^.]*$/.exec(name.toLowerCase())?.[0] ?? '';
-  if (isExtension(extension)) return extension;
-  if (/(?:^|[\\/])\.env[.]/i.test(name) || looksLikeEnvFile(text, keyValueFormats.has(extension))) return 'env';
+function guessFormat(text: string): Extension {
+  if (looksLikeEnvFile(text)) return 'env';
   return /^\s*[{["]/.test(text) || commentedJsonStart.test(text) ? 'json' : 'yaml';
 }
 
 const commentedJsonStart = /^(?:\s|\/\/.*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*[{[]/;
 
-/** Formats whose files may consist only of NAME=value lines. */
-const keyValueFormats: ReadonlySet<string> = new Set(['toml', 'ini', 'properties', 'cfg', 'conf']);
-
 /**
- * Whether every line is NAME=value. A single such line could be a plain string, unless the extension suggests
- * otherwise. YAML would fold several such lines into one string, which is never intended.
+ * Whether the text has several lines that are all NAME=value. A single one could be a plain string. YAML would fold
+ * several into one string, which is never intended.
  */
-function looksLikeEnvFile(text: string, isKeyValueFormat: boolean): boolean {
+function looksLikeEnvFile(text: string): boolean {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line));
-  return (
-    lines.length > (isKeyValueFormat ? 0 : 1) &&
-    lines.every((line) => /^\s*(?:export\s+)?[A-Za-z_][\w.-]*\s*=/.test(line))
-  );
+  return lines.length > 1 && lines.every((line) => /^\s*(?:export\s+)?[A-Za-z_][\w.-]*\s*=/.test(line));
 }

@@ -11,14 +11,19 @@ describe('decodeFile and encodeFile', () => {
     ['CR line endings', Buffer.from(text.replaceAll('\n', '\r'))],
     ['UTF-16LE, as written by PowerShell', utf16],
     ['UTF-16BE', Buffer.from(utf16).swap16()],
-    ['UTF-16 without a byte-order mark', Buffer.from(text, 'utf16le')],
   ])('round-trips %s', (_description, bytes) => {
     const file = decodeFile(bytes);
     expect(file.text).toBe(text);
     expect(encodeFile(file.text, file)).toEqual(bytes);
   });
 
-  it('reports the position of invalid UTF-8', () => {
-    expect(() => decodeFile(Buffer.from('a: 1\nb: grün', 'latin1'))).toThrow(/not UTF-8: found 0xFC at line 2.*Save/);
+  it.each<[string, Buffer, number | undefined]>([
+    ['ISO-8859-1', Buffer.from('a: 1\nb: grün', 'latin1'), 2],
+    ['truncated UTF-16', utf16.subarray(0, -1), 2],
+    ['UTF-16 without a byte-order mark', Buffer.from('a: 1', 'utf16le'), undefined],
+    ['UTF-32', Buffer.from(Uint32Array.of(0xfeff, 0x31).buffer), undefined],
+  ])('rejects %s', (_description, bytes, line) => {
+    const error = { message: expect.stringContaining('Save it as UTF-8'), line };
+    expect(() => decodeFile(bytes)).toThrow(expect.objectContaining(error));
   });
 });

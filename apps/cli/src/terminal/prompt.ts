@@ -1,7 +1,8 @@
 import { openSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
+import { decodeDocument } from '@config-guardian/values/formats';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ReadStream } from 'node:tty';
 import { abortCommand } from './command-error';
@@ -91,5 +92,10 @@ export async function requireConfirmation(question: string, description: readonl
 
 /** Reads the first line of standard input. */
 export async function readLine(): Promise<string> {
-  return (await text(process.stdin)).replace(/^\ufeff/, '').split(/\r?\n/)[0] ?? '';
+  const bytes = await buffer(process.stdin);
+  try {
+    return decodeDocument(bytes).text.split(/\r?\n/)[0] ?? '';
+  } catch {
+    return abortCommand('failed', 'Standard input is not valid UTF-8 text. Convert it to UTF-8.');
+  }
 }

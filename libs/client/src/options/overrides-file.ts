@@ -11,7 +11,7 @@ const validTokens = new RegExp(`^(?:${stringPattern}|true|false|null|[-+.eE\\d \
 
 /** Reads the patch of each config. Errors never quote a value, because the file may hold passwords. */
 export function readOverridesFile(path: string): ReadonlyMap<string, Patch> {
-  const text = decode(readFileSync(path)).replace(/\r\n?/g, '\n');
+  const text = new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path)).replace(/\r\n?/g, '\n');
   const withoutComments = replaceOutsideStrings(text, /\/\/.*|\/\*[^]*?\*\//, (match) => match.replace(/./g, ' '));
   const json = replaceOutsideStrings(withoutComments, /,(?=\s*[}\]])/, () => ' ');
   if (json.trim() === '') throw new Error('the file is empty. Write {} for no overrides');
@@ -27,11 +27,6 @@ export function readOverridesFile(path: string): ReadonlyMap<string, Patch> {
   for (const [key, patch] of patches)
     if (patch === 'null') throw new Error(`${key} is null, but an override cannot remove a whole config`);
   return patches;
-}
-
-function decode(bytes: Buffer): string {
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 }
 
 const replaceOutsideStrings = (text: string, { source }: RegExp, replace: (match: string) => string): string =>

@@ -4,7 +4,6 @@ package overrides
 
 import (
 	"bytes"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,7 +11,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf16"
 	"unicode/utf8"
 )
 
@@ -46,7 +44,7 @@ func Read(path string) (Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := toCompactJSON(decode(data))
+	text, err := toCompactJSON(strings.TrimPrefix(string(data), "\ufeff"))
 	if err != nil {
 		return nil, err
 	}
@@ -60,18 +58,6 @@ func Read(path string) (Object, error) {
 		}
 	}
 	return patches, checkDuplicates(patches)
-}
-
-// decode accepts UTF-16 too, which Windows PowerShell writes.
-func decode(data []byte) string {
-	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
-		if len(data) >= 2 && order.Uint16(data) == '\ufeff' {
-			units := make([]uint16, len(data)/2)
-			_, _ = binary.Decode(data, order, units)
-			return string(utf16.Decode(units[1:]))
-		}
-	}
-	return strings.TrimPrefix(string(data), "\ufeff")
 }
 
 func toCompactJSON(text string) (string, error) {

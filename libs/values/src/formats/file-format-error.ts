@@ -9,9 +9,6 @@ export class FileFormatError extends Error {
   }
 }
 
-/** The file has the right format, but a value that cannot be stored. */
-export class UnsupportedValueError extends FileFormatError {}
-
 /** Something in a readable file that its author may not have intended. */
 export interface FileWarning {
   /** One-based. */

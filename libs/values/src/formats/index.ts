@@ -1,6 +1,7 @@
-export { decodeProperties, decodeText, isLatin1 } from './decode-text';
+export { decodeDocument, decodeProperties, decodeText, isLatin1 } from './decode-text';
+export type { DecodedText } from './decode-text';
 export { editToml, lineOfToml } from './edit-toml';
-export { FileFormatError, UnsupportedValueError } from './file-format-error';
+export { FileFormatError } from './file-format-error';
 export type { FileWarning } from './file-format-error';
 export { parseProperties, readProperties } from './read-properties';
 export type { PropertyEntry } from './read-properties';

@@ -1,4 +1,4 @@
-import { UnsupportedValueError } from './file-format-error';
+import { FileFormatError } from './file-format-error';
 
 interface Entry {
   readonly name: string;
@@ -20,7 +20,7 @@ export function rejectProfileDocuments(text: string, entries: readonly Entry[]):
   if (!activation) return;
   const gaps = entries.slice(1).map(({ start }, index) => text.slice(entries[index]?.end, start));
   if (!gaps.some((gap) => documentSeparator.test(gap))) return;
-  throw new UnsupportedValueError(
+  throw new FileFormatError(
     'The file has several Spring documents, and this one is not always active, so they cannot be merged into one ' +
       'config. To split them, use cg import spring. To keep the file unchanged, store it as text.',
     text.slice(0, activation.start).split(/\r\n?|\n/).length,

@@ -4,7 +4,7 @@ import type { JsonObject, JsonValue } from '../json/json-value';
 import { getOwnField, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
 import { formatCodePoint } from '../json/syntax-hints';
-import { FileFormatError, UnsupportedValueError } from './file-format-error';
+import { FileFormatError } from './file-format-error';
 
 /** Reads TOML 1.0 or 1.1. Dates and times become strings as written, and numbers keep every digit. */
 export const readToml = (text: string): JsonObject => valueOfDocument(parseToml(text));
@@ -34,7 +34,7 @@ export function rejectCarriageReturns(text: string): void {
   if (!text.includes('\n') || !loneCarriageReturn.test(text)) return;
   for (const { 0: source, index } of text.matchAll(commentOrString))
     if (loneCarriageReturn.test(source))
-      throw new UnsupportedValueError(
+      throw new FileFormatError(
         'A TOML string cannot contain a lone carriage return (CR). Remove it, or write \\r in double quotes.',
         text.slice(0, index + source.search(loneCarriageReturn)).split('\n').length,
       );
@@ -101,7 +101,7 @@ function valueOfNode(node: AST.TOMLContentNode, depth: number): JsonValue {
   if (node.kind === 'integer') return parseStored(node.bigint.toString());
   if (node.kind !== 'float') return node.datetime;
   if (/inf|nan/.test(node.number))
-    throw new UnsupportedValueError(
+    throw new FileFormatError(
       `${node.number} cannot be stored, because JSON has no such number. Write it in quotes, or use a finite number.`,
       node.loc.start.line,
     );

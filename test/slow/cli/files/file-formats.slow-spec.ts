@@ -77,21 +77,24 @@ describe('cg set -f', () => {
       });
   });
 
-  it.each<[string, string, JsonValue, JsonValue | undefined, JsonValue]>([
-    ['a.conf', 'port=80\n', { type: 'object' }, undefined, { port: '80' }],
-    ['a.conf', 'port=80\n', { properties: { port: { type: 'integer' } } }, undefined, { port: 80 }],
-    ['a.ini', 'port=80\n', {}, { port: '1' }, { port: '80' }],
-    ['a.txt', '80\n', {}, 1, 80],
-    ['a.txt', 'v1.2.3\n', {}, 'v1.2.2', 'v1.2.3'],
-    ['a.toml', 'a.b = 1\n', { required: ['a.b'] }, undefined, { 'a.b': '1' }],
-    ['a.properties', 'port: 80\n', {}, { port: 1 }, { port: 80 }],
-  ])('reads %s with %j as 0.3.0 did, for the schema %j and the value %j', async (file, text, rules, current, value) => {
-    const schema = await world.aSchema(rules);
-    if (current !== undefined) await world.aConfig(project, schema, 'app', current);
-    shell.write(file, text);
-    await cg('set', 'app', '-f', file, '--schema', schema.id);
-    expect(await contentOf('app')).toEqual(value);
-  });
+  it.each<[string, string, JsonValue, JsonValue | undefined, string, JsonValue]>([
+    ['a.conf', 'port=80\n', { type: 'object' }, undefined, 'env', { port: '80' }],
+    ['a.conf', 'port=80\n', { properties: { port: { type: 'integer' } } }, undefined, 'env', { port: 80 }],
+    ['a.ini', 'port=80\n', {}, { port: '1' }, 'env', { port: '80' }],
+    ['a.txt', '80\n', {}, 1, 'json', 80],
+    ['a.txt', 'v1.2.3\n', {}, 'v1.2.2', 'yaml', 'v1.2.3'],
+  ])(
+    'needs --format for %s with %j, the schema %j and the value %j',
+    async (file, text, rules, current, format, value) => {
+      const schema = await world.aSchema(rules);
+      if (current !== undefined) await world.aConfig(project, schema, 'app', current);
+      shell.write(file, text);
+      const command = ['set', 'app', '-f', file, '--schema', schema.id];
+      expect(await shell.cg(...command)).toMatchObject({ code: 2, err: like(/Add --format/) });
+      await cg(...command, '--format', format);
+      expect(await contentOf('app')).toEqual(value);
+    },
+  );
 
   it('stores a .conf file of NAME=value lines as text if the config is text, or with --format', async () => {
     await Promise.all([create('text', 'port=1\n'), create('values', { port: '1' })]);
@@ -187,15 +190,6 @@ describe('--template', () => {
 });
 
 describe('--infer-schema', () => {
-  it('rejects a file with a typo, which release 0.3.0 read in another format', async () => {
-    shell.write('app.toml', 'a = 1\nb =\n');
-    expect(await shell.cg('set', 'app', '-f', 'app.toml', '--infer-schema')).toMatchObject({
-      code: 1,
-      err: like(/^app\.toml, line 2: Invalid TOML/),
-    });
-    expect((await cg('set', 'app', '-f', 'app.toml', '--schema', anything.id)).err).toMatch(/line 2: Read as env/);
-  });
-
   it('types values only if they print back the same, and keeps the schema on a second run', async () => {
     shell.write('.env', 'PORT=80\nRATE=0.5\nON=true\nZIP=007\nV=1.10\nBIG=9007199254740993\nHOME=${HOME}\n');
     expect((await cg('set', 'app', '-f', '.env', '--infer-schema')).err).toMatch(/^Warning: \.env, line 7: /);

@@ -1,7 +1,7 @@
 import { readFile as readFileBytes } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import type { FormatName, JsonValue } from '@config-guardian/values';
-import { formatOfFileName, jsonText, specialSpaceInName, textOf, placeholderNames } from '@config-guardian/values';
+import { formatOfFileName, specialSpaceInName, textOf, placeholderNames } from '@config-guardian/values';
 import { abortCommand } from '../../terminal/command-error';
 import { printMessage, toLines } from '../../terminal/terminal-text';
 import type { FileValue } from '../../files/file-formats';
@@ -11,8 +11,8 @@ import { findLostSyntax } from '../../files/lost-syntax';
 import { systemErrorReason } from '../../files/system-error';
 
 export interface InputValue extends FileValue {
-  /** How release 0.3.0 read the file, if that differs. See `chooseReading`. */
-  readonly legacy?: FileValue | undefined;
+  /** Set if the file is read as text only because of its name. */
+  readonly isImpliedText?: boolean;
   /** Returns where the value at a path is written, such as `app.toml, line 3`. Only for files of values. */
   readonly locate?: ((tokens: readonly string[]) => string) | undefined;
   /** Returns a warning if the file has comments or types that its values do not keep. */
@@ -23,9 +23,7 @@ interface ReadOptions {
   readonly format?: FormatName | undefined;
   /** Reads the input as text unless it has a known format, and returns it as a template. */
   readonly template?: true | undefined;
-  /** Turns off the fallback to release 0.3.0's parsing of invalid files, because that release lacks this flag. */
-  readonly inferSchema?: true | undefined;
-  /** Set if the file has passwords. That also turns off the fallback. */
+  /** Set if the file has passwords, which errors must not quote. */
   readonly secrets?: string | undefined;
   /** Whether the value replaces a multiline string. Called only for a file whose name implies no format. */
   readonly replacesText?: () => Promise<boolean>;
@@ -84,16 +82,14 @@ function parseFile(
   name: string,
   bytes: Buffer,
   requestedFormat: FormatName | undefined,
-  { inferSchema, secrets }: ReadOptions = {},
+  { secrets }: ReadOptions = {},
 ): InputValue {
   const hasPasswords = secrets !== undefined;
-  const isStrict = inferSchema === true || hasPasswords;
   const atLine = (line: number | undefined): string => (line ? `${name}, line ${line}` : name);
   try {
-    const { value, isUntyped, legacy, format, warnings } = readConfigFile(name, bytes, requestedFormat, { isStrict });
+    const { value, isUntyped, format, warnings } = readConfigFile(name, bytes, requestedFormat);
     for (const { line, message } of warnings) printMessage(`Warning: ${atLine(line)}: ${message}`);
-    if (format === 'text')
-      return { value, isUntyped, legacy: legacy ?? (requestedFormat ? undefined : readLegacyScalar(value)) };
+    if (format === 'text') return { value, isUntyped, isImpliedText: requestedFormat === undefined };
     const locate = (tokens: readonly string[]): string =>
       atLine(fileFormats[format].lineOf(decodeConfigFile(format, bytes).text, tokens));
     const describeLostSyntax = (): readonly string[] => {
@@ -101,7 +97,7 @@ function parseFile(
       if (losses === '') return [];
       return [`Warning: ${name} is read as ${format}, so ${losses}.${hasPasswords ? '' : ` ${textAdvice}`}`];
     };
-    return { value, isUntyped, legacy, locate, describeLostSyntax };
+    return { value, isUntyped, locate, describeLostSyntax };
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     // The errors of .env files quote only names, but those of other parsers may quote a value.
@@ -112,20 +108,6 @@ function parseFile(
       );
     const [first, ...rest] = toLines(error.lines);
     return abortCommand('differs', [`${atLine(error.line)}: ${first}`, ...rest]);
-  }
-}
-
-/** Release 0.3.0 read a file with one line, such as version.txt, as a single value without the line ending. */
-function readLegacyScalar(text: JsonValue): FileValue | undefined {
-  const line = typeof text === 'string' ? /^(.+)(?:\r?\n)?$/.exec(text)?.[1] : undefined;
-  if (line === undefined) return undefined;
-  try {
-    const { value } = readConfigFile('', Buffer.from(line));
-    const isLossless = value === line || jsonText(value) === line;
-    return isLossless && value !== text ? { value, isUntyped: false } : undefined;
-  } catch (error) {
-    if (error instanceof FormatError) return undefined;
-    throw error;
   }
 }
 

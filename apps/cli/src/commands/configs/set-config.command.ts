@@ -40,7 +40,7 @@ import { findSecretFields } from '../secrets/secret-fields';
 import { withSecretFields } from '../secrets/store-secret-fields';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
 import { offerAnyJsonSchema } from './any-json-schema';
-import { chooseReading } from './choose-reading';
+import { toStoredValue } from './value-to-store';
 import type { ConfigPath } from '../../api/config-path';
 import { parseConfigPath, withValue } from '../../api/config-path';
 import { remindToPromote } from '../shared/sibling-environments';
@@ -148,12 +148,7 @@ async function setValue(context: Context, target: string, text: string | undefin
   const write = async (written: InputValue): Promise<void> => {
     if (!current) return createConfig(context, { project, configPath, input: written, schemaId }, options);
     if (options.inferSchema) out.message(`${current.key} already exists, so it keeps its schema.`);
-    const value = await chooseReading(
-      context,
-      schemaId ?? current.schemaId,
-      written,
-      toDestination(current, configPath),
-    );
+    const value = await toStoredValue(api, schemaId ?? current.schemaId, written, toDestination(current, configPath));
     const assignment = {
       project,
       current,
@@ -167,9 +162,8 @@ async function setValue(context: Context, target: string, text: string | undefin
   };
   if (options.secrets === undefined) return write(input);
   const fields = findSecretFields(input.value, options.secrets, valueAt(current?.content, configPath.tokens));
-  // The reading of release 0.3.0 would still have the plain values.
   await withSecretFields(context, { project, configPath, value: input.value, fields }, options, (value) =>
-    write({ ...input, value, legacy: undefined }),
+    write({ ...input, value }),
   );
 }
 
@@ -221,7 +215,7 @@ async function createConfig(context: Context, creation: Creation, options: Optio
     );
   };
   const submitWith = async (schemaId: string): Promise<StoredConfig | undefined> =>
-    submit(schemaId, await chooseReading(context, schemaId, input, wholeContent(undefined)));
+    submit(schemaId, await toStoredValue(api, schemaId, input, wholeContent(undefined)));
   const submitWithInferredSchema = async (): Promise<StoredConfig | undefined> => {
     const schema = await findInferredSchema(context, project, key);
     if (schema.existingId !== undefined) {

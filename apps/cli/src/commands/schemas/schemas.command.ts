@@ -6,6 +6,7 @@ import type { Context } from '../shared/command';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import { defineCommand, defineGroup, noteOption, withContext } from '../shared/command';
 import type { Examples } from '../../terminal/examples';
+import { abortCommand } from '../../terminal/command-error';
 import { readValue } from '../configs/read-value';
 import { findSchema } from '../configs/find-schema';
 import type { DeletedResource, DeletedResourceType } from '../deletions/deleted-resources';
@@ -94,9 +95,9 @@ const writeCommand = (verb: 'create' | 'change', summary: string, examples: Exam
     .action(
       withContext(async (context, name: string, text: string | undefined, { file, note }: Options) => {
         const { api, out } = context;
-        const input = await readValue(text, file);
-        // A schema is never text, whatever its file is called.
-        const { value: content } = (typeof input.value === 'string' && input.legacy) || input;
+        const { value: content, isImpliedText } = await readValue(text, file);
+        if (isImpliedText)
+          abortCommand('failed', `The name ${file} implies text. Rename it to .json or .yaml, or use -f -.`);
         if (verb === 'create') {
           const created = await createSchema(context, { name, content, note });
           out.object(created, `Created schema ${name}.`);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { describeOuterWhitespace } from '@config-guardian/values';
+import { decodeDocument } from '@config-guardian/values/formats';
 import { promptFor } from '../../terminal/prompt';
 import type { Output } from '../shared/output';
 import { abortCommand } from '../../terminal/command-error';
@@ -16,8 +17,6 @@ export async function readSecret(name: string, file: string | undefined, out: Ou
   else if (whitespace !== undefined) out.message(whitespace);
   if (/\r[^\n]|\r\n./.test(value))
     out.message('The value contains carriage returns (CR), which some programs reject in a key.');
-  if (value.includes('\0'))
-    out.message('The value contains NUL characters. If it comes from a UTF-16 file, save that file as UTF-8.');
   return value;
 }
 
@@ -44,20 +43,16 @@ function readBytes(file: string): Buffer {
   }
 }
 
-/** Windows PowerShell writes UTF-16 with one of these byte-order marks. */
-const utf16Marks: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
-
-/** Decodes UTF-8, or UTF-16 with a byte-order mark. `TextDecoder` removes the byte-order mark. */
 function decodeText(bytes: Buffer, source: string, out: Output): string {
-  const utf16 = utf16Marks[bytes.toString('hex', 0, 2)];
   try {
-    const text = new TextDecoder(utf16 ?? 'utf-8', { fatal: true }).decode(bytes);
-    if (utf16 !== undefined) out.message(`${source} is UTF-16. Services receive the text in UTF-8.`);
+    const { text, encoding } = decodeDocument(bytes);
+    if (encoding !== 'utf-8') out.message(`${source} is UTF-16. Services receive the text in UTF-8.`);
     return text;
   } catch {
     return abortCommand(
       'differs',
-      `${source} is not valid UTF-8, which secrets must be. Encode it as Base64: base64 FILE | cg secret set NAME`,
+      `${source} is not valid UTF-8 text, which secrets must be. Save it as UTF-8, or encode it as Base64: ` +
+        'base64 FILE | cg secret set NAME',
     );
   }
 }

@@ -23,7 +23,7 @@ describe('reading an imported file', () => {
     ['toml', 'a = 1\nb =\n', /^app, line 2: /],
     ['toml', 'a = 1\na = 2\n', /^app, line 2: /],
     ['yaml', '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n', /folded.*Text/],
-    ['text', Uint8Array.of(0x89, 0x50, 0, 1), /^app: .*Base64/],
+    ['text', Uint8Array.of(0x89, 0x50, 0, 1), /^app, line 1: .*Base64/],
   ])('rejects invalid %s, naming the file and the cause', (format, text, message) =>
     expect(() => read(format, text)).toThrow(message),
   );

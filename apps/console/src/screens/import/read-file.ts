@@ -8,6 +8,7 @@ import {
 } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
 import {
+  decodeDocument,
   decodeProperties,
   decodeText,
   FileFormatError,
@@ -78,7 +79,7 @@ type Reader = (bytes: Uint8Array) => { readonly value: JsonValue; readonly warni
 
 const readers: Readonly<Record<ImportFormat, Reader>> = {
   text: (bytes) => ({ value: decodeText(bytes) }),
-  properties: (bytes) => readProperties(decodeProperties(bytes)),
+  properties: (bytes) => readProperties(decodeProperties(bytes).text),
   env: (bytes) => {
     const text = decodeStructured(bytes);
     return { value: readEnv(text), warnings: findEnvWarnings(text) };
@@ -90,8 +91,7 @@ const readers: Readonly<Record<ImportFormat, Reader>> = {
 
 /** In a structured file, the encoding and the line endings are not part of the content. */
 function decodeStructured(bytes: Uint8Array, checkOriginal?: (text: string) => void): string {
-  const isUtf16 = (bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] === 0xfe && bytes[1] === 0xff);
-  const text = isUtf16 ? decodeProperties(bytes) : decodeText(bytes).replace(/^\ufeff/, '');
+  const { text } = decodeDocument(bytes);
   checkOriginal?.(text);
   return text.replace(/\r\n?/g, '\n');
 }

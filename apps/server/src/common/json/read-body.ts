@@ -1,11 +1,5 @@
-import {
-  describeNotUtf8,
-  type JsonValue,
-  isJsonArray,
-  isJsonObject,
-  isExactNumber,
-  RawNumber,
-} from '@config-guardian/values';
+import { type JsonValue, isJsonArray, isJsonObject, isExactNumber, RawNumber } from '@config-guardian/values';
+import { describeInvalidText } from '../http/invalid-text';
 import { ErrorList } from '../problems/input-errors';
 import { Rejected, reject } from '../problems/rejected';
 import { type ReadBodyRequest, nestedBodyField, verbatimFields } from './body-parts';
@@ -66,6 +60,6 @@ function decode(bytes: Uint8Array): string {
   try {
     return utf8.decode(bytes);
   } catch {
-    throw new Rejected('malformed-json', { detail: describeNotUtf8(bytes) });
+    throw new Rejected('malformed-json', { detail: describeInvalidText(bytes, 'utf-8') });
   }
 }

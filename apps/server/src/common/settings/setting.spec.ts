@@ -17,6 +17,12 @@ describe('a secret from NAME_FILE', () => {
     writeFileSync(file, text);
     expect(parseSettings({ CLUSTER_SECRET_FILE: file }).clusterSecrets).toEqual(['a secret of the cluster']);
   });
+
+  it('rejects a file that is not UTF-8', () => {
+    const file = join(directory, 'secret');
+    writeFileSync(file, '\ufeffa secret of the cluster', 'utf16le');
+    expect(() => parseSettings({ CLUSTER_SECRET_FILE: file })).toThrow(/^CLUSTER_SECRET_FILE: .*UTF-8 file/);
+  });
 });
 
 describe('CORS_ORIGINS', () => {

@@ -42,18 +42,13 @@ function readRawValue(setting: Setting<unknown>, variables: Variables): RawValue
   }
   if (file !== undefined && file !== '') {
     try {
-      // Editors on Windows start a file with an invisible byte-order mark.
-      return {
-        text: readFileSync(file, 'utf8')
-          .replace(/^\ufeff/, '')
-          .replace(/[\r\n]+$/, ''),
-        file,
-      };
+      const text = new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(file));
+      return { text: text.replace(/[\r\n]+$/, ''), file };
     } catch (error) {
       throw new InvalidSettingError(
         `${name}_FILE`,
         `"${file}" (${(error as NodeJS.ErrnoException).code ?? 'unreadable'})`,
-        `the path of a readable file that contains ${expected}`,
+        `the path of a readable UTF-8 file that contains ${expected}`,
       );
     }
   }

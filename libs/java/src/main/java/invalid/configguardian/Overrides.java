@@ -1,14 +1,9 @@
 package invalid.configguardian;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import invalid.configguardian.internal.Json;
 import invalid.configguardian.internal.JsonParser;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +26,9 @@ final class Overrides {
   static Overrides read(Path file) {
     String text;
     try {
-      text = decode(Files.readAllBytes(file));
+      text = Files.readString(file).replaceFirst("^\ufeff", "");
+    } catch (CharacterCodingException e) {
+      throw invalid(file, "it is not valid UTF-8");
     } catch (IOException e) {
       throw invalid(file, e.toString());
     }
@@ -53,14 +50,6 @@ final class Overrides {
       }
     }
     return new Overrides(file, patches.fields());
-  }
-
-  /** Accepts UTF-16 too, which Windows PowerShell writes. */
-  private static String decode(byte[] bytes) throws CharacterCodingException {
-    boolean hasUtf16Mark = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-    Charset charset = hasUtf16Mark ? UTF_16 : UTF_8;
-    String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    return text.startsWith("\ufeff") ? text.substring(1) : text;
   }
 
   private static GuardianException invalid(Path file, String problem) {
