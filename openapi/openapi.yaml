@@ -5245,7 +5245,7 @@ paths:
       tags:
         - Environments
     post:
-      description: An environment is a separate project, and its ID works wherever a project ID does. It starts empty, with a copy of the base project's current roles and its own API key, which is returned only once. Promote configs to fill it. Requires the `admin` role.
+      description: An environment is a separate project, and its ID works wherever a project ID does. It starts empty, with a copy of the base project's current roles and its own API key, which is returned only once. It also gets the protection and safeguards of its base project or, if its name counts as production, of the oldest production that has them. Prometheus checks are not copied. Promote configs to fill it. Requires the `admin` role.
       operationId: createEnvironment
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -22378,7 +22378,7 @@ components:
         like:
           type: string
           example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
-          description: The ID of another environment of the project, in which you have a role. Its roles, protection, safeguards and `editorsCreateConfigs` are copied atomically. Prometheus checks and the roles of the base project are not.
+          description: The ID of another environment of the project, in which you have a role. Its roles, protection, safeguards and `editorsCreateConfigs` are copied atomically. Prometheus checks and the roles of the base project are not. If it has no protection or no safeguards, they are inherited as without `like`.
       required:
         - name
     RestoreProjectDto:

@@ -46,6 +46,7 @@ import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { schemaRestoreSteps, formerUserSteps, userRestoreSteps, webhookRestoreSteps } from './golden-restore-steps';
 import { acknowledgementSteps } from './golden-acknowledgement-steps';
+import { inheritanceSteps } from './golden-inheritance-steps';
 import { repeatedSecretSteps, rotationSteps, rotationWorkSteps, undoWindowSteps } from './golden-rotation-steps';
 import { keptSecretSteps, secretSteps, templateSteps } from './golden-secret-steps';
 import { commentSteps } from './golden-comment-steps';
@@ -451,4 +452,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...rollbackRequestSteps,
   ...repeatedSecretSteps,
   ...passwordChangeSteps,
+  ...inheritanceSteps,
 ];

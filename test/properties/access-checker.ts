@@ -218,6 +218,8 @@ const rules = [
 
 /** Returns pairs of a source's and its copy's ID. */
 function copiedProjects({ rows, type, payload }: Action): readonly (readonly [unknown, unknown])[] {
+  // One that inherits a setting is stricter than its source.
+  if (payload['protectionFrom'] ?? payload['safeguardsFrom']) return [];
   if (type === 'environment.create-like') return [[payload['sourceId'], payload['environmentId']]];
   if (type !== 'project.create-like') return [];
   const identities = payload['environments'] as readonly Row[];

@@ -28,6 +28,7 @@ const prerequisites: Readonly<Record<string, readonly string[]>> = {
   'api-key.revoke@1': ['api-key.create@1'],
   'team-role.revoke@1': ['team.create@1', 'team-role.set@1'],
   'environment.create-like@1': ['environment.create@1'],
+  'environment.create-like@2': ['environment.create@1'],
   'project.remove@1': ['project.create@1', 'project.delete@2', 'project.remove-part@1'],
   'secret.undo@1': ['secret.put@1', 'secret.put@2'],
   'secret.undo@2': ['secret.put@1', 'secret.put@2'],

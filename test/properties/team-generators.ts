@@ -7,8 +7,13 @@ import { deleteTeam } from '../../apps/server/src/access/teams/commands/delete-t
 import { removeTeamMember } from '../../apps/server/src/access/teams/commands/remove-team-member.command';
 import { revokeTeamRole } from '../../apps/server/src/access/teams/commands/revoke-team-role.command';
 import { setTeamRole } from '../../apps/server/src/access/teams/commands/set-team-role.command';
-import { createEnvironmentLike } from '../../apps/server/src/changes/environments/commands/create-environment-like.command';
+import { createEnvironmentV2 } from '../../apps/server/src/changes/environments/commands/create-environment.command';
+import {
+  createEnvironmentLike,
+  createEnvironmentLikeV2,
+} from '../../apps/server/src/changes/environments/commands/create-environment-like.command';
 import { createProjectLike } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
+import { findInheritance } from '../../apps/server/src/changes/environments/inherited-settings';
 import type { GeneratorContext } from './generator-context';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
@@ -57,15 +62,25 @@ export const teamGenerators: readonly ProposalGenerator[] = [
       environments: sources.map((source) => ({ sourceId: source.projectId, ...anIdentity(context) })),
     };
   }),
-  generatorFor(createEnvironmentLike, (context) => {
-    const source = usuallyOneOf(context, context.state.of(environments).all());
-    return {
-      projectId: source?.parentId ?? context.projectId(),
-      sourceId: source?.projectId ?? context.projectId(),
-      environmentId: context.newId('project'),
-      name: text(context.pick, 'environment'),
-      description: null,
-      ...aKey(context),
-    };
+  generatorFor(createEnvironmentLike, anEnvironmentLike),
+  generatorFor(createEnvironmentLikeV2, (context) => {
+    const payload = anEnvironmentLike(context);
+    return { ...payload, ...findInheritance(context.state, payload) };
+  }),
+  generatorFor(createEnvironmentV2, (context) => {
+    const { sourceId: _sourceId, ...payload } = anEnvironmentLike(context);
+    return { ...payload, ...findInheritance(context.state, payload) };
   }),
 ];
+
+function anEnvironmentLike(context: GeneratorContext) {
+  const source = usuallyOneOf(context, context.state.of(environments).all());
+  return {
+    projectId: source?.parentId ?? context.projectId(),
+    sourceId: source?.projectId ?? context.projectId(),
+    environmentId: context.newId('project'),
+    name: text(context.pick, 'environment'),
+    description: null,
+    ...aKey(context),
+  };
+}

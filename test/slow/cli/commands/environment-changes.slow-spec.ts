@@ -349,9 +349,18 @@ describe('replace', () => {
   });
 });
 
-it('protect names the environments that stay open, and --all-environments protects them', async () => {
+const needsScope = { code: 2, err: like(/Nothing was changed.*--all-environments.*--base-only/s) };
+
+it('protect and safeguards skip no environment unasked', async () => {
+  expect(await shell.cg('protect', project.name)).toMatchObject(needsScope);
+  expect(await shell.cg('safeguards', project.name, '--size-guard')).toMatchObject(needsScope);
+  expect(await get(`/v1/projects/${project.id}/protection`)).toMatchObject({ approvals: 0 });
+  expect((await shell.cg('safeguards', project.name)).out).toContain('Size guard: off');
+});
+
+it('protect --base-only names the environments that stay open, and --all-environments protects them', async () => {
   await protect(staging);
-  expect(await shell.cg('protect', project.name)).toMatchObject({
+  expect(await shell.cg('protect', project.name, '--base-only')).toMatchObject({
     code: 0,
     err: like(/\/production is NOT protected/),
   });
@@ -369,7 +378,8 @@ it('role give names the roles that stay, and --all-environments changes those th
   const { email } = await get(`/v1/users/${ada.userId}`);
   const demote = (...flags: readonly string[]) =>
     shell.with({ CG_TOKEN: owner.accessToken }, '', 'role', 'give', email, 'viewer', ...flags);
-  expect(await demote()).toMatchObject({
+  expect(await demote()).toMatchObject(needsScope);
+  expect(await demote('--base-only')).toMatchObject({
     code: 0,
     err: like(/still admin of \S+\/production\.\n.*\/staging is unchanged/),
   });

@@ -106,7 +106,7 @@ it('warns that a later promotion makes a temporary promotion permanent', async (
 it('names the scheduled change that protection blocks, and a new environment without protection', async () => {
   await menu.open([replace('/host', 'db.new')], { publishAt: inAnHour() });
   expect(await cg('protect', menu.project.name)).toMatch(/is scheduled for .*One more approval is needed/);
-  expect(await cg('env', 'create', 'eu')).toContain('/eu is NOT protected');
+  expect(await cg('env', 'create', 'eu')).toContain('It is protected from the start');
 });
 
 it('names the scheduled change that needs a deleted secret', async () => {

@@ -142,7 +142,7 @@ describeConsole('publishing from the console', () => {
     const { email } = (await world.asAdmin('get', `/v1/users/${member.userId}`)).body;
     await user.open(`/projects/${project.id}/members`);
     await page.getByLabel(`Role of ${email} in base`).click();
-    await page.getByRole('menuitemradio', { name: /^viewer/ }).click();
+    await page.getByRole('menuitemradio', { name: 'viewer In base only' }).click();
     await page.getByText('now has the viewer role in base.').waitFor();
     await page.getByLabel(`Role of ${email} in production: admin`).waitFor();
     await page.getByRole('button', { name: `Set all roles of ${email}` }).click();
@@ -154,7 +154,8 @@ describeConsole('publishing from the console', () => {
     await page.getByText('production is NOT protected.').waitFor();
     await page.getByLabel('Required approvals').first().click();
     await page.getByRole('option', { name: '1 approval' }).click();
-    await page.getByLabel('Apply to all environments').check();
+    await page.getByText('Choose whether the environments change too').first().waitFor({ state: 'attached' });
+    await page.getByLabel('Base and all environments').first().check();
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Protection updated.').waitFor();
     expect((await world.asAdmin('get', `${production}/protection`)).body.approvals).toBe(1);

@@ -6,11 +6,17 @@ import type { Api } from '../../api/api';
 import { defineCommand, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
-import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
+import {
+  allEnvironmentsOption,
+  baseOnlyOption,
+  changeEach,
+  environmentsBelow,
+  requireNoScope,
+  requireScope,
+} from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { findProject } from '../../api/find-project';
 import { findByPattern } from '../../api/project-pattern';
-import { abortCommand } from '../../terminal/command-error';
 import type { SettingsKind } from '../shared/many-projects';
 import {
   changeSettings,
@@ -34,6 +40,7 @@ interface Options {
   readonly approvers?: readonly string[] | false;
   readonly lift?: true;
   readonly allEnvironments?: true;
+  readonly baseOnly?: true;
   readonly list?: true;
   readonly yes?: true;
 }
@@ -85,6 +92,7 @@ export const protectCommand = (): Command =>
       ]),
     )
     .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
+    .addOption(baseOnlyOption())
     .addOption(listOption().conflicts(['approvals', 'undoHours', 'emergency', 'secrets', 'approvers', 'lift']))
     .addOption(confirmPatternOption())
     .addHelpText(
@@ -94,15 +102,15 @@ export const protectCommand = (): Command =>
     .action(
       withContext(async (context, name: string | undefined, options: Options) => {
         const { api, out } = context;
-        const { lift, allEnvironments, list, yes, ...requested } = options;
+        const { lift, allEnvironments, baseOnly, list, yes, ...requested } = options;
         if (list) return listSettings(context, name, protectionKind(api));
         const projectName = requireProjectName(name);
         const matches = await findByPattern(api, projectName);
-        if (matches && allEnvironments)
-          abortCommand('failed', "A pattern cannot be combined with --all-environments. Use one such as 'shop*/*'.");
+        if (matches) requireNoScope({ allEnvironments, baseOnly });
         if (matches) return protectMany(context, matches, requested, { lift, yes });
         const project = await findProject(api, projectName);
-        const environments = await environmentsBelow(context, project, { allEnvironments });
+        const environments = await environmentsBelow(context, project, { allEnvironments, baseOnly });
+        requireScope(project, environments, { allEnvironments, baseOnly });
         const labelOf = (environment: Project): string => `${project.name}/${environment.name}`;
         if (lift) out.message(await removeProtection(api, project, projectName));
         else {
@@ -129,8 +137,7 @@ export const protectCommand = (): Command =>
           if (!environment.isProtected) return lift ? [] : `${labelOf(environment)} is NOT protected.`;
           return `${labelOf(environment)} ${lift ? 'is still protected' : 'keeps its own protection settings'}.`;
         });
-        if (untouched.length > 0)
-          out.message([...untouched, 'To change the environments too, add --all-environments.']);
+        out.message(untouched);
       }),
     );
 

@@ -1,6 +1,7 @@
-import { isProductionName } from '@config-guardian/values';
 import type { Command } from 'commander';
 import type { Api } from '../../api/api';
+import { warnIfProjectLacksApprovers } from '../change-requests/approvers';
+import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import type { Context } from '../shared/command';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
@@ -11,12 +12,7 @@ import { showCopy } from '../projects/show-copy';
 import { showKey } from '../projects/show-key';
 import type { IfMissingOptions } from '../shared/if-missing';
 import { ifMissingOption, unlessExisting } from '../shared/if-missing';
-import {
-  formatProtected,
-  inPromotionOrder,
-  listAllEnvironments,
-  warnIfUnprotected,
-} from '../shared/sibling-environments';
+import { formatProtected, listAllEnvironments } from '../shared/sibling-environments';
 
 export const environmentsCommand = (): Command =>
   defineGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
@@ -40,6 +36,10 @@ interface CreateOptions extends IfMissingOptions {
   readonly like?: string;
 }
 
+const inheritanceHelp = `
+It starts with the protection and safeguards of the project, except for Prometheus checks.
+A production, such as production-eu, takes those of the existing production.`;
+
 const createCommand = (): Command =>
   defineCommand('create', 'Create an environment and print its API key, which is shown only once', [
     'cg env create staging -p shop',
@@ -48,6 +48,7 @@ const createCommand = (): Command =>
     .argument('<name>', 'Environment name')
     .option('--like <environment>', "Copy this environment's roles, protection and safeguards")
     .addOption(ifMissingOption('environment'))
+    .addHelpText('after', inheritanceHelp)
     .action(
       withContext(async (context, environmentName: string, options: CreateOptions) => {
         const { api, out } = context;
@@ -58,19 +59,25 @@ const createCommand = (): Command =>
         const creation = api.change<CreatedProject>('POST', `/v1/projects/${base.id}/environments`, body);
         const created = await unlessExisting(creation, options);
         if (!created) return reportExisting(context, base, environmentName);
-        const promoteHint = `It is empty. To copy the configs of ${base.name} into it, run: cg promote ${quoteForShell(environmentName)}`;
-        if (source) {
-          await showCopy(context, created, { label, sourceLabel: source.name });
-          out.message(promoteHint);
-        } else {
+        if (source) await showCopy(context, created, { label, sourceLabel: source.name });
+        else {
           await showKey(out, created, { id: created.id, projectLabel: label });
-          out.message(`Created ${label}. ${promoteHint}`);
+          out.message(`Created ${label}.`);
         }
-        if (source?.isProtected) return;
-        warnIfUnprotected(context, base, created);
-        if (isProductionName(environmentName)) await suggestLike(context, base, label);
+        const isProtected = await reportProtection(context, base, created);
+        const promotion = `cg promote ${quoteForShell(environmentName)}${isProtected ? ' --request' : ''}`;
+        out.message(`It is empty. To copy the configs of ${base.name} into it, run: ${promotion}`);
       }),
     );
+
+/** Returns whether the new environment is protected. Only lists of projects report that. */
+async function reportProtection(context: Context, base: Project, created: Project): Promise<boolean> {
+  const environments = await listAllEnvironments(context, base).catch(warnAboutFailedCheck(context, 'its protection'));
+  if (!environments?.find(({ id }) => id === created.id)?.isProtected) return false;
+  context.out.message('It is protected from the start.');
+  await warnIfProjectLacksApprovers(context, created);
+  return true;
+}
 
 /** Accepts `production` and `shop/production`. */
 function findSibling(api: Api, base: Project, name: string): Promise<Project> {
@@ -82,17 +89,6 @@ async function reportExisting(context: Context, base: Project, name: string): Pr
   const existing = (await listAllEnvironments(context, base)).find((environment) => environment.name === name.trim());
   if (existing) context.out.object(existing, '');
   context.out.message(`${base.name}/${name} already exists. Nothing was changed.`);
-}
-
-/** Points out a protected environment that the new, unprotected one could have been created like. */
-async function suggestLike(context: Context, base: Project, label: string): Promise<void> {
-  const environments = inPromotionOrder(await listAllEnvironments(context, base));
-  const model = environments.findLast(({ isProtected }) => isProtected);
-  if (model)
-    context.out.message(
-      `${label} counts as production, but lacks the protection of ${model.name}. To start with its protection and roles, ` +
-        `delete ${label} and create it again with --like ${quoteForShell(model.name)}.`,
-    );
 }
 
 /** Resolves the base project, even if the current project is one of its environments. */

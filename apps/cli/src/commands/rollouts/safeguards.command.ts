@@ -17,7 +17,14 @@ import {
   requireProjectName,
 } from '../shared/many-projects';
 import type { Output } from '../shared/output';
-import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
+import {
+  allEnvironmentsOption,
+  baseOnlyOption,
+  changeEach,
+  environmentsBelow,
+  requireNoScope,
+  requireScope,
+} from '../shared/sibling-environments';
 import { findProject } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
 import { findByPattern } from '../../api/project-pattern';
@@ -38,6 +45,7 @@ interface Changes {
 
 interface Options extends Changes {
   readonly allEnvironments?: true;
+  readonly baseOnly?: true;
   readonly list?: true;
   readonly yes?: true;
 }
@@ -78,40 +86,41 @@ export function safeguardsCommand(): Command {
     )
     .option('--no-size-guard', 'Turn off the size guard')
     .addOption(allEnvironmentsOption("Do the same in each of the project's environments"))
+    .addOption(baseOnlyOption())
     .addOption(listOption().conflicts(['stages', 'check', 'removeCheck', 'requireWork', 'sizeGuard']))
     .addOption(confirmPatternOption())
     .addHelpText('after', '\nOmitted settings keep their values. Only system administrators can weaken safeguards.')
     .action(
-      withContext(async (context, target: string | undefined, { allEnvironments, list, yes, ...changes }: Options) => {
-        const { api, out } = context;
-        if (list) return listSettings(context, target, safeguardsKind(api));
-        const projectName = requireProjectName(target);
-        const matches = await findByPattern(api, projectName);
-        if (matches && allEnvironments)
-          abortCommand('failed', "A pattern cannot be combined with --all-environments. Use one such as 'shop*/*'.");
-        if (matches && !hasChanges(changes)) return listSettings(context, projectName, safeguardsKind(api));
-        if (matches) return changeMany(context, matches, changes, { yes });
-        const project = await findProject(api, projectName);
-        const environments = await environmentsBelow(context, project, { allEnvironments });
-        const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
-        const current = await fetchSafeguards(api, project.id);
-        const unknown = changes.removeCheck?.find((name) => !current.checks.some((check) => check.name === name));
-        if (unknown !== undefined && !allEnvironments)
-          abortCommand('failed', `Nothing was changed: ${projectName} has no check "${unknown}".`);
-        const updated = await applyChanges(api, project, current, changes);
-        out.object(updated, describeSafeguards(projectName, updated));
-        warnAboutSchedules(out, updated);
-        if (allEnvironments)
-          return changeEach(environments, async (environment) => {
-            const result = await applyChanges(api, environment, await fetchSafeguards(api, environment.id), changes);
-            out.message(describeSafeguards(labelOf(environment), result));
-            warnAboutSchedules(out, result);
-          });
-        for (const environment of environments)
-          out.message(await describeUntouched(api, environment, labelOf(environment)));
-        if (environments.length > 0 && hasChanges(changes))
-          out.message('To change the environments too, add --all-environments.');
-      }),
+      withContext(
+        async (context, target: string | undefined, { allEnvironments, baseOnly, list, yes, ...changes }: Options) => {
+          const { api, out } = context;
+          if (list) return listSettings(context, target, safeguardsKind(api));
+          const projectName = requireProjectName(target);
+          const matches = await findByPattern(api, projectName);
+          if (matches) requireNoScope({ allEnvironments, baseOnly });
+          if (matches && !hasChanges(changes)) return listSettings(context, projectName, safeguardsKind(api));
+          if (matches) return changeMany(context, matches, changes, { yes });
+          const project = await findProject(api, projectName);
+          const environments = await environmentsBelow(context, project, { allEnvironments, baseOnly });
+          if (hasChanges(changes)) requireScope(project, environments, { allEnvironments, baseOnly });
+          const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+          const current = await fetchSafeguards(api, project.id);
+          const unknown = changes.removeCheck?.find((name) => !current.checks.some((check) => check.name === name));
+          if (unknown !== undefined && !allEnvironments)
+            abortCommand('failed', `Nothing was changed: ${projectName} has no check "${unknown}".`);
+          const updated = await applyChanges(api, project, current, changes);
+          out.object(updated, describeSafeguards(projectName, updated));
+          warnAboutSchedules(out, updated);
+          if (allEnvironments)
+            return changeEach(environments, async (environment) => {
+              const result = await applyChanges(api, environment, await fetchSafeguards(api, environment.id), changes);
+              out.message(describeSafeguards(labelOf(environment), result));
+              warnAboutSchedules(out, result);
+            });
+          for (const environment of environments)
+            out.message(await describeUntouched(api, environment, labelOf(environment)));
+        },
+      ),
     );
 }
 

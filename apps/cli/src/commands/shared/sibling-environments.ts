@@ -36,21 +36,47 @@ export const formatProtected = ({ isProtected }: Project): string | null =>
 
 export const allEnvironmentsOption = (description: string): Option => new Option('--all-environments', description);
 
+export const baseOnlyOption = (): Option =>
+  new Option('--base-only', 'Leave the environments as they are').conflicts('allEnvironments');
+
+export interface ScopeOptions {
+  readonly allEnvironments?: true | undefined;
+  readonly baseOnly?: true | undefined;
+}
+
+/** Fails unless the user has said whether a restriction of the base project also applies to its environments. */
+export function requireScope(project: Project, environments: readonly Project[], options: ScopeOptions): void {
+  if (environments.length === 0 || options.allEnvironments || options.baseOnly) return;
+  const names = environments.map(({ name }) => `${project.name}/${name}`).join(', ');
+  abortCommand(
+    'failed',
+    `Nothing was changed: ${project.name} has environments with their own settings (${names}). ` +
+      'Add --all-environments to change them too, or --base-only to leave them as they are, or name one of them.',
+  );
+}
+
+/** A pattern selects its own projects. */
+export function requireNoScope({ allEnvironments, baseOnly }: ScopeOptions): void {
+  if (allEnvironments)
+    abortCommand('failed', "A pattern cannot be combined with --all-environments. Use one such as 'shop*/*'.");
+  if (baseOnly) abortCommand('failed', 'A pattern cannot be combined with --base-only.');
+}
+
 /** Returns the environments that a change to the project leaves untouched without `--all-environments`, by name. */
 export async function environmentsBelow(
   context: Pick<Context, 'api'>,
   project: Project,
-  { allEnvironments }: { readonly allEnvironments?: true | undefined },
+  { allEnvironments, baseOnly }: ScopeOptions,
 ): Promise<readonly Project[]> {
   if (project.parentId === null)
     return (await listAllEnvironments(context, project)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
   if (allEnvironments) requireBaseProject(project);
+  if (baseOnly) requireBaseProject(project, '--base-only');
   return [];
 }
 
-export function requireBaseProject({ name, parentId }: Project): void {
-  if (parentId !== null)
-    abortCommand('failed', `--all-environments needs a base project, but ${name} is an environment.`);
+export function requireBaseProject({ name, parentId }: Project, flag = '--all-environments'): void {
+  if (parentId !== null) abortCommand('failed', `${flag} needs a base project, but ${name} is an environment.`);
 }
 
 /** Changes as many of the environments as possible, then fails if any was rejected. */
@@ -94,7 +120,7 @@ export async function remindToPromote(
   );
 }
 
-/** An environment does not inherit the protection of its base project. */
+/** A restored environment has the settings that it was deleted with, whatever its base project has now. */
 export function warnIfUnprotected(
   { out }: Pick<Context, 'out'>,
   base: Project,

@@ -7,13 +7,19 @@ import type { Context } from '../shared/command';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
-import { allEnvironmentsOption, changeEach, environmentsBelow } from '../shared/sibling-environments';
+import {
+  allEnvironmentsOption,
+  baseOnlyOption,
+  changeEach,
+  environmentsBelow,
+  requireScope,
+} from '../shared/sibling-environments';
+import type { ScopeOptions } from '../shared/sibling-environments';
+import { isLowerRole, roleNames } from './role-names';
 import type { Project } from '../../api/find-project';
 import { describeLeftovers, type Leftovers } from '../deletions/leftovers';
 import { teamNameOf } from './find-team';
 import { giveTeamRole, giveTeamRoleEverywhere, listTeamRoles, takeTeamRole } from './team-roles';
-
-export const roleNames = ['viewer', 'editor', 'admin'] as const;
 
 type Role = ApiSchemas['RoleDto'];
 
@@ -52,47 +58,50 @@ const giveCommand = (): Command =>
     .argument('<member>', "User's email address, or team:NAME")
     .addArgument(new Argument('<role>', 'Role to grant').choices(roleNames))
     .addOption(allEnvironmentsOption("Grant the same role in each of the project's environments"))
+    .addOption(baseOnlyOption())
+    .addHelpText('after', '\nLowering a role in a project with environments needs --all-environments or --base-only.')
     .action(
-      withContext(
-        async (context: Context, email: string, role: string, options: { readonly allEnvironments?: true }) => {
-          const teamName = teamNameOf(email);
-          if (teamName !== undefined)
-            return (options.allEnvironments ? giveTeamRoleEverywhere : giveTeamRole)(context, teamName, role);
-          const { api, out } = context;
-          const project = await context.currentProject();
-          const current = await findRole(api, project, email);
-          // List them first, because admins who demote themselves no longer can.
-          const environments = await environmentsBelow(context, project, options);
-          const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
-          const grant = async (target: Project, label: string, previous: Role | undefined): Promise<Role> => {
-            const granted = previous
-              ? await api.change<Role>('PATCH', `${rolesPath(target)}/${previous.userId}`, { role })
-              : await api.change<Role>('POST', rolesPath(target), { email, role });
-            out.message(`${email} is now ${role} of ${label}${previous ? ` (was ${previous.role})` : ''}.`);
-            // Only the member list reports higher roles, and it omits users without a direct role.
-            const member = previous ?? (await fetchRole(api, target, email));
-            const higher = member && higherRoleOf(member);
-            if (higher && roleNames.indexOf(higher.role) > roleNames.indexOf(granted.role))
-              out.message(`${email} is still ${higher.role} of ${label} through ${higher.source}.`);
-            return granted;
-          };
-          out.object(await grant(project, project.name, current), '');
-          if (options.allEnvironments)
-            return changeEach(environments, async (environment) => {
-              await grant(environment, labelOf(environment), await fetchRole(api, environment, email));
-            });
-          const untouched = await Promise.all(
-            environments.map((environment) =>
-              describeOtherRole(api, environment, { email, role, label: labelOf(environment) }),
-            ),
-          );
-          if (untouched.some(Boolean))
-            out.message([
-              ...untouched.filter((line) => line !== undefined),
-              'To change the environments too, add --all-environments.',
-            ]);
-        },
-      ),
+      withContext(async (context: Context, email: string, role: string, options: ScopeOptions) => {
+        const teamName = teamNameOf(email);
+        if (teamName !== undefined)
+          return options.allEnvironments
+            ? giveTeamRoleEverywhere(context, teamName, role)
+            : giveTeamRole(context, teamName, role, options);
+        const { api, out } = context;
+        const project = await context.currentProject();
+        const current = await findRole(api, project, email);
+        // List them first, because admins who demote themselves no longer can.
+        const environments = await environmentsBelow(context, project, options);
+        if (current && isLowerRole(role, current.role)) requireScope(project, environments, options);
+        const labelOf = ({ name }: Project): string => `${project.name}/${name}`;
+        const grant = async (target: Project, label: string, previous: Role | undefined): Promise<Role> => {
+          const granted = previous
+            ? await api.change<Role>('PATCH', `${rolesPath(target)}/${previous.userId}`, { role })
+            : await api.change<Role>('POST', rolesPath(target), { email, role });
+          out.message(`${email} is now ${role} of ${label}${previous ? ` (was ${previous.role})` : ''}.`);
+          // Only the member list reports higher roles, and it omits users without a direct role.
+          const member = previous ?? (await fetchRole(api, target, email));
+          const higher = member && higherRoleOf(member);
+          if (higher && isLowerRole(granted.role, higher.role))
+            out.message(`${email} is still ${higher.role} of ${label} through ${higher.source}.`);
+          return granted;
+        };
+        out.object(await grant(project, project.name, current), '');
+        if (options.allEnvironments)
+          return changeEach(environments, async (environment) => {
+            await grant(environment, labelOf(environment), await fetchRole(api, environment, email));
+          });
+        const untouched = await Promise.all(
+          environments.map((environment) =>
+            describeOtherRole(api, environment, { email, role, label: labelOf(environment) }),
+          ),
+        );
+        if (untouched.some(Boolean))
+          out.message([
+            ...untouched.filter((line) => line !== undefined),
+            'To change the environments too, add --all-environments.',
+          ]);
+      }),
     );
 
 /** Returns the higher role that a member has through a team or an SSO group, if any. */

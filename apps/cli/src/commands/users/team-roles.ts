@@ -6,8 +6,10 @@ import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
 import type { Context } from '../shared/command';
-import { environmentsBelow, listEnvironments, requireBaseProject } from '../shared/sibling-environments';
+import { environmentsBelow, listEnvironments, requireBaseProject, requireScope } from '../shared/sibling-environments';
+import type { ScopeOptions } from '../shared/sibling-environments';
 import { findTeam } from './find-team';
+import { isLowerRole } from './role-names';
 
 type TeamRole = ApiSchemas['TeamRoleDto'];
 
@@ -20,12 +22,13 @@ export async function listTeamRoles(api: Api, project: Project): Promise<readonl
 const findTeamRole = async (api: Api, project: Project, name: string): Promise<TeamRole | undefined> =>
   (await listTeamRoles(api, project)).find(({ teamName }) => teamName === name);
 
-export async function giveTeamRole(context: Context, name: string, role: string): Promise<void> {
+export async function giveTeamRole(context: Context, name: string, role: string, scope: ScopeOptions): Promise<void> {
   const { api, out } = context;
   const project = await context.currentProject();
   const previous = await findTeamRole(api, project, name);
   // List them first, because admins who demote their own team no longer can.
-  const environments = await environmentsBelow(context, project, {});
+  const environments = await environmentsBelow(context, project, scope);
+  if (previous && isLowerRole(role, previous.role)) requireScope(project, environments, scope);
   const granted = previous
     ? await api.change<TeamRole>('PATCH', teamRolesPath(project), { role }, { teamId: previous.teamId })
     : await api.change<TeamRole>('POST', teamRolesPath(project), { teamId: (await findTeam(api, name)).id, role });

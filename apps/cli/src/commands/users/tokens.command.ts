@@ -6,7 +6,7 @@ import { showOnce } from '../shared/new-secret';
 import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { findUser } from './find-user';
-import { roleNames } from './roles.command';
+import { roleNames } from './role-names';
 
 type Token = ApiSchemas['TokenDto'];
 

@@ -47,6 +47,7 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
   const roleMenu = (projects: readonly Project[], caveats?: readonly string[]) => (
     <RoleMenu member={member} projects={projects} onSelect={(role) => change.mutate({ projects, role, caveats })} />
   );
+  const baseRoleMenu = (base: Project) => <BaseRoleMenu {...{ member, access, base }} onSelect={change.mutate} />;
   return (
     <tr aria-busy={change.isPending}>
       <td>
@@ -72,7 +73,7 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
               <MenuButton
                 className="access-role"
                 aria-label={`Role of ${labelOf(member)} in ${environment}: ${role ?? 'no role'}`}
-                menu={roleMenu([project])}
+                menu={project.parentId === null ? baseRoleMenu(project) : roleMenu([project])}
               >
                 {text} <Icon name="down" size={12} />
               </MenuButton>
@@ -110,6 +111,55 @@ export function MemberRow({ member, access }: { member: MemberRoles; access: Acc
   );
 }
 
+const rankOf = (role: Role | undefined): number => roleChoices.findIndex((choice) => choice.role === role);
+
+interface BaseRoleMenuProps {
+  readonly member: MemberRoles;
+  readonly access: Access;
+  readonly base: Project;
+  readonly onSelect: (selection: Selection) => void;
+}
+
+/** A lower role has two items, so that the user decides whether the member keeps a higher one in the environments. */
+function BaseRoleMenu({ member, access: { managed, unmanaged }, base, onSelect }: BaseRoleMenuProps) {
+  const roleIn = ({ id }: Project): Role | undefined => member.roles.get(id)?.role;
+  return roleChoices.flatMap(({ role, description }) => {
+    const item = (text: string, selection: Selection) => (
+      <RoleItem
+        key={`${role} ${text}`}
+        role={role}
+        description={text}
+        isCurrent={roleIn(base) === role}
+        onSelect={() => onSelect(selection)}
+      />
+    );
+    const inBase = { projects: [base], role };
+    const higher = managed.filter((project) => rankOf(roleIn(project)) > rankOf(role));
+    const skipsEnvironments = higher.includes(base) && higher.length + unmanaged.length > 1;
+    if (!skipsEnvironments) return [item(description, inBase)];
+    return [
+      item('In base and all environments', { projects: higher, role, caveats: describeUnmanaged(unmanaged) }),
+      item('In base only', inBase),
+    ];
+  });
+}
+
+interface RoleItemProps {
+  readonly role: Role | undefined;
+  readonly description: string;
+  readonly isCurrent: boolean;
+  readonly onSelect: () => void;
+}
+
+const RoleItem = ({ role, description, isCurrent, onSelect }: RoleItemProps) => (
+  <MenuItem role="menuitemradio" aria-checked={isCurrent} onClick={() => isCurrent || onSelect()}>
+    <span>
+      {role ?? 'no role'} <span className="aside">{description}</span>
+    </span>
+    {isCurrent && <Icon name="check" size={16} />}
+  </MenuItem>
+);
+
 interface RoleMenuProps {
   readonly member: MemberRoles;
   readonly projects: readonly Project[];
@@ -123,22 +173,14 @@ function RoleMenu({ member, projects, onSelect }: RoleMenuProps) {
     ...roleChoices,
     ...(canRevoke ? [{ role: undefined, description: 'In this environment only' }] : []),
   ];
-  return choices.map(({ role, description }) => {
-    const isCurrent = projects.every(({ id }) => member.roles.get(id)?.role === role);
-    return (
-      <MenuItem
-        key={description}
-        role="menuitemradio"
-        aria-checked={isCurrent}
-        onClick={() => isCurrent || onSelect(role)}
-      >
-        <span>
-          {role ?? 'no role'} <span className="aside">{description}</span>
-        </span>
-        {isCurrent && <Icon name="check" size={16} />}
-      </MenuItem>
-    );
-  });
+  return choices.map(({ role, description }) => (
+    <RoleItem
+      key={description}
+      {...{ role, description }}
+      isCurrent={projects.every(({ id }) => member.roles.get(id)?.role === role)}
+      onSelect={() => onSelect(role)}
+    />
+  ));
 }
 
 /** Removes a member from a project and its environments. Lists the roles that they will lose, and offers an undo. */

@@ -12,6 +12,8 @@ import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
 import { Form } from '../../ui/form';
 import { Approvers } from '../../editing/publishing/approvers';
+import { EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
+import type { EnvironmentScope } from './environment-scope';
 import { useApproverNames } from './use-approver-names';
 import { RadioList } from '../../ui/radio-list';
 
@@ -83,7 +85,8 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   const { toName, toApprover } = useApproverNames(projectId, current);
   const [editedApprovers, setEditedApprovers] = useState<string>();
   const approversText = editedApprovers ?? current.approvers?.map(toName).join('\n') ?? '';
-  const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
+  const [scope, setScope] = useState<EnvironmentScope>('undecided');
+  const includesEnvironments = scope === 'all';
   const save = useSaveProtection(projectId, includesEnvironments ? environments : []);
   const isProtected = formValues.approvals > 0;
   const isValidHours = /^\d+$/.test(hours) && Number(hours) <= maxUndoHours;
@@ -103,6 +106,7 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
   const findDisabledReason = (): string | undefined => {
     if (isProtected && !isValidHours) return `The undo window must be a whole number from 0 to ${maxUndoHours}`;
     if (isUnchanged && !includesEnvironments) return 'No changes';
+    if (environments.length > 0 && scope === 'undecided') return undecidedScopeReason;
     const isAllowed = access === 'weaken' || !isWeaker(current, requested);
     return isAllowed ? undefined : 'Only a system administrator can weaken protection';
   };
@@ -152,13 +156,13 @@ export function ProtectionForm({ projectId, current, access, environments = [] }
           </>
         )}
         {environments.length > 0 && (
-          <Checkbox
-            label="Apply to all environments"
+          <EnvironmentScopeField
+            label="Apply the protection to"
             description={environments
               .map(({ name, isProtected: isOn }) => `${name} is ${isOn ? '' : 'NOT '}protected.`)
               .join(' ')}
-            checked={includesEnvironments}
-            onChange={setIncludesEnvironments}
+            value={scope}
+            onChange={setScope}
           />
         )}
         {save.error && <ErrorAlert error={save.error} />}

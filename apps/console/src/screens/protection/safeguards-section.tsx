@@ -27,6 +27,8 @@ import { InlineLink } from '../../ui/links';
 import { QueryView } from '../../ui/query-view';
 import { UserText } from '../../ui/user-text';
 import { Form } from '../../ui/form';
+import { EnvironmentScopeField, undecidedScopeReason } from './environment-scope';
+import type { EnvironmentScope } from './environment-scope';
 
 type Settings = Pick<Safeguards, 'stages' | 'checks' | 'requireWork' | 'sizeGuard'>;
 
@@ -112,7 +114,8 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
   const [plan, setPlan] = useState(savedPlan);
   const [requiresStages, setRequiresStages] = useInputState(current.stages !== null);
   const [sizeGuard, setSizeGuard] = useInputState(current.sizeGuard);
-  const [includesEnvironments, setIncludesEnvironments] = useInputState(false);
+  const [scope, setScope] = useState<EnvironmentScope>('undecided');
+  const includesEnvironments = scope === 'all';
   const save = useChange(
     async (requested: Settings) => {
       const blocked: BlockedSchedule[] = [];
@@ -136,6 +139,10 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
     JSON.stringify([savedPlan, current.stages !== null, current.sizeGuard]);
   // An older node does not return the field, and rejects it.
   const supportsRequireWork = current.requireWork !== undefined;
+  const findDisabledReason = (): string | undefined => {
+    if (isUnchanged && !includesEnvironments) return 'Nothing to update';
+    return environments.length > 0 && scope === 'undecided' ? undecidedScopeReason : validatePlan(usedPlan);
+  };
   const submit = (): void => {
     const { stages, checks } = fromPlan(usedPlan);
     save.mutate({
@@ -165,22 +172,13 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
         />
         {environments.length > 0 && (
           <div>
-            <Checkbox
-              label="Also replace the safeguards of all environments"
-              description="Otherwise each environment keeps its own:"
-              checked={includesEnvironments}
-              onChange={setIncludesEnvironments}
-            />
+            <EnvironmentScopeField label="Apply the safeguards to" value={scope} onChange={setScope} />
             <EnvironmentSafeguards environments={environments} />
           </div>
         )}
         {save.error && planErrorsOf(save.error).size === 0 && <ErrorAlert error={save.error} />}
         <Group>
-          <ChangeButton
-            type="submit"
-            loading={save.isPending}
-            disabledReason={isUnchanged && !includesEnvironments ? 'Nothing to update' : validatePlan(usedPlan)}
-          >
+          <ChangeButton type="submit" loading={save.isPending} disabledReason={findDisabledReason()}>
             Update safeguards
           </ChangeButton>
           <CurrentEnvironment projectId={projectId} />

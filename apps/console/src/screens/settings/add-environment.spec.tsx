@@ -5,7 +5,7 @@ import { AddEnvironment } from './add-environment';
 
 afterEach(() => jest.restoreAllMocks());
 
-it('suggests copying a protected sibling for a production name, and reports what the copy lacks', async () => {
+it('says that a production inherits the protection of the existing one, and adds none of its own', async () => {
   mockApi({
     'GET /v1/projects/shop/environments?limit=200': {
       items: [
@@ -14,18 +14,17 @@ it('suggests copying a protected sibling for a production name, and reports what
       ],
       nextCursor: null,
     },
-    'GET /v1/projects/shop/delegation': { editorsCreateConfigs: true },
-    'POST /v1/projects/shop/environments': { id: 'e3', environment: 'prod-eu', leftOut: ['secrets', 'checks'] },
+    'GET /v1/projects/shop/protection': { approvals: 0 },
+    'GET /v1/projects/shop/delegation': { editorsCreateConfigs: false },
+    'POST /v1/projects/shop/environments': { id: 'e3', environment: 'prod-eu', apiKey: 'key' },
   });
   const { user } = renderPage(<AddEnvironment parentId="shop" onClose={() => undefined} />);
   await user.type(await screen.findByRole('textbox', { name: 'Name' }), 'prod-eu');
-  await user.click(await screen.findByRole('button', { name: 'Set it up like prod-us' }));
-  await screen.findByText(/protected from the start/);
+  expect((await screen.findByText(/protected from the start/)).textContent).toContain('like prod-us');
   await user.click(screen.getByRole('button', { name: 'Add environment' }));
 
-  await screen.findByText(/secrets, Prometheus checks/);
-  screen.getByText(/Only an admin of this environment gets its key/);
-  expect(postedBodies('/environments')).toEqual([{ name: 'prod-eu', like: 'e2' }]);
-  // A promotion, or another protection or delegation, would have failed here and shown an alert.
+  await screen.findByText('API key for prod-eu');
+  expect(postedBodies('/environments')).toEqual([{ name: 'prod-eu' }]);
+  // A promotion or another protection would have failed here and shown an alert.
   expect(screen.queryByRole('alert')).toBeNull();
 });

@@ -1,18 +1,18 @@
 import { isProductionName } from '@config-guardian/values';
-import { Alert, Button, Checkbox, Group, Select, Stack, Text, TextInput } from '@mantine/core';
+import { Checkbox, Select, Stack, Text, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { projectProtectionQuery } from '../../api/change-requests';
 import { api, dataOf } from '../../api/client';
 import { delegationQuery, setDelegation } from '../../api/delegation';
 import { promote } from '../../api/promotions';
 import { environmentsQuery, queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { ApiKeyReveal } from '../../ui/api-key-reveal';
-import { isProduction } from '../../ui/environment';
+import { environmentNameOf, isProduction } from '../../ui/environment';
 import { ErrorAlert } from '../../ui/error-alert';
 import { FormDialog } from '../../ui/form-dialog';
-import { Icon } from '../../ui/icons';
 import type { Project } from '../../ui/project-family';
 import { UserText } from '../../ui/user-text';
 import { EditorsCreateConfigs } from '../delegation/editors-create-configs';
@@ -23,11 +23,15 @@ async function copyConfigs(projectId: string): Promise<void> {
   if (skipped.length > 0) throw new Error(`Base has temporary values in ${skipped.map(({ key }) => key).join(', ')}.`);
 }
 
-const protect = (projectId: string): Promise<unknown> =>
-  retryWrite((header) => {
+async function protect(projectId: string): Promise<void> {
+  // It may have inherited a stricter protection that was set after the dialog loaded.
+  const { approvals } = await queryClient.fetchQuery(projectProtectionQuery(projectId));
+  if (approvals > 0) return;
+  await retryWrite((header) => {
     const params = { path: { projectId }, header };
     return dataOf(api.PUT('/v1/projects/{projectId}/protection', { params, body: { approvals: 1 } }));
   });
+}
 
 interface NewEnvironment {
   readonly name: string;
@@ -64,8 +68,12 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
   const { data: siblings = [] } = useQuery(environmentsQuery(parentId));
   const { data: baseDelegation } = useQuery(delegationQuery(parentId));
   const source = siblings.find(({ id }) => id === sourceId);
-  const isBornProtected = source?.isProtected === true;
-  const suggested = isProductionName(name) && !isBornProtected ? findProtectedSibling(siblings) : undefined;
+  const { data: baseProtection } = useQuery(projectProtectionQuery(parentId));
+  const base = { environment: null, isProtected: Boolean(baseProtection?.approvals) };
+  const productions = isProductionName(name) ? siblings.filter(isProduction).toSorted(byAge) : [];
+  // The server decides this in the same order. The dialog only needs to know which options to offer.
+  const protectedLike = [source, ...productions, base].find((project) => project?.isProtected);
+  const isBornProtected = protectedLike !== undefined;
   const environment: NewEnvironment = {
     name,
     like: source?.id,
@@ -121,7 +129,7 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
       {siblings.length > 0 && (
         <Select
           label="Set it up like"
-          description="Copies that environment’s roles, protection and safeguards. Otherwise it gets the members of base."
+          description="Copies that environment’s roles, protection and safeguards. Otherwise it gets the members of base, and the safeguards of base or of the existing production."
           placeholder="Optional"
           clearable
           clearButtonProps={{ 'aria-label': 'Clear the environment to copy' }}
@@ -130,19 +138,11 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
           onChange={setSourceId}
         />
       )}
-      {suggested && (
-        <Alert color="orange" icon={<Icon name="protection" />} role="status">
-          This name counts as production, but it would not get the approvers and safeguards of{' '}
-          <UserText>{suggested.name}</UserText>.
-          <Group mt="xs">
-            <Button variant="default" size="xs" onClick={() => setSourceId(suggested.id)}>
-              Set it up like {suggested.name}
-            </Button>
-          </Group>
-        </Alert>
-      )}
-      {isBornProtected ? (
-        <Text size="sm">It is protected from the start, so it gets its values when a promotion is approved.</Text>
+      {protectedLike ? (
+        <Text size="sm">
+          It is protected from the start, like <UserText>{environmentNameOf(protectedLike)}</UserText>, so it gets its
+          values when a promotion is approved.
+        </Text>
       ) : (
         <>
           <Checkbox
@@ -169,8 +169,4 @@ export function AddEnvironment({ parentId, onClose }: { parentId: string; onClos
   );
 }
 
-/** Prefers another production environment. */
-function findProtectedSibling(siblings: readonly Project[]): Project | undefined {
-  const protectedSiblings = siblings.filter(({ isProtected }) => isProtected);
-  return protectedSiblings.find(isProduction) ?? protectedSiblings[0];
-}
+const byAge = (a: Project, b: Project): number => a.createdAt.localeCompare(b.createdAt);

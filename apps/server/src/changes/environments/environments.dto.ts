@@ -18,7 +18,7 @@ export class CreateEnvironmentDto extends PickType(CreateProjectDto, ['descripti
     description:
       'The ID of another environment of the project, in which you have a role. Its roles, protection, ' +
       'safeguards and `editorsCreateConfigs` are copied atomically. Prometheus checks and the roles of the base ' +
-      'project are not.',
+      'project are not. If it has no protection or no safeguards, they are inherited as without `like`.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsNonEmptyStringUpTo(200)

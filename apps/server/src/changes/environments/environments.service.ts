@@ -12,8 +12,9 @@ import type { ProjectView } from '../../access/projects/project.rules';
 import { requireProject, toListedProject, toProjectView } from '../../access/projects/project.rules';
 import type { CreatedProjectDto } from '../../access/projects/projects.dto';
 import { environments } from '../../access/projects/projects.table';
-import { createEnvironment } from './commands/create-environment.command';
+import { createEnvironment, createEnvironmentV2 } from './commands/create-environment.command';
 import type { CreateEnvironmentDto } from './environments.dto';
+import { findInheritance, inheritsAny } from './inherited-settings';
 
 @Injectable()
 export class EnvironmentsService {
@@ -45,7 +46,9 @@ export class EnvironmentsService {
       apiKeyHash,
       apiKeyHint,
     };
-    const { result, repeated } = await this.consensus.execute(createEnvironment, payload, context);
+    const inheritance = findInheritance(this.consensus.state, payload);
+    const command = inheritsAny(inheritance) ? createEnvironmentV2 : createEnvironment;
+    const { result, repeated } = await this.consensus.execute(command, { ...payload, ...inheritance }, context);
     // A retry returns no API key, because the stored hash belongs to the key of the first attempt.
     return { ...toProjectView(this.consensus.state, context, result), ...(!repeated && { apiKey }) };
   }

@@ -4,8 +4,15 @@ import { protections } from '../../access/projects/projects.table';
 import { protectionOf } from '../../access/projects/protection.rules';
 import { copyRoles } from '../../access/roles/copy-roles.rules';
 import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
+import type { Safeguards } from '../../content/write-gate/safeguards.rules';
 import { safeguards } from '../../content/write-gate/tables/rollouts.table';
-import type { ApplyContext, Permission, PermissionRule, VersionChain } from '../../storage/consensus/command';
+import type {
+  ApplyContext,
+  AuditNote,
+  Permission,
+  PermissionRule,
+  VersionChain,
+} from '../../storage/consensus/command';
 import { stampCreation } from '../../storage/consensus/stamp';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 
@@ -35,15 +42,48 @@ export interface ProjectCopy {
 /** Gives a new project or environment the roles, protection, safeguards and `editorsCreateConfigs` of the source. */
 export function copySettings(state: WritableState, sourceId: string, projectId: string, context: ApplyContext): void {
   copyRoles(state, sourceId, projectId, context);
-  const protection = protectionOf(state, sourceId);
-  if (protection) state.of(protections).put({ ...protection, projectId, ...stampCreation(context) });
+  copyProtection(state, sourceId, projectId, context);
   copySafeguards(state, sourceId, projectId, context);
   copyDelegation(state, sourceId, projectId, context);
 }
 
+/** The projects whose protection and safeguards a new environment starts with. The proposer selects them. */
+export interface Inheritance {
+  readonly protectionFrom?: string | undefined;
+  readonly safeguardsFrom?: string | undefined;
+}
+
+export const inheritingSettings = { since: 10 } as const satisfies VersionChain;
+
+export function inheritSettings(
+  state: WritableState,
+  { protectionFrom, safeguardsFrom }: Inheritance,
+  projectId: string,
+  context: ApplyContext,
+): void {
+  if (protectionFrom !== undefined) copyProtection(state, protectionFrom, projectId, context);
+  if (safeguardsFrom !== undefined) copySafeguards(state, safeguardsFrom, projectId, context);
+}
+
+/** Adds the inherited settings to an audit record. */
+export function withInheritance(note: AuditNote, { protectionFrom, safeguardsFrom }: Inheritance): AuditNote {
+  const parts = [note.summary];
+  if (protectionFrom !== undefined) parts.push(`with the protection of ${protectionFrom}`);
+  if (safeguardsFrom !== undefined) parts.push(`with the safeguards of ${safeguardsFrom}`);
+  return { ...note, summary: parts.join(', ') };
+}
+
+function copyProtection(state: WritableState, sourceId: string, projectId: string, context: ApplyContext): void {
+  const protection = protectionOf(state, sourceId);
+  if (protection) state.of(protections).put({ ...protection, projectId, ...stampCreation(context) });
+}
+
+export const hasCopyableSafeguards = (source: Safeguards | undefined): boolean =>
+  Boolean(source?.stages || source?.sizeGuard || source?.requireWork);
+
 /** Prometheus checks are not copied, because their queries measure the source's service. */
 function copySafeguards(state: WritableState, sourceId: string, projectId: string, { index }: ApplyContext): void {
   const source = safeguardsOf(state, sourceId);
-  if (source && (source.stages || source.sizeGuard || source.requireWork))
+  if (source && hasCopyableSafeguards(source))
     state.of(safeguards).put({ ...source, projectId, checks: null, modIndex: index });
 }

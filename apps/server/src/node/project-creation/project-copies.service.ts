@@ -5,9 +5,13 @@ import { environmentsOf } from '../../access/projects/environment.rules';
 import { toProjectView } from '../../access/projects/project.rules';
 import type { CreatedProjectDto, CreateProjectDto } from '../../access/projects/projects.dto';
 import { isProjectAdmin } from '../../access/roles/roles.permissions';
-import { createEnvironmentLike } from '../../changes/environments/commands/create-environment-like.command';
+import {
+  createEnvironmentLike,
+  createEnvironmentLikeV2,
+} from '../../changes/environments/commands/create-environment-like.command';
 import type { NewIdentity } from '../../changes/environments/commands/create-project-like.command';
 import { createProjectLike } from '../../changes/environments/commands/create-project-like.command';
+import { findInheritance, inheritsAny } from '../../changes/environments/inherited-settings';
 import type { ProjectCopy } from '../../changes/environments/project-copy.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -58,7 +62,9 @@ export class ProjectCopiesService {
     const name = dto.name.trim();
     const payload = { projectId, sourceId, environmentId, name, description: dto.description ?? null, ...key };
     const leftOut = findLeftOut(this.consensus.state, [sourceId]);
-    const { result } = await this.consensus.execute(createEnvironmentLike, payload, context);
+    const inheritance = findInheritance(this.consensus.state, payload);
+    const command = inheritsAny(inheritance) ? createEnvironmentLikeV2 : createEnvironmentLike;
+    const { result } = await this.consensus.execute(command, { ...payload, ...inheritance }, context);
     return { ...this.#toDto(result, apiKeys, context), leftOut };
   }
 

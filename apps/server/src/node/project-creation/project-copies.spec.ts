@@ -31,6 +31,8 @@ import { safeguardsOf } from '../../content/write-gate/safeguards.rules';
 import { setSafeguardsV2 } from '../../delivery/rollouts/commands/set-safeguards.command';
 import { rolloutsFeature } from '../../delivery/rollouts/rollouts.feature';
 import { webhooksFeature } from '../../delivery/webhooks/webhooks.feature';
+import { EnvironmentsService } from '../../changes/environments/environments.service';
+import { parseSettings } from '../../common/settings/settings';
 import { ProjectCopiesService } from './project-copies.service';
 
 const protection = { approvals: 2, undoHours: 1, emergency: 'nobody', secrets: true } as const;
@@ -210,5 +212,46 @@ describe('an environment that is created like another', () => {
     await expect(copyAs('editor')).rejects.toMatchObject({ code: 'forbidden' });
     machine.run(revokeRole, { projectId: 'production', userId: 'admin', ifMatch: null }, root);
     await expect(copyAs('admin')).rejects.toMatchObject({ code: 'project-not-found' });
+  });
+});
+
+describe('a new environment', () => {
+  const baseProtection = { projectId: 'p1', approvals: 1, undoHours: 24, emergency: 'admin' } as const;
+
+  function aProtectedBase() {
+    const { machine, copies } = aTemplate();
+    machine.run(setProtectionV2, baseProtection, root);
+    machine.run(setSafeguardsV2, { projectId: 'p1', stages: null, checks: null, sizeGuard: true }, root);
+    const environments = new EnvironmentsService(aConsensus(machine).consensus, parseSettings({}));
+    const settingsOf = ({ id }: { readonly id: string }) => ({
+      ...protectionOf(machine.state, id),
+      ...safeguardsOf(machine.state, id),
+    });
+    return {
+      machine,
+      create: (name: string) => environments.create('p1', { name }, as('admin')).then(settingsOf),
+      createLike: (sourceId: string, name: string) =>
+        copies.copyEnvironment('p1', sourceId, { name }, as('admin')).then(settingsOf),
+    };
+  }
+  const ofBase = { approvals: 1, stages: null, sizeGuard: true };
+  const ofProduction = { ...protection, approvers: '["team:sre"]', stages, checks: null, requireWork: true };
+
+  it('starts with the protection and safeguards of its base, in one log entry', async () => {
+    const { machine, create } = aProtectedBase();
+    const { index } = machine;
+    expect(await create('qa')).toMatchObject({ ...ofBase, modIndex: index + 1 });
+    expect(machine.index).toBe(index + 1);
+  });
+
+  it('takes those of the existing production if it is a production', async () => {
+    expect(await aProtectedBase().create('production-eu')).toMatchObject(ofProduction);
+  });
+
+  it('inherits what the environment lacks that it is created like', async () => {
+    const { createLike } = aProtectedBase();
+    expect(await createLike('staging', 'qa')).toMatchObject(ofBase);
+    expect(await createLike('staging', 'production-eu')).toMatchObject(ofProduction);
+    expect(await createLike('production', 'canary')).toMatchObject(ofProduction);
   });
 });

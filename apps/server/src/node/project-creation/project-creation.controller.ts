@@ -65,8 +65,9 @@ export class ProjectCreationController {
     summary: 'Create an environment',
     description:
       'An environment is a separate project, and its ID works wherever a project ID does. It starts empty, with ' +
-      "a copy of the base project's current roles and its own API key, which is returned only once. Promote " +
-      'configs to fill it. Requires the `admin` role.',
+      "a copy of the base project's current roles and its own API key, which is returned only once. It also " +
+      'gets the protection and safeguards of its base project or, if its name counts as production, of the oldest ' +
+      'production that has them. Prometheus checks are not copied. Promote configs to fill it. Requires the `admin` role.',
   })
   @Writes(CreatedProjectDto, {
     status: 201,

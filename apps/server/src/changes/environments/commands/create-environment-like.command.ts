@@ -3,8 +3,14 @@ import { checkProjectRole } from '../../../access/projects/projects.permissions'
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { reject } from '../../../common/problems/rejected';
 import { defineCommand } from '../../../storage/consensus/command';
-import type { ProjectCopy } from '../project-copy.rules';
-import { copySettings, creatingLike } from '../project-copy.rules';
+import type { Inheritance, ProjectCopy } from '../project-copy.rules';
+import {
+  copySettings,
+  creatingLike,
+  inheritingSettings,
+  inheritSettings,
+  withInheritance,
+} from '../project-copy.rules';
 import type { CreateEnvironment } from './create-environment.command';
 import { addEnvironment } from './create-environment.command';
 
@@ -35,4 +41,17 @@ export const createEnvironmentLike = defineCommand<CreateEnvironmentLike, Projec
     subject: { type: 'project', id: environmentId, projectId },
     summary: `create environment ${name} like ${result?.sourceName ?? sourceId}`,
   }),
+});
+
+/** Like version 1, but the payload selects where the protection or safeguards come from that the source lacks. */
+export const createEnvironmentLikeV2 = defineCommand<CreateEnvironmentLike & Inheritance, ProjectCopy>({
+  ...createEnvironmentLike,
+  version: 2,
+  ...inheritingSettings,
+  apply(state, payload, context) {
+    const copy = createEnvironmentLike.apply(state, payload, context);
+    inheritSettings(state, payload, copy.project.id, context);
+    return copy;
+  },
+  audit: (payload, result) => withInheritance(createEnvironmentLike.audit(payload, result), payload),
 });

@@ -15,6 +15,8 @@ import type { ProjectRow } from '../../../access/projects/project.rules';
 import { apiKeys, environments, projects } from '../../../access/projects/projects.table';
 import { copyRoles } from '../../../access/roles/copy-roles.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
+import { inheritingSettings, inheritSettings, withInheritance } from '../project-copy.rules';
+import type { Inheritance } from '../project-copy.rules';
 
 export interface CreateEnvironment {
   /** The base project. */
@@ -42,6 +44,19 @@ export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
     subject: { type: 'project', id: environmentId, projectId },
     summary: `create environment ${name}`,
   }),
+});
+
+/** Like version 1, but the environment starts with the protection and safeguards that the payload selects. */
+export const createEnvironmentV2 = defineCommand<CreateEnvironment & Inheritance, ProjectRow>({
+  ...createEnvironment,
+  version: 2,
+  ...inheritingSettings,
+  apply(state, payload, context) {
+    const project = createEnvironment.apply(state, payload, context);
+    inheritSettings(state, payload, project.id, context);
+    return project;
+  },
+  audit: (payload, result) => withInheritance(createEnvironment.audit(payload, result), payload),
 });
 
 /** Adds an environment with its default API key, and without roles. */
