@@ -17474,6 +17474,27 @@ components:
       required:
         - items
         - nextCursor
+    PreviewedRequestDto:
+      type: object
+      properties:
+        publishAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T09:00:00Z
+          description: When the change request would be published.
+        until:
+          type: string
+          format: date-time
+          example: 2026-01-31T09:00:00Z
+          description: When the change would expire.
+        ignore:
+          example:
+            - latency
+          description: The signals that its rollout would ignore.
+          type: array
+          items:
+            type: string
+          x-nullable: true
     PromoteDto:
       type: object
       properties:
@@ -17529,6 +17550,10 @@ components:
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes. Defaults to `false`.
+        asRequest:
+          description: "With `dryRun`: return the `warnings` of a change request with these fields, not of a direct write."
+          allOf:
+            - $ref: "#/components/schemas/PreviewedRequestDto"
     ChangesetItemDto:
       type: object
       properties:
@@ -18067,6 +18092,10 @@ components:
         isRollback:
           type: boolean
           description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
+        asRequest:
+          description: "With `dryRun`: return the `warnings` of a change request with these fields, not of a direct write."
+          allOf:
+            - $ref: "#/components/schemas/PreviewedRequestDto"
       required:
         - title
         - items

@@ -47,6 +47,8 @@ export class ApiError extends Error {
   readonly currentVersion: number | undefined;
   /** The configs that a rejected schema change would make invalid. */
   readonly breaks: readonly BrokenConfig[];
+  /** The risks and hints of a write that was refused as risky. */
+  readonly warnings: readonly ApiSchemas['WarningDto'][];
   /** Hints that a command adds for this error. */
   advice: readonly string[] = [];
 
@@ -58,6 +60,7 @@ export class ApiError extends Error {
     this.errors = problem?.errors?.map((error) => ({ ...error, message: errorMessage(error) })) ?? [];
     this.currentVersion = problem?.currentVersion;
     this.breaks = problem?.breaks ?? [];
+    this.warnings = problem?.warnings ?? [];
   }
 
   get isContentError(): boolean {

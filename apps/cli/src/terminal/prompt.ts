@@ -1,4 +1,4 @@
-import { openSync } from 'node:fs';
+import { closeSync, openSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -18,6 +18,7 @@ interface PromptOptions {
 
 /** Lines that are pasted together arrive within this interval. */
 const pasteWindowMs = 50;
+const terminalPath = '/dev/tty';
 
 /** Prompts for one line on the terminal. */
 export async function promptFor(
@@ -69,17 +70,23 @@ export async function confirm(label: string, input: ReadStream = process.stdin):
   return /^y(?:es)?$/i.test((await promptFor(`${label} (y/n)`, { option: '--yes', input })).trim());
 }
 
-/** Asks a yes/no question, even if standard input has supplied a value. Returns true if there is no user to ask. */
-export async function confirmIfInteractive(label: string): Promise<boolean> {
+/** Whether a user can answer questions, even if standard input has supplied a value. */
+export function isInteractive(): boolean {
   // Some CI systems give their jobs a terminal.
-  if (process.stderr.isTTY !== true || process.env['CI']) return true;
-  if (!process.stdin.readableEnded) return process.stdin.isTTY !== true || confirm(label);
-  let terminal: ReadStream;
+  if (process.stderr.isTTY !== true || process.env['CI']) return false;
+  if (!process.stdin.readableEnded) return process.stdin.isTTY === true;
   try {
-    terminal = new ReadStream(openSync('/dev/tty', 'r'));
-  } catch {
+    closeSync(openSync(terminalPath, 'r'));
     return true;
+  } catch {
+    return false;
   }
+}
+
+/** Asks a yes/no question, even if standard input has supplied a value. Requires `isInteractive()`. */
+export async function confirmOnTerminal(label: string): Promise<boolean> {
+  if (!process.stdin.readableEnded) return confirm(label);
+  const terminal = new ReadStream(openSync(terminalPath, 'r'));
   return confirm(label, terminal).finally(() => terminal.destroy());
 }
 

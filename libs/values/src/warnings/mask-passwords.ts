@@ -63,7 +63,7 @@ export interface ValueLocation {
 }
 
 /** The entries of a list have the name of that list. */
-const fieldNameOf = ({ key = '', pointer }: ValueLocation): string =>
+export const fieldNameOf = ({ key = '', pointer }: ValueLocation): string =>
   tokensOf(pointer)?.findLast((token) => !/^(?:\d+|-)$/.test(token)) ?? key;
 
 /** Returns the value with a mask in place of each plain password in it. */

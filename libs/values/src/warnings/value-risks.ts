@@ -1,4 +1,5 @@
 // Finds new values that should be secrets, or that only look like them.
+import type { JsonValue } from '../json/json-value';
 import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate, placeholderNames } from '../json/secret-references';
 import { findAdditions } from './additions';
@@ -24,6 +25,12 @@ const isPlainPassword = (value: NewValue): boolean =>
   !isSecretOrTemplate(value.previous) &&
   !isCipher(value) &&
   !addsPlaceholder(value);
+
+/** Returns the pointers of all plain passwords in a value. `name` is its field's name, or the key of its config. */
+export function findPlainPasswords(value: JsonValue, name: string): readonly string[] {
+  const { values } = findAdditions({ projectId: '', key: name, before: undefined, after: value });
+  return values.filter(isPlainPassword).map(({ pointer }) => pointer);
+}
 
 function heldPassword({ name, previous }: NewValue): boolean {
   const previousText = previous === undefined ? undefined : scalarToString(previous);

@@ -5,23 +5,22 @@ import {
   shorten,
   splitByStages,
 } from '@config-guardian/values';
+import type { Query } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { errorMessage, isPolicyError } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { opensChangeRequest } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { describeItems } from '../change-requests/change-request';
-import { confirmRevival, describeLostExpiries, warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { approvalHint, applyOrOpenRequest, isApprovalError } from '../change-requests/open-request';
 import type { RequestDraft } from '../change-requests/open-request';
 import type { Context } from '../shared/command';
-import { confirmRisks, formatWarning } from '../shared/risky-changes';
+import { type Finding } from '../shared/risky-changes';
 import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { loadProjectLabels, loadQualifiedNames } from '../projects/project-labels';
-import { confirmRepeats, isAboutRepeat } from '../change-requests/stages/halted-changes';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
 import { openSplitRequests } from './split-requests';
-import { findWarnings, printHints, replacesSecret } from '../change-requests/write-warnings';
+import { findRestoredTemporaryValues, previewWrite } from '../change-requests/write-preview';
 
 /** Changes that the server has computed but not applied. */
 export type Proposal = ApiSchemas['ProposedChangesDto'];
@@ -40,7 +39,11 @@ interface ProposalOptions {
   /** Names the project even if there is only one, because it may not be the current one. */
   readonly namesProjects?: true | undefined;
   /** Printed after the preview, before anything is changed. */
-  readonly warnings?: readonly string[];
+  readonly notes?: readonly string[];
+  /** The risks that a dry run of the items does not reveal. */
+  readonly findings?: readonly Finding[];
+  /** The items restore an earlier state, so the server only reports their risks. */
+  readonly isRollback?: true;
   /** The change that the proposal undoes. */
   readonly reverts?: number | undefined;
   /** The change may affect more than the user expects, so it requires `--yes`. */
@@ -62,7 +65,7 @@ const withoutPolicyErrors = (item: ApiSchemas['DryRunItemDto']): ApiSchemas['Dry
 
 const isInvalid = ({ errors }: ApiSchemas['DryRunItemDto']): boolean => errors.some((error) => !isPolicyError(error));
 
-type ProposalContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+type ProposalContext = Pick<Context, 'api' | 'out' | 'risks' | 'targetFlags'>;
 
 /** Previews the changes, then applies the valid ones batch by batch, or opens a change request for each batch. */
 export async function applyProposal(
@@ -70,7 +73,7 @@ export async function applyProposal(
   options: ChangeOptions,
   plan: ProposalOptions,
 ): Promise<void> {
-  const { out } = context;
+  const { out, risks } = context;
   const { proposal, proposeRest, needsConfirmation, previewsByDefault, emptyMessage } = plan;
   const validCount = validItemsOf(proposal).length;
   if (proposal.items.length === 0) {
@@ -98,31 +101,24 @@ export async function applyProposal(
       round = mergeBatches(round, batches);
       rounds.push(round);
       if (!opensRequest && isText(out)) out.differences(round, await describePreview(context, plan, round.preview));
-      if (plan.warnings?.length) out.message(plan.warnings);
+      out.message(plan.notes ?? []);
       warnAboutAffectedRequests(context, round.preview);
-      warnAboutExpiries(context, round.preview, options);
       const stagesHint = await describeRequiredStages(context, options, plan, round);
-      const items = batches.length === 1 ? validItemsOf(round) : undefined;
-      const warnings = await findWarnings(context, items, round.preview, options);
-      const risks = [
-        ...describeLostExpiries(round.preview, options),
-        ...printHints(context, warnings, { isRisk: replacesSecret }),
-      ];
+      const findings = await findRisks(context, options, plan, batches);
       if (!isConfirmed) {
-        out.message([...risks, ...warnings.filter(isAboutRepeat).map(formatWarning)]);
+        await risks.report(findings);
         // A confirmation would change nothing.
         if (validCount === 0 && !proposal.hasMore) requireAllValid(proposal.preview);
         const count = `${formatCount(validCount, 'config')}${proposal.hasMore ? ', and more that are not shown' : ''}`;
-        const nextStep = stagesHint ?? `Add --yes to change ${count}.${approvalHint(proposal.preview, options)}`;
+        const flags = ['--yes', risks.flagFor(findings) ?? []].flat().join(' ');
+        const nextStep = stagesHint ?? `Add ${flags} to change ${count}.${approvalHint(proposal.preview, options)}`;
         const hint = `Nothing was changed. ${nextStep}`;
         if (!previewsByDefault) abortCommand('failed', hint);
         out.message(hint);
         return requireAllValid(proposal.preview);
       }
       if (stagesHint) abortCommand('failed', stagesHint);
-      await confirmRepeats(context, warnings, options);
-      await confirmRisks(risks, options);
-      await confirmRevival(round.preview, options);
+      await risks.review(findings);
       if (plan.isSplit) {
         await submitSplit(context, options, plan, batches);
         break;
@@ -156,6 +152,24 @@ export async function applyProposal(
   requireAllValid(preview);
 }
 
+/** Checks all batches, so that a refusal comes before the first one is written. */
+async function findRisks(
+  context: ProposalContext,
+  options: ChangeOptions,
+  { findings = [], isRollback, isReplacement, reverts }: ProposalOptions,
+  batches: readonly Proposal[],
+): Promise<readonly Finding[]> {
+  const found = [...findings];
+  for (const batch of batches) {
+    if (isRollback) found.push(...findRestoredTemporaryValues(context, batch.preview, options));
+    const updates = validItemsOf(batch);
+    const patches = isReplacement && opensChangeRequest(options) ? toPatchItems(updates, batch) : undefined;
+    const items = updates.map((item, position) => patches?.[position] ?? item);
+    found.push(...(await previewWrite(context, { items, reverts }, options)).warnings);
+  }
+  return found;
+}
+
 const resumeHint = 'Run the same command again to continue.';
 
 const needsApproval = ({ preview }: Proposal): boolean => preview.some(({ errors }) => errors.some(isApprovalError));
@@ -180,15 +194,16 @@ async function fetchAllBatches(
 async function submitBatch(
   context: ProposalContext,
   options: ChangeOptions,
-  { title, reverts, isReplacement }: ProposalOptions,
+  { title, reverts, isRollback, isReplacement }: ProposalOptions,
   batch: Proposal,
 ): Promise<'changed' | 'requested'> {
   const { note, emergency, confirm } = options;
   const items = validItemsOf(batch);
   if (items.length === 0) return 'changed';
-  const draft = { title: shorten(title, 200), note, reverts, items };
+  const draft = { title: shorten(title, 200), note, reverts, isRollback, items };
   const buildDraft = () => (isReplacement ? { ...draft, patches: toPatchItems(items, batch) } : draft);
-  const apply = (): Promise<object> => context.api.change('POST', '/v1/changesets', { ...draft, emergency, confirm });
+  const apply = (query: Query): Promise<object> =>
+    context.api.change('POST', '/v1/changesets', { ...draft, emergency, confirm }, query);
   return (await applyOrOpenRequest(context, options, buildDraft, apply)) ? 'changed' : 'requested';
 }
 

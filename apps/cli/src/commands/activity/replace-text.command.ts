@@ -1,14 +1,11 @@
 import { type Command, Option } from 'commander';
-import { formatCount, placeholderNames } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
-import { shortId } from '../change-requests/change-request';
-import { formatTime } from '../../terminal/time-arguments';
 import { defineCommand, withContext } from '../shared/command';
 import { type LinkedConfig, ownerOf, requireNoneSkipped } from '../shared/linked-configs';
 import { formatShortValue } from '../shared/output';
-import { confirmRisks } from '../shared/risky-changes';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { applyProposal } from './proposal';
 
@@ -59,29 +56,20 @@ export const replaceCommand = (): Command =>
         context.out.message([...describeCopies(following, 'follows'), ...describeCopies(skipped, 'keeps')]);
         context.out.message(listMatches('They are skipped unless you add --no-whole', proposal.skippedMatches));
         const emptyMessage = `No ${skipped.length > 0 ? 'other ' : ''}value contains ${formatShortValue(find)}${whole ? ' as a whole word or number' : ''}${exception}.`;
-        const returning = (proposal.returningMatches ?? []).map((match) => describeReturningMatch(match, find));
-        // A direct replacement needs --yes, which confirms this risk.
-        if (opensChangeRequest(options)) await confirmRisks(returning, options);
-        try {
-          await applyProposal(context, options, {
-            // A title cannot be erased from the audit log, and either text may be a password.
-            title: 'Find and replace',
-            proposal,
-            batches: pages,
-            needsConfirmation: true,
-            previewsByDefault: true,
-            emptyMessage,
-            isReplacement: true,
-            isSplit: options.split,
-            namesProjects: options.everywhere,
-            warnings: [
-              ...listMatches('--no-whole replaces them', proposal.partialMatches),
-              ...describePlaceholder(replace),
-            ],
-          });
-        } finally {
-          if (!opensChangeRequest(options)) context.out.message(returning);
-        }
+        await applyProposal(context, options, {
+          // A title cannot be erased from the audit log, and either text may be a password.
+          title: 'Find and replace',
+          proposal,
+          batches: pages,
+          needsConfirmation: true,
+          previewsByDefault: true,
+          emptyMessage,
+          isReplacement: true,
+          isSplit: options.split,
+          namesProjects: options.everywhere,
+          notes: listMatches('--no-whole replaces them', proposal.partialMatches),
+          findings: proposal.warnings ?? [],
+        });
         if (options.yes || opensChangeRequest(options)) requireNoneSkipped(skipped);
       }),
     );
@@ -108,6 +96,7 @@ function mergePages(pages: readonly Page[]): Page {
     partialMatches: pages.flatMap(({ partialMatches = [] }) => partialMatches),
     skippedMatches: pages.flatMap(({ skippedMatches = [] }) => skippedMatches),
     returningMatches: pages[0]?.returningMatches,
+    warnings: pages[0]?.warnings,
     ...(linkedConfigs.length > 0 && { linkedConfigs }),
   };
 }
@@ -140,21 +129,4 @@ function listMatches(outcome: string, matches: readonly PartialMatch[] = []): re
   const lines = matches.slice(0, maxListedMatches).map(({ key, excerpt }) => `${key}: ${formatShortValue(excerpt)}`);
   const heading = `Some matches are part of a longer word or number. ${outcome}:`;
   return hangingIndent([heading, ...lines, ...(matches.length > lines.length ? ['and more'] : [])], 4);
-}
-
-function describePlaceholder(replacement: string): readonly string[] {
-  const [name] = placeholderNames(replacement);
-  if (name === undefined) return [];
-  return [
-    `Warning: cg replace does not insert secrets, so services get {{secret ${name}}} as it is written. To insert the secret, use cg set --template.`,
-  ];
-}
-
-function describeReturningMatch(
-  { key, requestId, title, kind, at }: ApiSchemas['ReturningMatchDto'],
-  find: string,
-): string {
-  const name = `${shortId({ id: requestId })} (${title})`;
-  const event = kind === 'expiry' ? `the temporary change ${name} expires` : `change request ${name} is published`;
-  return `Warning: ${key} will contain ${formatShortValue(find)} when ${event}${at === null ? '' : `, on ${formatTime(at)}`}.`;
 }

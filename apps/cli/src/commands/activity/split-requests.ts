@@ -18,7 +18,7 @@ export interface SplitPart {
 
 /** Opens a change request for each part. It starts no rollout, so that the user chooses their order. */
 export async function openSplitRequests(
-  context: Pick<Context, 'api' | 'out' | 'targetFlags'>,
+  context: Pick<Context, 'api' | 'out' | 'risks' | 'targetFlags'>,
   parts: readonly SplitPart[],
   options: ChangeOptions,
 ): Promise<void> {

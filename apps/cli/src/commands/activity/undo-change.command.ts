@@ -19,9 +19,10 @@ export const undoCommand = (): Command =>
       '# Open a change request for the undo',
       'cg undo 1042 --request --note "Broke the checkout"',
     ]),
+    { isRecovery: true },
   )
     .argument('<change>', 'Number of the change, as shown by cg activity', parsePositiveInteger)
-    .option('--yes', 'Confirm an undo that is risky, deletes configs or needs several changesets')
+    .option('--yes', 'Confirm an undo that deletes configs or needs several changesets')
     .addHelpText(
       'after',
       '\nExits with 1 if part of the change stays. To return to a version or a point in time, use cg rollback.',
@@ -53,6 +54,7 @@ async function undoChange(context: Context, change: number, options: ChangeOptio
     proposeRest: propose,
     // The server treats an undo that expires as an ordinary temporary change.
     reverts: options.until === undefined ? (plan.reverts ?? undefined) : undefined,
+    isRollback: true,
     needsConfirmation: hasMore || items.some(({ operation }) => operation === 'delete'),
     emptyMessage:
       leftAlone.length > 0 || hasDeletedProject

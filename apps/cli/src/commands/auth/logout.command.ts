@@ -1,15 +1,15 @@
 import type { Command } from 'commander';
 import { ConnectionError, sendRequest } from '../../api/send-request';
 import { defineCommand, withContext } from '../shared/command';
-import { isStrict, type RiskOptions } from '../shared/risky-changes';
 import { abortCommand, CommandError } from '../../terminal/command-error';
 import type { Session } from '../../api/session-store';
 
 export const logoutCommand = (): Command =>
   defineCommand('logout', 'Log out and revoke the session on the server', ['cg logout', 'cg logout --profile staging'])
-    .option('--strict', 'Exit with 2 if the session could not be revoked (CG_STRICT)')
+    .option('--strict', 'Exit with 2 if the session could not be revoked', true)
+    .option('--no-strict', 'Exit with 0 even then')
     .action(
-      withContext(async ({ out, env, sessions, profile }, options: RiskOptions) => {
+      withContext(async ({ out, env, sessions, profile }, { strict }: { readonly strict: boolean }) => {
         const warnings: string[] = [];
         try {
           await sessions.update(profile, async (session) => {
@@ -31,7 +31,8 @@ export const logoutCommand = (): Command =>
           if (env['CG_TOKEN'])
             out.message('CG_TOKEN is set and still authenticates your commands. To stop using it, run: unset CG_TOKEN');
         }
-        if (warnings.length > 0 && isStrict(options)) abortCommand('failed', warnings);
+        if (warnings.length > 0 && strict)
+          abortCommand('failed', [...warnings, 'To exit with 0 in this case, use --no-strict.']);
         out.message(warnings);
       }),
     );

@@ -5,16 +5,9 @@ import { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { Output } from '../shared/output';
 import { Progress } from '../../terminal/progress';
-import {
-  checkPendingRequests,
-  findSchedules,
-  hasActiveRequests,
-  previewItems,
-  reportSchedules,
-  reportStoppedSchedules,
-} from './affected-requests';
-import { confirmPartialUndo } from './partial-undo';
+import { findSchedules, hasActiveRequests, reportSchedules, reportStoppedSchedules } from './affected-requests';
 import { listPendingIfPossible } from './remaining-requests';
+import { previewWrite } from './write-preview';
 
 const config = { projectId: 'shop', key: 'menu' };
 const item = { ...config, operation: 'delete' } as const;
@@ -27,25 +20,17 @@ function rejectingWith(status: number, code: string) {
   return { api, out: { message } as unknown as Output, targetFlags: '', message };
 }
 
-describe.each<[string, (context: ReturnType<typeof rejectingWith>) => Promise<unknown>]>([
-  ['previewItems', (context) => previewItems(context, [item])],
-  ['checkPendingRequests', (context) => checkPendingRequests(context, {}, { config, item: () => item })],
-  ['listPendingIfPossible', (context) => listPendingIfPossible(context)],
-  ['confirmPartialUndo', (context) => confirmPartialUndo(context, () => ({ items: [item] }), {})],
-])('%s', (_name, check) => {
-  it('warns about a rejected check', async () => {
-    const failing = rejectingWith(500, 'internal');
-    await check(failing);
-    expect(failing.message.mock.calls).toEqual([[expect.stringMatching(/^Warning: Could not check .*: It failed/)]]);
-  });
+it('warns if the pending change requests cannot be listed', async () => {
+  const failing = rejectingWith(500, 'internal');
+  await listPendingIfPossible(failing);
+  expect(failing.message.mock.calls).toEqual([[expect.stringMatching(/^Warning: Could not check .*: It failed/)]]);
 });
 
-it('refuses a write in strict mode if its risks could not be checked', async () => {
-  const [context, options] = [rejectingWith(500, 'internal'), { strict: true } as const];
-  const rollback = { config, item: () => item, isRollback: true } as const;
-  await expect(checkPendingRequests(context, options, rollback)).rejects.toThrow('add --yes');
-  await expect(confirmPartialUndo(context, () => ({ items: [item] }), options)).rejects.toThrow('add --yes');
-  await checkPendingRequests(context, { ...options, yes: true }, rollback);
+it('turns a failed preview into not-checked, unless the write gets the same error', async () => {
+  const warningsAfter = async (status: number, code: string) =>
+    (await previewWrite(rejectingWith(status, code), { items: [item] }, {})).warnings;
+  expect(await warningsAfter(500, 'internal')).toMatchObject([{ code: 'not-checked' }]);
+  expect(await warningsAfter(403, 'forbidden')).toEqual([]);
 });
 
 it('does not mistake a rejected lookup for the absence of change requests', async () => {

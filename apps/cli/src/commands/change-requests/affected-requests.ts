@@ -1,30 +1,15 @@
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
-import { confirmRisks } from '../shared/risky-changes';
-import type { ChangeOptions } from './change-options';
 import { shortId } from './change-request';
-import { confirmRevival, describeLostExpiries, warnAboutExpiries } from './expiry-warnings';
-import { warnAboutFailedCheck } from './failed-checks';
 import { formatTime } from '../../terminal/time-arguments';
 
-type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
 type Scope = { readonly projectId: string; readonly key?: string };
 type WarningContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 type PreviewedItem = Pick<ApiSchemas['DryRunItemDto'], 'key' | 'affectedRequests'>;
 
-export interface PendingWrite {
-  readonly config: Required<Scope>;
-  readonly item: () => ChangesetItem | Promise<ChangesetItem>;
-  /** The same write as a patch, which can also name values that it leaves unchanged. */
-  readonly patch?: ChangesetItem | undefined;
-  /** Set for a rollback or restore, which may bring back a value that was temporary. */
-  readonly isRollback?: true;
-}
-
 const maxNamedTargets = 3;
 /** A lookup that timed out on the server is not repeated, because a write is waiting for it. */
 const lookupRetryMs = 3_000;
-const checkSubject = 'affected change requests and temporary values';
 
 /** Prints one warning for each pending change request that a dry run or preview reports. */
 export function warnAboutAffectedRequests(
@@ -102,42 +87,6 @@ export async function reportStoppedSchedules(
     if (!request) out.message(`${name} may no longer be scheduled.`);
     else if (request.isBehind) out.message(`${name} is no longer scheduled.`);
   }
-}
-
-/** Returns the server's preview of the items. */
-export async function dryRunItems(
-  { api }: Pick<Context, 'api'>,
-  items: readonly ChangesetItem[],
-): Promise<readonly ApiSchemas['DryRunItemDto'][]> {
-  const body = { title: 'Preview', dryRun: true, items };
-  const result = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body);
-  return result.items;
-}
-
-/** Like `dryRunItems`, for callers that only need warnings. Pass `risk` if strict mode depends on them. */
-export const previewItems = async (
-  context: Pick<Context, 'api' | 'out'>,
-  items: readonly ChangesetItem[],
-  risk?: ChangeOptions,
-) => (await dryRunItems(context, items).catch(warnAboutFailedCheck(context, checkSubject, risk))) ?? [];
-
-/**
- * Warns about the pending change requests and temporary values that a write would touch. The dry run validates
- * everything a second time, so it only runs if the config has an active change request, or returns to earlier content.
- */
-export async function checkPendingRequests(
-  context: WarningContext,
-  options: ChangeOptions,
-  { config, item, patch, isRollback }: PendingWrite,
-): Promise<void> {
-  const onFailure = warnAboutFailedCheck(context, checkSubject, options);
-  if (!isRollback && !(await hasActiveRequests(context, config).catch(onFailure))) return;
-  const previews = (await dryRunItems(context, [await item()]).catch(onFailure)) ?? [];
-  warnAboutAffectedRequests(context, previews);
-  warnAboutExpiries(context, previews, options);
-  const patchPreviews = patch && (await dryRunItems(context, [patch]).catch(onFailure));
-  await confirmRisks(describeLostExpiries(patchPreviews ?? previews, options), options);
-  if (isRollback) await confirmRevival(previews, options);
 }
 
 export async function hasActiveRequests({ api }: Pick<Context, 'api'>, scope: Scope): Promise<boolean> {

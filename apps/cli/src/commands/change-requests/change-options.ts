@@ -3,12 +3,13 @@ import { Option } from 'commander';
 import { noteOption } from '../shared/command';
 import type { RolloutOptions } from './stages/rollout-options';
 import { confirmOption, withRolloutOptions } from './stages/rollout-options';
-import type { RiskOptions } from '../shared/risky-changes';
+import { asRecovery, withRiskOptions } from '../shared/risky-changes';
 import { localZone } from '../../terminal/local-zone';
 import { parseFutureTime } from '../../terminal/time-arguments';
 
 /** The options that all commands that change configs share: the note, and how the change is approved or scheduled. */
-export interface ChangeOptions extends RolloutOptions, RiskOptions {
+export interface ChangeOptions extends RolloutOptions {
+  readonly yes?: true;
   readonly note?: string;
   readonly request?: true;
   readonly publishOnApproval?: true;
@@ -19,7 +20,7 @@ export interface ChangeOptions extends RolloutOptions, RiskOptions {
 }
 
 /** Adds the options for notes, change requests, scheduling, emergency changes and rollouts. */
-export function withChangeOptions(command: Command, { canRollOut = true } = {}): Command {
+export function withChangeOptions(command: Command, { canRollOut = true, isRecovery = false } = {}): Command {
   const heading = 'Approval and scheduling:';
   const requestOptions = [
     new Option('--request', 'Open a change request. If it needs no approval, it is published immediately'),
@@ -33,7 +34,8 @@ export function withChangeOptions(command: Command, { canRollOut = true } = {}):
   ).conflicts(requestOptions.map((option) => option.attributeName()));
   // Add --note first, because help groups are ordered by their first option.
   command.addOption(noteOption()).addOption(confirmOption());
-  command.option('--strict', 'Refuse a risky change, such as plain text in place of a secret (CG_STRICT)');
+  if (isRecovery) asRecovery(command);
+  else withRiskOptions(command);
   for (const option of [...requestOptions, emergencyOption]) command.addOption(option.helpGroup(heading));
   return canRollOut ? withRolloutOptions(command) : command;
 }

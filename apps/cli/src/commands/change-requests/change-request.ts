@@ -1,4 +1,4 @@
-import { countInstances, jsonText, summarizePatch, formatCount } from '@config-guardian/values';
+import { countInstances, jsonText, maskPasswords, summarizePatch, formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { errorMessage, isSafeguardError, withFlagNames } from '../../api/policy-errors';
@@ -49,7 +49,7 @@ export const describeItems = (
           `${diffMarkers[operation]} ${key}${projectLabelOf ? `  (${projectLabelOf(projectId)})` : ''}`,
           ...describeSchemas(item),
           ...(item.contentRemoved ? [describeMissingChanges(item.contentRemoved)] : []),
-          ...describeChanges(changes, { isComplete: true, isPlainData: item.isPlainData }),
+          ...describeChanges(changes, { key, isComplete: true, isPlainData: item.isPlainData }),
           ...describeHiddenSteps(patch, changes),
           ...errors.map(
             (error) =>
@@ -102,7 +102,10 @@ function describeHiddenSteps(
     const target = path.replace(/\/-$/, '');
     const isShown = changes.some(({ pointer }) => isInside(pointer, target) || isInside(target, pointer));
     if (isShown && op !== 'test') return [];
-    const action = op === 'remove' ? 'is removed' : `${op === 'test' ? 'must be' : 'is set to'} ${jsonText(value)}`;
+    const action =
+      op === 'remove'
+        ? 'is removed'
+        : `${op === 'test' ? 'must be' : 'is set to'} ${jsonText(maskPasswords(value, { pointer: path }))}`;
     return `${path || 'The content'} ${action}`;
   });
 }

@@ -1,22 +1,22 @@
 import type { Command } from 'commander';
+import type { Query } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import { confirm } from '../../terminal/prompt';
 import { defineCommand, noteOption, withContext } from '../shared/command';
 import type { Context } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Examples } from '../../terminal/examples';
-import { type RiskOptions, confirmRisks, yesOption } from '../shared/risky-changes';
-import { confirmRepeats } from './stages/halted-changes';
+import { withRiskOptions, yesOption } from '../shared/risky-changes';
 import { confirmOption } from './stages/rollout-options';
 import { warnAboutRollout } from './stages/rollout-warnings';
 import { describeRolloutStep } from './stages/staged-request';
-import { previewItems, warnAboutAffectedRequests } from './affected-requests';
+import { warnAboutAffectedRequests } from './affected-requests';
 import { describeRequest, describeSafeguardBlock, describeUpdateHint, shortId, showItems } from './change-request';
 import type { ChangeRequestDetails } from './change-request';
 import { findRequest } from './find-request';
 import type { ChangesetItem } from './open-request';
 import { formatTime } from '../../terminal/time-arguments';
-import { findWarnings, printHints } from './write-warnings';
+import { previewWrite } from './write-preview';
 
 interface Options {
   readonly note?: string;
@@ -37,12 +37,18 @@ const decide = (
   decision: Decision,
   { id, hash, state, rotation }: ChangeRequestDetails,
   note?: string,
+  query?: Query,
 ): Promise<ChangeRequestDetails> =>
   api
-    .change<ChangeRequestDetails>('POST', `/v1/requests/${id}/${decision}`, {
-      note,
-      ...(decision !== 'withdraw' && decision !== 'seen' && { hash }),
-    })
+    .change<ChangeRequestDetails>(
+      'POST',
+      `/v1/requests/${id}/${decision}`,
+      {
+        note,
+        ...(decision !== 'withdraw' && decision !== 'seen' && { hash }),
+      },
+      query,
+    )
     .catch((error: unknown) => {
       if (error instanceof ApiError && error.code === 'request-not-ready' && state === 'rejected' && !rotation)
         error.advice = [describeEditHint(api)];
@@ -67,22 +73,15 @@ function requireNotExpired(request: ChangeRequestDetails): void {
     );
 }
 
-/** Warns about the other pending change requests that publishing this one would touch, or repeat after a halt. */
-async function warnAboutOtherRequests(
-  context: Context,
-  { id, items, stages }: ChangeRequestDetails,
-  options: RiskOptions,
-): Promise<void> {
+/** Warns about the other pending change requests that publishing this one would touch. */
+async function warnAboutOtherRequests(context: Context, { id, items }: ChangeRequestDetails): Promise<void> {
   const writes = items.flatMap(({ projectId, key, operation, content, currentVersion }): readonly ChangesetItem[] => {
     const config = { projectId, key, expectedVersion: currentVersion };
     if (operation === 'create') return [];
     return [operation === 'delete' ? { ...config, operation } : { ...config, operation: 'update', content }];
   });
-  if (writes.length === 0) return;
-  const previews = await previewItems(context, writes, options);
-  // A change request with stages is not published yet, and may be the halted one itself.
-  if (!stages) await confirmRepeats(context, await findWarnings(context, writes, previews, options), options);
-  warnAboutAffectedRequests(context, previews, [id]);
+  const preview = await previewWrite(context, { items: writes }, {});
+  warnAboutAffectedRequests(context, preview.items, [id]);
 }
 
 const defineDecisionCommand = (name: string, summary: string, examples: Examples): Command =>
@@ -110,9 +109,7 @@ export const approveCommand = (): Command =>
         const description = await describeRequest(api, request);
         requireNotExpired(request);
         requireUpToDate(request);
-        // The approval has its own confirmation, which follows these warnings.
-        if (request.publishOnApproval && request.state === 'open')
-          await warnAboutOtherRequests(context, request, { yes: true });
+        if (request.publishOnApproval && request.state === 'open') await warnAboutOtherRequests(context, request);
         await warnAboutRollout(context, request);
         // Skip the prompt if the user cannot approve, so that the server's error appears immediately.
         if (!yes && request.actions.includes(isEmergency ? 'seen' : 'approve')) {
@@ -168,11 +165,10 @@ export const rejectCommand = (): Command =>
     );
 
 export const publishCommand = (): Command =>
-  defineDecisionCommand('publish', 'Publish an approved change request', ['cg publish 3f2a9c1e'])
-    .option('--strict', 'Refuse a risky change, such as a repeat of a halted one (CG_STRICT)')
+  withRiskOptions(defineDecisionCommand('publish', 'Publish an approved change request', ['cg publish 3f2a9c1e']))
     .addOption(yesOption())
     .action(
-      withContext(async (context, id: string, options: RiskOptions) => {
+      withContext(async (context, id: string) => {
         const request = await findRequest(context.api, id);
         requireUpToDate(request);
         if (request.stages && request.state !== 'published' && request.state !== 'withdrawn')
@@ -182,9 +178,8 @@ export const publishCommand = (): Command =>
               ? `To skip the remaining stages, run: cg rollout finish ${shortId(request)}${context.targetFlags}`
               : `To start its rollout, run: cg rollout start ${shortId(request)}${context.targetFlags}`,
           ]);
-        await confirmRisks(printHints(context, request.warnings ?? [], {}), options);
-        if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request, options);
-        const published = await decide(context, 'publish', request);
+        if (request.actions.includes('publish')) await warnAboutOtherRequests(context, request);
+        const published = await context.risks.send((query) => decide(context, 'publish', request, undefined, query));
         showItems(context.out, published);
         context.out.message(`Published ${published.title}.`);
       }),

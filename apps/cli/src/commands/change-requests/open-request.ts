@@ -1,4 +1,5 @@
 import { shorten } from '@config-guardian/values';
+import type { Query } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { InputError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -10,18 +11,16 @@ import { loadProjectLabels } from '../projects/project-labels';
 import { formatRequiredApprovals } from './approval-progress';
 import { warnAboutMissingApprovers } from './approvers';
 import { rollOut, toRolloutFields } from './stages/start-rollout';
-import { checkPendingRequests, findSchedules, reportSchedules } from './affected-requests';
-import type { PendingWrite } from './affected-requests';
+import { findSchedules, reportSchedules, warnAboutAffectedRequests } from './affected-requests';
 import { opensChangeRequest, parseSchedule } from './change-options';
 import type { ChangeOptions } from './change-options';
 import { shortId, showItems } from './change-request';
 import type { ChangeRequestDetails } from './change-request';
 import { warnAboutFailedCheck } from './failed-checks';
-import { confirmPartialUndo } from './partial-undo';
 import { formatTime } from '../../terminal/time-arguments';
 import { type WriteErrorDetails, explainWriteError } from './write-error';
-import { type WarningPolicy, confirmWarnings, findWarnings } from './write-warnings';
-import type { StoredConfig } from '../shared/stored-config';
+import { findRestoredTemporaryValues, previewWrite } from './write-preview';
+import { type Advice, withAdvice } from '../shared/risky-changes';
 
 /** A change to one config, as sent in a changeset or change request. */
 export type ChangesetItem = ApiSchemas['ChangesetItemRequestDto'];
@@ -37,10 +36,12 @@ interface RequestSummary {
 /** The content of a new change request: either config changes or a promotion. */
 export interface RequestDraft extends RequestSummary {
   readonly items?: readonly ChangesetItem[];
-  /** For each item, the patch that is sent in its place if there is one and the cluster accepts patches. */
+  /** For each item, the patch that is sent in its place if there is one. */
   readonly patches?: readonly (ChangesetItem | undefined)[];
   /** The change that the items undo, as planned by the server. */
   readonly reverts?: number | undefined;
+  /** The items restore an earlier state, so the server only reports their risks. */
+  readonly isRollback?: true | undefined;
   readonly promotion?: ApiSchemas['RequestedPromotionDto'];
   /** The email addresses of co-authors. */
   readonly authors?: readonly string[];
@@ -53,27 +54,26 @@ export interface RequestDraft extends RequestSummary {
   readonly onOpened?: (request: ChangeRequestDetails) => void;
 }
 
-type ChangeRequestContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
+type ChangeRequestContext = Pick<Context, 'api' | 'out' | 'risks' | 'targetFlags'>;
 
 const maxTitleLength = 200;
 
 /**
  * Applies a change directly, or opens a change request if the options call for one or the user agrees at the prompt.
- * Resolves with undefined if it opened a change request.
+ * Resolves with undefined if it opened a change request. `applyDirectly` must send the query, which accepts risks.
  */
-export async function applyOrOpenRequest<Result>(
+export async function applyOrOpenRequest<Result extends object>(
   context: ChangeRequestContext,
   options: ChangeOptions,
   buildDraft: () => RequestDraft | Promise<RequestDraft>,
-  applyDirectly: () => Promise<Result>,
+  applyDirectly: (query: Query) => Promise<Result>,
 ): Promise<Result | undefined> {
   if (opensChangeRequest(options)) {
     await openChangeRequest(context, await buildDraft(), options);
     return undefined;
   }
-  if (options.emergency === undefined) await confirmPartialUndo(context, buildDraft, options);
   try {
-    const result = await applyDirectly();
+    const result = await context.risks.send(applyDirectly);
     if (options.emergency !== undefined)
       context.out.message(
         'In a protected project, this emergency change stays flagged until another editor acknowledges it.',
@@ -114,30 +114,32 @@ export function approvalHint(
   return [...new Map(policyErrors.map((error) => [error.keyword, error])).values()].map(hintFor).join('');
 }
 
-interface ConfigChange extends RequestSummary, PendingWrite, WriteErrorDetails {
-  /** The config that an update replaces. */
-  readonly current?: Pick<StoredConfig, 'version' | 'content'>;
-  readonly warningPolicy?: WarningPolicy;
+interface ConfigChange extends RequestSummary, Pick<RequestDraft, 'isRollback'>, WriteErrorDetails {
+  readonly item: ChangesetItem;
+  /** The same write as a patch, which a change request gets instead. */
+  readonly patch?: ChangesetItem | undefined;
+  /** Takes the item's place in the dry run, if it tells the server more about the write. */
+  readonly previewedItem?: ChangesetItem;
+  readonly advice?: Advice;
 }
 
 /**
- * Like `applyOrOpenRequest`, for a single config. Shows its warnings first. Content errors are thrown
+ * Like `applyOrOpenRequest`, for a single config. Reviews its risks first. Content errors are thrown
  * as `FormatError`.
  */
-export async function applyOneOrOpenRequest<Result>(
+export async function applyOneOrOpenRequest<Result extends object>(
   context: ChangeRequestContext,
   options: ChangeOptions,
-  { config, item, isRollback, patch, locate, inferredSchema, current, warningPolicy, ...summary }: ConfigChange,
-  applyDirectly: () => Promise<Result>,
+  { item, patch, previewedItem, advice = {}, locate, inferredSchema, ...summary }: ConfigChange,
+  applyDirectly: (query: Query) => Promise<Result>,
 ): Promise<Result | undefined> {
-  const written = await item();
-  if (written.content !== undefined) {
-    const contents = { before: current?.content, after: written.content };
-    const write = { ...config, previousVersion: current?.version ?? null, contents };
-    await confirmWarnings(context, await findWarnings(context, [written], [write], options), options, warningPolicy);
-  }
-  await checkPendingRequests(context, options, { config, item, patch, isRollback });
-  const buildDraft = () => ({ ...summary, items: [written], patches: [patch] });
+  const config = { projectId: item.projectId, key: item.key };
+  const sentItem = opensChangeRequest(options) ? (patch ?? item) : item;
+  const preview = await previewWrite(context, { items: [previewedItem ?? sentItem] }, options);
+  warnAboutAffectedRequests(context, preview.items);
+  if (summary.isRollback) await context.risks.report(findRestoredTemporaryValues(context, preview.items, options));
+  await context.risks.review(withAdvice(preview.warnings, advice));
+  const buildDraft = () => ({ ...summary, items: [item], patches: [patch] });
   const schedules =
     options.emergency === undefined
       ? []
@@ -163,7 +165,7 @@ async function openChangeRequest(
 }
 
 export async function createChangeRequest(
-  { api, out }: ChangeRequestContext,
+  { api, out, risks }: ChangeRequestContext,
   { patches = [], onOpened, ...draft }: Omit<RequestDraft, 'describeOutcome'>,
   options: ChangeOptions,
 ): Promise<ChangeRequestDetails> {
@@ -173,7 +175,9 @@ export async function createChangeRequest(
   const title = shorten(draft.title, maxTitleLength);
   const body = { ...draft, title, ...schedule, ...staging, confirm: options.confirm };
   const items = draft.items?.map((item, position) => patches[position] ?? item);
-  const changeRequest = await api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items });
+  const changeRequest = await risks.send((query) =>
+    api.change<ChangeRequestDetails>('POST', '/v1/requests', { ...body, items }, query),
+  );
   onOpened?.(changeRequest);
   await warnAboutMissingApprovers({ api, out }, changeRequest);
   if (publishAt !== undefined) out.message(`Scheduled for ${formatTime(publishAt, timeZone)}.`);

@@ -1,6 +1,5 @@
 // Reports the change requests that a command has left as they were, or has affected as a side effect.
 import type { Context } from '../shared/command';
-import type { RiskOptions } from '../shared/risky-changes';
 import { shortId } from './change-request';
 import type { ChangeRequest } from './change-request';
 import { warnAboutFailedCheck } from './failed-checks';
@@ -9,10 +8,8 @@ import { formatTime } from '../../terminal/time-arguments';
 
 type ReportContext = Pick<Context, 'api' | 'out'>;
 
-/** A server that cannot list change requests fails the command only if `risk` asks for strict mode. */
-export const listPendingIfPossible = async (context: ReportContext, projectId?: string, risk?: RiskOptions) =>
-  (await listPending(context.api, projectId).catch(warnAboutFailedCheck(context, 'pending change requests', risk))) ??
-  [];
+export const listPendingIfPossible = async (context: ReportContext, projectId?: string) =>
+  (await listPending(context.api, projectId).catch(warnAboutFailedCheck(context, 'pending change requests'))) ?? [];
 
 export const nameRequest = (request: ChangeRequest): string => `${shortId(request)} (${request.title})`;
 

@@ -4,10 +4,11 @@ import { confirmDeletion } from '../deletions/deletion-preview';
 import { qualifiedName } from '../../api/find-project';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
-import { checkPendingRequests } from '../change-requests/affected-requests';
+import { warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
 import { requireKey } from '../../api/config-path';
 import { configUrlPath, requireConfig } from '../shared/stored-config';
+import { previewWrite } from '../change-requests/write-preview';
 
 export const deleteCommand = (): Command =>
   withChangeOptions(
@@ -30,25 +31,28 @@ export const deleteCommand = (): Command =>
         const path = configUrlPath(project, key);
         // A change request needs no --yes, because a reviewer confirms it.
         const yes = options.yes ?? (opensChangeRequest(options) || undefined);
-        const config = { projectId: project.id, key };
-        const item = () => ({ ...config, operation: 'delete', expectedVersion: version }) as const;
-        if (!yes) await checkPendingRequests(context, options, { config, item });
+        const item = { projectId: project.id, key, operation: 'delete', expectedVersion: version } as const;
+        if (!yes) {
+          const preview = await previewWrite(context, { items: [item] }, options);
+          warnAboutAffectedRequests(context, preview.items);
+          await context.risks.report(preview.warnings);
+        }
         await confirmDeletion(api, {
           path,
           description: `${key} (version ${version}) from ${projectLabel}`,
           kind: 'config',
           yes,
         });
-        const isDeleted = await applyOneOrOpenRequest(
+        const deleted = await applyOneOrOpenRequest(
           context,
           options,
-          { title: `Delete ${key}`, note, config, item },
+          { title: `Delete ${key}`, note, item },
           async () => {
             await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency, confirm });
-            return true;
+            return item;
           },
         );
-        if (!isDeleted) return;
+        if (!deleted) return;
         out.message(`Deleted ${key} from ${projectLabel}. To restore it, run: cg restore ${key}${targetFlags}`);
       }),
     );

@@ -40,7 +40,9 @@ import { requireKey } from '../../api/config-path';
 import type { StoredConfig } from '../shared/stored-config';
 import { configUrlPath, requireConfig, holdsPlainData } from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
-import { losesContent } from '../change-requests/write-warnings';
+import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
+import { findPasswordFields } from '../secrets/secret-fields';
+import { withSecretFields } from '../secrets/store-secret-fields';
 
 /** Why the edited text was rejected, and on which line. */
 interface EditError {
@@ -138,16 +140,25 @@ async function editValues(session: EditSession): Promise<string> {
     if (editedBody === body && errors.length > 0)
       abortCommand('differs', [...header.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
     body = editedBody;
-    const outcome = await collectEditErrors(file, () => saveEdit(session, fileFormats[extension].read(editedBody)));
+    const outcome = await collectEditErrors(file, () => saveValues(session, fileFormats[extension].read(editedBody)));
     if (outcome === 'done') return file;
     errors = outcome;
   }
 }
 
+async function saveValues(session: EditSession, value: JsonValue): Promise<void> {
+  const { context, project, original } = session;
+  const { key, content: before } = original;
+  if (!(await offerSecrets(context, findNewPasswords({ key, before, after: value })))) return saveEdit(session, value);
+  const write = { project, configPath: { key, tokens: [] }, value, fields: findPasswordFields(value, key, before) };
+  await withSecretFields(context, write, (withReferences) => saveEdit(session, withReferences));
+}
+
+const advice = { 'placeholder-unresolved': 'To store a whole text as a template, use cg set --template.' };
+
 async function saveEdit({ context, project, original, options }: EditSession, edited: JsonValue): Promise<void> {
   const { api, out } = context;
   const { note, emergency, confirm } = options;
-  const warningPolicy = { isRisk: losesContent, templateAdvice: 'use cg set --template.' };
   let current = original;
   let content = edited;
   for (;;) {
@@ -157,16 +168,16 @@ async function saveEdit({ context, project, original, options }: EditSession, ed
       const config = { projectId: project.id, key };
       const update = { ...config, operation: 'update', ...changes } as const;
       const patch = patchForEdit(current.content, update);
-      const change = { title: `Change ${key}`, note, config, item: () => update, patch, current, warningPolicy };
-      const updatedConfig = await applyOneOrOpenRequest(context, options, change, () =>
-        api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }),
+      const change = { title: `Change ${key}`, note, item: update, patch, advice };
+      const updatedConfig = await applyOneOrOpenRequest(context, options, change, (query) =>
+        api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }, query),
       );
       if (!updatedConfig) return;
       const appliedChanges = changesBetween(current.content, content);
       out.message(
         hangingIndent([
           `Updated ${key} to version ${updatedConfig.version}.`,
-          ...describeChanges(appliedChanges, { isPlainData: holdsPlainData(updatedConfig) }),
+          ...describeChanges(appliedChanges, { key, isPlainData: holdsPlainData(updatedConfig) }),
         ]),
       );
       warnAboutExposedValues(context, key, appliedChanges);

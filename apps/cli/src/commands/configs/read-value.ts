@@ -24,7 +24,7 @@ interface ReadOptions {
   /** Reads the input as text unless it has a known format, and returns it as a template. */
   readonly template?: true | undefined;
   /** Set if the file has passwords, which errors must not quote. */
-  readonly secrets?: string | undefined;
+  readonly secrets?: string | true | undefined;
   /** Whether the value replaces a multiline string. Called only for a file whose name implies no format. */
   readonly replacesText?: () => Promise<boolean>;
 }

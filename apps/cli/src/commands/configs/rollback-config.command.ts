@@ -3,11 +3,10 @@ import { formatCount, isSameJsonValue } from '@config-guardian/values';
 import { applyProposal } from '../activity/proposal';
 import type { Proposal } from '../activity/proposal';
 import type { ApiSchemas } from '../../api/api-schemas';
-import { confirmRisk, confirmRisks, formatWarning } from '../shared/risky-changes';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
 import {
   describeActive,
-  describeCandidateWarning,
+  createCandidateRisk,
   listActiveRollouts,
   offerToHalt,
   requireNoneActive,
@@ -22,14 +21,13 @@ import { type LinkedConfig, requireNoneSkipped } from '../shared/linked-configs'
 import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { removalLabels } from '../shared/removed-content';
-import { describeChangedSecrets, reportChangedSecrets, requireNoLaterRotation } from '../secrets/changed-secrets';
+import { reportChangedSecrets, requireNoLaterRotation } from '../secrets/changed-secrets';
 import { requireKey } from '../../api/config-path';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { listRevisions } from '../shared/revisions';
 import type { Revision } from '../shared/revisions';
 import { findConfig, configUrlPath, holdsPlainData } from '../shared/stored-config';
 import type { StoredConfig } from '../shared/stored-config';
-import { hasCode, losesSecret } from '../change-requests/write-warnings';
 
 interface Options extends ChangeOptions {
   readonly withSchema?: true;
@@ -50,6 +48,7 @@ export function rollbackCommand(): Command {
       '# Restore a deleted config',
       'cg restore legacy-banner',
     ]),
+    { isRecovery: true },
   )
     .alias('restore')
     .argument('[key]', 'Config key. With --as-of, defaults to all configs in the project')
@@ -63,7 +62,7 @@ export function rollbackCommand(): Command {
     .option('--skip-removed', 'With --as-of, skip the configs whose version was pruned or erased, and exit with 1')
     .option('--halt-rollouts', 'With --as-of, first halt the rollouts that are in progress')
     .option('--no-halt-rollouts', 'With --as-of, let them go on without exiting with 1')
-    .option('--yes', 'Confirm a rollback that is risky, deletes configs or covers the whole project')
+    .option('--yes', 'Confirm a rollback that deletes configs or covers the whole project')
     .addHelpText(
       'after',
       '\nA rollback also discards all later changes. To undo one change and keep the others, use cg undo.',
@@ -94,10 +93,10 @@ export function rollbackCommand(): Command {
         if (!current) {
           const { version, content, schemaId } = await findVersionToRestore(context, project, key, requestedVersion);
           const path = `/v1/projects/${project.id}/configs`;
-          const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
-          const change = { title: `Restore ${key}`, note, config, item, isRollback: true } as const;
-          const created = await applyOneOrOpenRequest(context, options, change, () =>
-            api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }),
+          const item = { ...config, operation: 'create', schemaId, content } as const;
+          const change = { title: `Restore ${key}`, note, item, isRollback: true } as const;
+          const created = await applyOneOrOpenRequest(context, options, change, (query) =>
+            api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }, query),
           );
           if (!created) return;
           out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
@@ -105,35 +104,26 @@ export function rollbackCommand(): Command {
         }
         const targetVersion = requestedVersion ?? (await choosePreviousVersion(context, project, current, options));
         const { version: expectedVersion } = current;
-        const { content, schemaId, createdAt } = await api.get<ApiSchemas['RevisionDto']>(
+        const { content, schemaId } = await api.get<ApiSchemas['RevisionDto']>(
           `${configUrlPath(project, key)}/revisions/${targetVersion}`,
         );
-        const target = { key, version: targetVersion, content: content ?? null, createdAt };
-        const changedSecrets = await describeChangedSecrets(context, project, target).catch(
-          warnAboutFailedCheck(context, 'rotated secrets', options),
-        );
-        await confirmRisks(changedSecrets ?? [], options);
-        const item = (): ChangesetItem => ({
-          ...config,
-          operation: 'update',
-          expectedVersion,
-          content,
-          ...(withSchema && { schemaId }),
-        });
+        const update = { ...config, operation: 'update', expectedVersion, content } as const;
+        const item: ChangesetItem = withSchema ? { ...update, schemaId } : update;
+        // A change request gets an update, but only a rollback is checked for secrets that were rotated since.
+        const previewedItem: ChangesetItem = { ...config, operation: 'rollback', targetVersion, expectedVersion };
         const title = `Roll back ${key} to version ${targetVersion}`;
         const updatedConfig = await applyOneOrOpenRequest(
           context,
           options,
-          { title, note, config, item, isRollback: true, current, warningPolicy: { isRisk: losesSecret } },
-          () => {
+          { title, note, item, previewedItem, isRollback: true },
+          (query) => {
             const body = { targetVersion, expectedVersion, note, withSchema, emergency, confirm: options.confirm };
-            return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body);
+            return api.change<StoredConfig>('POST', `${configUrlPath(project, key)}/rollback`, body, query);
           },
         );
         if (!updatedConfig) return;
-        if (requestedVersion !== undefined)
-          out.message((updatedConfig.warnings ?? []).filter(hasCode('rollback-reversed')).map(formatWarning));
         const lines = describeChanges(changesBetween(current.content, updatedConfig.content), {
+          key,
           isPlainData: holdsPlainData(updatedConfig),
         }).map((line) => `  ${line}`);
         out.object(updatedConfig, [
@@ -191,6 +181,7 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
     title,
     proposal,
     proposeRest: propose,
+    isRollback: true,
     needsConfirmation: needsYes,
     emptyMessage,
   }).finally(() => reportChangedSecrets(context, [...changedSecrets]));
@@ -206,21 +197,18 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
   requireNoneSkipped([...copies.values()]);
 }
 
-/** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this warns. */
+/** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this fails. */
 async function choosePreviousVersion(
   context: Context,
   project: Project,
   current: StoredConfig,
   options: Options,
 ): Promise<number> {
-  const { api, out, targetFlags } = context;
+  const { api, risks, targetFlags } = context;
   const { key } = current;
   const [rollout] =
     (await listActiveRollouts(context, project.id, key).catch(warnAboutFailedCheck(context, 'rollouts'))) ?? [];
-  if (rollout) {
-    const effect = `A rollback also discards the last published change of ${key}.`;
-    await confirmRisks([describeCandidateWarning(rollout, targetFlags), effect], options);
-  }
+  if (rollout) await risks.report([createCandidateRisk(rollout, targetFlags)]);
   const isCurrent = ({ content = null, schemaId, contentRemoved }: Revision): boolean =>
     !contentRemoved &&
     isSameJsonValue(content, current.content) &&
@@ -241,12 +229,11 @@ async function choosePreviousVersion(
 
   const older =
     (await findNext(isCurrent)) && (await findNext((revision) => !isCurrent(revision) && !revision.contentRemoved));
-  out.message([
-    `The last change to ${key} was a rollback from version ${previous.version}. Rolling back again returns to that version.`,
-    ...(older ? [`To go further back instead, run: cg rollback ${key} ${older.version}${targetFlags}`] : []),
+  return abortCommand('failed', [
+    `Nothing was changed: the last change to ${key} was a rollback from version ${previous.version}, which this would restore.`,
+    ...(older ? [`To go further back, run: cg rollback ${key} ${older.version}${targetFlags}`] : []),
+    `To restore version ${previous.version}, run: cg rollback ${key} ${previous.version}${targetFlags}`,
   ]);
-  await confirmRisk(`Return to version ${previous.version}?`, options);
-  return previous.version;
 }
 
 async function findVersionToRestore(

@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import {
+  anyJsonSchemaId,
+  fieldNameOf,
   formatNames,
   hasTemplateConstructs,
   isJsonArray,
@@ -21,22 +23,19 @@ import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { ChangeOptions } from '../change-requests/change-options';
 import { hasTime, withChangeOptions } from '../change-requests/change-options';
-import { dryRunItems, findSchedules } from '../change-requests/affected-requests';
+import { findSchedules } from '../change-requests/affected-requests';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { formatTime } from '../../terminal/time-arguments';
+import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { patchForSet } from './config-patch';
 import { applyOneOrOpenRequest } from '../change-requests/open-request';
-import {
-  describeCandidateWarning,
-  listActiveRollouts,
-  requireNoneActive,
-} from '../change-requests/stages/active-rollouts';
+import { createCandidateRisk, listActiveRollouts, requireNoneActive } from '../change-requests/stages/active-rollouts';
 import { requireSecret } from '../shared/missing-secrets';
-import { confirmRisks, refuseIfStrict, yesOption, formatWarning } from '../shared/risky-changes';
-import { hasUnresolvedReferences, requireReferencesKept, warnAboutExposedValues } from '../secrets/reference-changes';
-import { findSecretFields } from '../secrets/secret-fields';
+import { type Advice, withAdvice, yesOption } from '../shared/risky-changes';
+import { hasUnresolvedReferences, warnAboutExposedValues } from '../secrets/reference-changes';
+import { type SecretField, findPasswordFields, findSecretFields } from '../secrets/secret-fields';
 import { withSecretFields } from '../secrets/store-secret-fields';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
 import { offerAnyJsonSchema } from './any-json-schema';
@@ -53,7 +52,8 @@ import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { describeUnquotedJson } from './consul-warnings';
 import type { ValueDestination } from './infer-types';
 import { wholeContent } from './infer-types';
-import { type WarningPolicy, hasCode, losesContent, losesSecret } from '../change-requests/write-warnings';
+import { previewWrite } from '../change-requests/write-preview';
+import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
 
 interface Options extends ChangeOptions {
   readonly file?: string;
@@ -62,7 +62,7 @@ interface Options extends ChangeOptions {
   readonly schema?: string;
   readonly inferSchema?: true;
   readonly secret?: string;
-  readonly secrets?: string;
+  readonly secrets?: string | true;
   readonly plain?: true;
   readonly parents?: true;
 }
@@ -77,7 +77,7 @@ export const setCommand = (): Command =>
       '# Create a config and a schema for it',
       'cg set billing -f application.properties --infer-schema',
       '# Store the passwords of a .env file as secrets',
-      "cg set shop -f .env --infer-schema --secrets '*_PASSWORD,JWT_SECRET'",
+      'cg set shop -f .env --infer-schema --secrets',
       '# Store any file byte for byte',
       'cg set nginx.conf -f sites-enabled/default --format text',
       '# Put a secret inside a string',
@@ -107,14 +107,14 @@ export const setCommand = (): Command =>
     )
     .addOption(
       new Option(
-        '--secrets <patterns>',
-        "Store the file's fields with these comma-separated names as secrets. * matches any text",
+        '--secrets [patterns]',
+        'Store the passwords as secrets, or else the fields with these comma-separated names. * matches any text',
       ).conflicts(['secret', 'template']),
     )
     .addOption(
       new Option(
         '--plain',
-        'Allow replacing a secret reference or a template with plain text that all project members can read',
+        'Accept secret-replaced: plain text, which all project members can read, in place of a secret',
       ).conflicts('template'),
     )
     .option('--parents', 'Create the missing objects on the way to the path')
@@ -160,19 +160,37 @@ async function setValue(context: Context, target: string, text: string | undefin
     };
     await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
   };
-  if (options.secrets === undefined) return write(input);
-  const fields = findSecretFields(input.value, options.secrets, valueAt(current?.content, configPath.tokens));
-  await withSecretFields(context, { project, configPath, value: input.value, fields }, options, (value) =>
+  const fields = await chooseSecretFields(context, { configPath, value: input.value, current }, options);
+  if (fields.length === 0) return write(input);
+  await withSecretFields(context, { project, configPath, value: input.value, fields }, (value) =>
     write({ ...input, value }),
   );
 }
 
-const warningPolicyOf = ({ file, plain }: Options): WarningPolicy => ({
-  // An empty value in an argument is intended.
-  isRisk: file === undefined ? losesSecret : losesContent,
-  isIntended: plain && hasCode('secret-replaced', 'reference-unresolved', 'placeholder-unresolved', 'plain-password'),
-  templateAdvice: 'add --template.',
-  secretsAdvice: file && 'name them with --secrets PATTERN,...',
+async function chooseSecretFields(
+  context: Context,
+  { configPath, value, current }: Pick<Assignment, 'configPath' | 'value'> & { readonly current?: StoredConfig },
+  { secrets }: Options,
+): Promise<readonly SecretField[]> {
+  const { key, tokens } = configPath;
+  const replaced = valueAt(current?.content, tokens);
+  if (typeof secrets === 'string') return findSecretFields(value, secrets, replaced);
+  // As one secret, a whole file could no longer be read or reviewed.
+  const isText = tokens.length === 0 && typeof value === 'string' && value.trimEnd().includes('\n');
+  if (isText && secrets)
+    abortCommand('failed', '--secrets needs a file with fields. In a text, write {{secret NAME}}, and add --template.');
+  if (isText) return [];
+  if (!secrets) {
+    const after = current ? withValue(current.content, configPath, value) : value;
+    if (!(await offerSecrets(context, findNewPasswords({ key, before: current?.content, after })))) return [];
+  }
+  return findPasswordFields(value, fieldNameOf({ key, pointer: pointerOf(tokens) }), replaced);
+}
+
+const adviceFor = ({ secrets }: Options): Advice => ({
+  'placeholder-unresolved': 'To store a whole text as a template, add --template.',
+  'plain-password':
+    secrets === undefined ? 'To store passwords as secrets, add --secrets.' : 'Add these fields to --secrets.',
 });
 
 interface Creation {
@@ -205,13 +223,15 @@ async function createConfig(context: Context, creation: Creation, options: Optio
   const { key } = configPath;
   const { note, emergency, confirm } = options;
   const config = { projectId: project.id, key };
-  const warningPolicy = warningPolicyOf(options);
+  const advice = adviceFor(options);
+  const toItem = (schemaId: string, content: JsonValue) =>
+    ({ ...config, operation: 'create', schemaId, content }) as const;
   const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
-    const item = () => ({ ...config, operation: 'create', schemaId, content }) as const;
-    const change = { title: `Create ${key}`, note, config, item, locate: locatorOf(input, configPath), warningPolicy };
+    const item = toItem(schemaId, content);
+    const change = { title: `Create ${key}`, note, item, locate: locatorOf(input, configPath), advice };
     const body = { key, schemaId, content, note, emergency, confirm };
-    return applyOneOrOpenRequest(context, options, change, () =>
-      api.change<StoredConfig>('POST', `/v1/projects/${project.id}/configs`, body),
+    return applyOneOrOpenRequest(context, options, change, (query) =>
+      api.change<StoredConfig>('POST', `/v1/projects/${project.id}/configs`, body, query),
     );
   };
   const submitWith = async (schemaId: string): Promise<StoredConfig | undefined> =>
@@ -223,6 +243,9 @@ async function createConfig(context: Context, creation: Creation, options: Optio
       return submitWith(schema.existingId);
     }
     const content = input.isUntyped ? guessTypes(input.value) : input.value;
+    // Risks do not depend on the schema, so a refusal can come before it is created.
+    const { warnings } = await previewWrite(context, { items: [toItem(anyJsonSchemaId, content)] }, options);
+    await context.risks.review(withAdvice(warnings, advice));
     return withInferredSchema(context, schema, { ...config, content }, (schemaId) => submit(schemaId, content));
   };
   const created = await (creation.schemaId ? submitWith(creation.schemaId) : submitWithInferredSchema());
@@ -275,11 +298,10 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const { key, tokens } = configPath;
   const { note, emergency, confirm } = options;
   const content = withValue(current.content, configPath, value);
-  if (!options.plain) await requireReferencesKept(context, project, current, content);
   if (options.file !== undefined && tokens.length > 0) {
     // Only cg knows that this one value comes from a file.
     const write = { projectId: project.id, key: target, before: valueAt(current.content, tokens), after: value };
-    await confirmRisks(findLostContent(write).map(formatWarning), options);
+    await context.risks.review(findLostContent(write));
   }
   out.message(describeUnquotedJson(current.content, configPath, value));
   const changesSchema = schemaId !== undefined && schemaId !== current.schemaId;
@@ -299,13 +321,11 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
   const change = {
     title: `Change ${target}`,
     note,
-    config,
-    item: () => update,
+    item: update,
     patch,
     locate,
     inferredSchema,
-    current,
-    warningPolicy: warningPolicyOf(options),
+    advice: adviceFor(options),
   };
   const keepsValue = isEqual && !activatesReferences;
 
@@ -315,8 +335,12 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     const mayStopSchedule = emergency !== undefined && (await findSchedules(context, config)).length > 0;
     if (!patch || !(isTakeover || mayStopSchedule)) return reportUnchanged(context, project.id, current, options);
     const title = shorten(isTakeover ? `Make ${target} permanent` : `Keep ${target}`, 200);
-    const isApplied = await applyOneOrOpenRequest(context, options, { ...change, title }, () =>
-      api.change<object>('POST', '/v1/changesets', { title, note, emergency, confirm, items: [patch] }),
+    const isApplied = await applyOneOrOpenRequest(
+      context,
+      options,
+      { ...change, title, previewedItem: patch },
+      (query) =>
+        api.change<object>('POST', '/v1/changesets', { title, note, emergency, confirm, items: [patch] }, query),
     );
     if (!isApplied) return;
     const permanent = await requireConfig(api, project, key);
@@ -326,8 +350,8 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
 
   const describeOutcome = (request: ChangeRequestDetails) =>
     keepsValue ? describeEqualValue(assignment, request) : [];
-  const updatedConfig = await applyOneOrOpenRequest(context, options, { ...change, describeOutcome }, () =>
-    api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }),
+  const updatedConfig = await applyOneOrOpenRequest(context, options, { ...change, describeOutcome }, (query) =>
+    api.change<StoredConfig>('PUT', configUrlPath(project, key), { ...changes, note, emergency, confirm }, query),
   );
   if (!updatedConfig) return;
   const appliedChanges = changesBetween(current.content, content);
@@ -336,7 +360,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     ...schemaLines,
     // A removed or moved field may have held one of the passwords, so --secrets shows no values.
     ...(options.secrets === undefined
-      ? describeChanges(appliedChanges, { isPlainData: holdsPlainData(updatedConfig) })
+      ? describeChanges(appliedChanges, { key, isPlainData: holdsPlainData(updatedConfig) })
       : appliedChanges.map(({ pointer, kind }) => `${pointer} ${kind}`)),
   ].map((line) => `  ${line}`);
   out.object(updatedConfig, [`Updated ${key} to version ${updatedConfig.version}.`, ...lines]);
@@ -352,7 +376,8 @@ async function takesOverTemporaryValue(
   patch: ChangesetItem,
 ): Promise<boolean> {
   if (current.until === undefined) return false;
-  const [preview] = await dryRunItems(context, [patch]);
+  const body = { title: 'Preview', dryRun: true, items: [patch] };
+  const [preview] = (await context.api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body)).items;
   return preview !== undefined && preview.version !== null && preview.version !== preview.previousVersion;
 }
 
@@ -379,8 +404,7 @@ async function reportUnchanged(
   out.object(current, '');
   const rollouts = await listActiveRollouts(context, projectId, key);
   if (options.emergency !== undefined) requireNoneActive(context, rollouts);
-  out.message(rollouts.map((rollout) => describeCandidateWarning(rollout, targetFlags)));
-  if (rollouts.length > 0) refuseIfStrict(options);
+  await context.risks.review(rollouts.map((rollout) => createCandidateRisk(rollout, targetFlags)));
 }
 
 /** Explains the effect of a scheduled or temporary change that sets the current value. */
@@ -404,9 +428,7 @@ function readInput(
   options: Options,
   replacesText: () => Promise<boolean>,
 ): Promise<InputValue> {
-  const { file, secret, secrets } = options;
-  if (secrets !== undefined && file === undefined)
-    abortCommand('failed', '--secrets needs --file, because an argument would be saved in your shell history.');
+  const { file, secret } = options;
   if (secret === undefined) return readValue(text, file, { ...options, replacesText });
   if (text !== undefined || file !== undefined) abortCommand('failed', 'Specify either a value or --secret, not both.');
   return Promise.resolve({ value: { $secret: secret }, isUntyped: false });

@@ -36,17 +36,12 @@ async function unsetValue(context: Context, target: string, options: ChangeOptio
   const { document: content } = applyPatch(parseStored(jsonText(current.content)), removal);
   const expectedVersion = current.version;
   const config = { projectId: project.id, key };
-  const item = () => ({ ...config, operation: 'update', content, expectedVersion }) as const;
+  const item = { ...config, operation: 'update', content, expectedVersion } as const;
   const patch = { ...config, operation: 'patch', patch: removal, expectedVersion } as const;
-  const change = { title: `Remove ${target}`, note, config, item, patch, current };
-  const updated = await applyOneOrOpenRequest(context, options, change, () =>
-    api.change<StoredConfig>('PUT', configUrlPath(project, key), {
-      content,
-      expectedVersion,
-      note,
-      emergency,
-      confirm,
-    }),
+  const change = { title: `Remove ${target}`, note, item, patch };
+  const body = { content, expectedVersion, note, emergency, confirm };
+  const updated = await applyOneOrOpenRequest(context, options, change, (query) =>
+    api.change<StoredConfig>('PUT', configUrlPath(project, key), body, query),
   );
   if (!updated) return;
   const lines = describeChanges(changesBetween(current.content, content), { isPlainData: holdsPlainData(current) });

@@ -1,4 +1,4 @@
-import { overridesIn, textOf } from '@config-guardian/values';
+import { maskChange, overridesIn, textOf } from '@config-guardian/values';
 import type { MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from '../shared/output';
@@ -15,6 +15,12 @@ interface OverrideValues {
   readonly pointer: string;
   readonly value?: MaybeJson;
   readonly parentValue?: MaybeJson;
+}
+
+/** Returns the values for display. */
+function maskValues({ key, pointer, value, parentValue }: OverrideValues & { readonly key: string }) {
+  const { before, after } = maskChange({ key, pointer, before: parentValue, after: value });
+  return { value: after, parentValue: before };
 }
 
 const describeCount = (count: number): string =>
@@ -38,13 +44,14 @@ export function describeKeptOverride(
   environment: string,
   override: Omit<Override, 'value' | 'parentValue'> & OverrideValues,
 ): Lines {
-  const { key, pointer, value, parentValue, combines, isCut } = override;
+  const { key, pointer, combines, isCut } = override;
+  const { value, parentValue } = maskValues(override);
   const diff = diffMultilineText(override);
   if (diff)
     return [`${environment} keeps its override of ${key}${diff.pointer}, which differs from the base:`, ...diff.lines];
   if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${describeCount(combines)}.`;
   // If both projects created the config, the server reports it as a whole, but only the differing fields are overrides.
-  const fields = pointer === '' ? overridesIn(parentValue, value) : [];
+  const fields = pointer === '' ? overridesIn(override.parentValue, override.value) : [];
   if (fields.some((field) => field.pointer !== ''))
     return fields.flatMap((field) => describeKeptOverride(environment, { key, ...field }));
   const subject = `${environment} keeps its override of ${key}${pointer}`;
@@ -55,7 +62,9 @@ export function describeKeptOverride(
 }
 
 /** Describes an override that a promotion removes because the base project now has the same value. */
-export function describeRemovedOverride({ key, pointer, value, combines, isCut }: Override): string {
+export function describeRemovedOverride(override: Override): string {
+  const { key, pointer, combines, isCut } = override;
+  const { value } = maskValues(override);
   if (combines !== undefined) return `Overrides in ${key} now match the base project: ${describeCount(combines)}.`;
   const valueSuffix = isCut ? '' : `, ${formatShortValue(value)}`;
   return `This promotion removes the override of ${key}${pointer}: the base project now has the same value${valueSuffix}.`;
@@ -63,7 +72,8 @@ export function describeRemovedOverride({ key, pointer, value, combines, isCut }
 
 /** Formats an override as its path and its values. `other` names the project that has `parentValue`. */
 export function formatOverrideListItem(override: Override, other = 'the base project'): Lines {
-  const { key, pointer, value, parentValue, combines, isCut } = override;
+  const { key, pointer, combines, isCut } = override;
+  const { value, parentValue } = maskValues(override);
   const diff = diffMultilineText(override);
   if (diff) return [diff.pointer === '' ? key : `${key}#${diff.pointer}`, ...diff.lines];
   if (combines !== undefined) return `${key}: ${describeCount(combines)}`;

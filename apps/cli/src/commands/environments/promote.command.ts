@@ -1,13 +1,11 @@
 import { countInstances, pointerOf, shorten, textOf } from '@config-guardian/values';
 import type { Command } from 'commander';
-import type { Warning } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../api/policy-errors';
 import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { withChangeOptions } from '../change-requests/change-options';
 import type { ChangeOptions } from '../change-requests/change-options';
-import { describeLostExpiries, warnAboutExpiries } from '../change-requests/expiry-warnings';
 import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import {
   type RequestDraft,
@@ -16,7 +14,6 @@ import {
   createChangeRequest,
 } from '../change-requests/open-request';
 import { publishInPhases, requirePossible, toPhases } from '../change-requests/stages/phases';
-import { confirmRepeats } from '../change-requests/stages/halted-changes';
 import { requireOneRollout } from '../change-requests/stages/start-rollout';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import { defineCommand, withContext } from '../shared/command';
@@ -29,29 +26,14 @@ import { describeChanges, describeSchemas } from '../shared/describe-changes';
 import { describeInstances } from '../deletions/deletion-preview';
 import { findEnvironment } from '../../api/find-project';
 import type { Project } from '../../api/find-project';
-import { requireNoneSkipped } from '../shared/linked-configs';
 import { missingSecretHints } from '../shared/missing-secrets';
-import { confirmRisks, isStrict, yesOption, formatWarning } from '../shared/risky-changes';
-import { type Sides, compareFields, planFields } from './promoted-fields';
-import { describeRemainingExpiries } from './remaining-expiries';
-import {
-  type Promotion,
-  describeBlockedIncludes,
-  describeSkippedKeys,
-  findNamedCopies,
-  reportTargetOverrides,
-  reportUnpromoted,
-} from './promotion-report';
+import { yesOption } from '../shared/risky-changes';
+import { planFields } from './promoted-fields';
+import { type Promotion, findingsOf, reportTargetOverrides, reportUnpromoted } from './promotion-report';
 import { findBaseProject } from './environments.command';
 import { inPromotionOrder, listEnvironments } from '../shared/sibling-environments';
-import {
-  lacksWarnings,
-  printHints,
-  warningsProbe,
-  withLocalFallback,
-  replacesSecret,
-} from '../change-requests/write-warnings';
 import type { Query } from '../../api/api';
+import { toDryRunFields } from '../change-requests/write-preview';
 
 interface Options extends ChangeOptions {
   readonly from?: string;
@@ -100,7 +82,7 @@ export const promoteCommand = (): Command =>
     .addOption(yesOption())
     .action(
       withContext(async (context, name: string, keys: readonly string[], options: Options) => {
-        const { api, out } = context;
+        const { api, out, risks } = context;
         const { from, note, dryRun, emergency, confirm, mergeText, keepConflicts } = options;
         const paths = keys.map(parseConfigPath);
         const isByField = keys.some((key) => key.includes('#'));
@@ -129,7 +111,8 @@ export const promoteCommand = (): Command =>
         const sides = { source: source ?? baseProject, target: environment };
         if (isByField && source?.id === environment.id) abortCommand('failed', '--from must name another environment.');
         const fields = isByField ? await planFields(context, sides, paths, options) : undefined;
-        if (fields) await confirmRisks(fields.risks, options);
+        // The server gets fields as an ordinary patch, so it cannot know that the source already stores their values.
+        if (fields) risks.dismiss('plain-password');
         const selection = { from: source?.id, ...(keys.length > 0 && { keys }), include, mergeText, keepConflicts };
         const title = `Promote ${keys.length > 0 ? keys.join(', ') : (from ?? baseProject.name)} to ${name}`;
         const send = async (intent: object, query: Query = {}): Promise<Promotion> => {
@@ -139,37 +122,25 @@ export const promoteCommand = (): Command =>
           const changeset = await api.change<ApiSchemas['ChangesetDto']>('POST', '/v1/changesets', body, query);
           return { ...noChanges, changesets: [changeset], ...(changeset.warnings && { warnings: changeset.warnings }) };
         };
-        if (fields?.items.length === 0) return out.object(noChanges, []);
-        const promote = (query?: Query): Promise<Promotion> => send({ note, dryRun, emergency, confirm }, query);
+        if (fields?.items.length === 0) {
+          await risks.review(fields.risks);
+          return out.object(noChanges, []);
+        }
+        const promote = (query: Query): Promise<Promotion> => send({ note, emergency, confirm }, query);
         const changes = fields ? { items: fields.items } : { promotion: { projectId: environment.id, ...selection } };
         const buildDraft = (): RequestDraft => ({ title, note, ...changes });
         const projectArgument = quoteForShell(`${baseProject.name}/${name}`);
         const pending = await listPendingIfPossible(context, environment.id);
         // Warnings must precede the write, and a change request does not report what it leaves out.
-        const checking = fetchPreview(dryRun ? promote : (query) => send({ dryRun: true, confirm }, query));
-        const previewing = checking.then(({ promotion }) => promotion);
-        const subject = 'effects on secrets, temporary values, change requests and Spring properties';
-        const onFailedPreview = warnAboutFailedCheck(context, subject, options);
+        const previewing = send({ note, ...toDryRunFields(options) });
+        const subject = 'affected change requests';
+        const onFailedPreview = warnAboutFailedCheck(context, subject);
         const preview = await previewing.catch((error: unknown) => {
-          // A preview does more work than the promotion, so it can fail where the promotion succeeds.
+          // A preview does more work than the promotion, so it can fail where the promotion, with its own checks, succeeds.
           if (!(error instanceof ApiError)) throw error;
-          if (isStrict(options) && !dryRun) onFailedPreview(error);
         });
-        const findConfigRisks = async (planned: Promotion): Promise<readonly string[]> => [
-          ...describeBlockedIncludes(planned, selection, names),
-          ...describeSkippedKeys(planned, keys, names),
-          ...(planned.older ?? []).map((key) =>
-            formatWarning({
-              code: 'promotion-outdated',
-              message: `${key} gets older values, because ${sides.source.name} is behind ${name}.`,
-            }),
-          ),
-          ...(pending.some(({ isLive }) => isLive)
-            ? await describeExpiringKeys(context, sides, keys, planned, options)
-            : []),
-        ];
-        if (preview && !fields) await confirmRisks(await findConfigRisks(preview), options);
-        if (preview) await reviewPreview(context, environment, await checking, options);
+        if (preview) warnAboutAffectedRequests(context, itemsOf(preview));
+        await risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview) : [])]);
         requireOneRollout(options, (preview?.changesets.length ?? 0) > 1);
         const submit = async (): Promise<Promotion | undefined> => {
           if (!options.stages || !preview?.changesets.length)
@@ -194,7 +165,6 @@ export const promoteCommand = (): Command =>
           const result = promotion ?? preview ?? noChanges;
           const unmerged = result.unmerged?.map(({ key }) => key) ?? [];
           if (mergesText && unmerged.length > 0) abortCommand('differs', `Could not merge ${unmerged.join(', ')}.`);
-          requireNoneSkipped(findNamedCopies(result, keys));
         };
         if (!promotion) return preview && report(preview).then(requireComplete);
         const items = itemsOf(promotion);
@@ -213,9 +183,6 @@ export const promoteCommand = (): Command =>
           if (operation === 'delete' && !dryRun)
             out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
         requireComplete();
-        // A config can change between the preview and the promotion.
-        if (isStrict(options) && describeSkippedKeys(promotion, keys, names).length > 0)
-          abortCommand('differs', 'Incomplete: a config that you named was skipped.');
         if (items.length === 0) return;
         if (!items.some(({ projectId }) => projectId === environment.id))
           return out.message(`${dryRun ? 'Dry run: nothing would be' : 'Nothing was'} promoted to ${name}.`);
@@ -250,57 +217,6 @@ function withPreviewedChanges(
   const shownItems = itemsOf(preview).filter((item) => isByField || changesText(item));
   const previewed = new Map(shownItems.map((item) => [idOf(item), item]));
   return items.map((item) => ({ ...previewed.get(idOf(item)), ...item }));
-}
-
-/** Warns of the named configs that are up to date only until a temporary change expires. */
-async function describeExpiringKeys(
-  context: Context,
-  sides: Sides,
-  keys: readonly string[],
-  preview: Promotion,
-  options: Options,
-): Promise<readonly string[]> {
-  const writtenKeys = new Set(itemsOf(preview).map(({ key }) => key));
-  const warnings: string[] = [];
-  for (const key of keys.filter((each) => !writtenKeys.has(each))) {
-    const [compared] = await compareFields(context, sides, key);
-    if (!compared) continue;
-    const selection = { key, named: [''], differing: compared.fields ?? [] };
-    warnings.push(...(await describeRemainingExpiries(context, sides.target, selection, options)));
-  }
-  return warnings;
-}
-
-interface Preview {
-  readonly promotion: Promotion;
-  /** Undefined if the node is too old to report warnings. */
-  readonly warnings: readonly Warning[] | undefined;
-}
-
-async function fetchPreview(dryRun: (query: Query) => Promise<Promotion>): Promise<Preview> {
-  try {
-    const promotion = await dryRun(warningsProbe);
-    return { promotion, warnings: promotion.warnings ?? [] };
-  } catch (error) {
-    if (!lacksWarnings(error)) throw error;
-    return { promotion: await dryRun({}), warnings: undefined };
-  }
-}
-
-async function reviewPreview(
-  context: Context,
-  environment: Project,
-  preview: Preview,
-  options: Options,
-): Promise<void> {
-  const items = itemsOf(preview.promotion);
-  const warnings = await withLocalFallback(context, preview.warnings, items, options);
-  await confirmRepeats(context, warnings, options);
-  warnAboutAffectedRequests(context, items);
-  warnAboutExpiries(context, items, options);
-  const isRisk = (warning: Warning): boolean =>
-    warning.projectId === environment.id && (replacesSecret(warning) || warning.code === 'not-checked');
-  await confirmRisks([...describeLostExpiries(items, options), ...printHints(context, warnings, { isRisk })], options);
 }
 
 function requireValid(items: readonly PromotedItem[], projectArgument: string): void {
@@ -358,7 +274,7 @@ const describeItem = (item: PromotedItem, label = ''): readonly string[] =>
     [
       `${item.operation} ${item.key}${item.version === null ? '' : ` ${item.version}`}${label}`,
       ...describeSchemas(item),
-      ...describeChanges(item.changes ?? [], { isPlainData: item.isPlainData }),
+      ...describeChanges(item.changes ?? [], { key: item.key, isPlainData: item.isPlainData }),
     ],
     4,
   );

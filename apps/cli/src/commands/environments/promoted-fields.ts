@@ -9,9 +9,16 @@ import type { Context } from '../shared/command';
 import { describeLink } from '../shared/linked-configs';
 import { type Revision, fetchRecentRevisions } from '../shared/revisions';
 import { requireConfig } from '../shared/stored-config';
-import { describeRemainingExpiries } from './remaining-expiries';
+import { findRemainingExpiries } from './remaining-expiries';
+import { type Finding, type RiskCode, createRisk } from '../shared/risky-changes';
 
 type Field = ApiSchemas['ComparedFieldDto'];
+
+const riskCodes: Readonly<Record<keyof typeof fieldRisks, RiskCode>> = {
+  'stops-following': 'override-created',
+  'replaces-override': 'override-replaced',
+  'unknown-overrides': 'not-checked',
+};
 
 export interface Sides {
   readonly source: Project;
@@ -28,16 +35,16 @@ export function compareFields(
   return api.list<ApiSchemas['ComparedConfigDto']>('/v1/compare', query);
 }
 
-/** Returns the items that copy the fields at or below the paths, and the warnings that need a confirmation. */
+/** Returns the items that copy the fields at or below the paths, and their risks. */
 export async function planFields(
   context: Context,
   sides: Sides,
   paths: readonly ConfigPath[],
   options: ChangeOptions,
-): Promise<{ readonly items: readonly ChangesetItem[]; readonly risks: readonly string[] }> {
+): Promise<{ readonly items: readonly ChangesetItem[]; readonly risks: readonly Finding[] }> {
   const { source, target } = sides;
   const items: ChangesetItem[] = [];
-  const risks: string[] = [];
+  const risks: Finding[] = [];
   for (const key of new Set(paths.map((path) => path.key))) {
     const [config] = await compareFields(context, sides, key);
     const { left, right, fields = [], omittedFields } = config ?? {};
@@ -65,7 +72,7 @@ export async function planFields(
     }
     const named = namedPaths.map(({ tokens }) => pointerOf(tokens));
     for (const field of chosen) risks.push(...reviewField(context, sides, key, field, named.includes(field.pointer)));
-    risks.push(...(await describeRemainingExpiries(context, target, { key, named, differing: [...chosen] }, options)));
+    risks.push(...(await findRemainingExpiries(context, target, { key, named, differing: [...chosen] })));
     if (chosen.size > 0)
       items.push(toPromotionItem({ projectId: target.id, key, expectedVersion: left.version }, [...chosen]));
   }
@@ -79,15 +86,19 @@ function reviewField(
   key: string,
   field: Field,
   isNamed: boolean,
-): readonly string[] {
+): readonly Finding[] {
   const { pointer, obstacle, risk, isOlder, isLeftOverride } = field;
   const path = `${key}#${pointer}`;
   if (obstacle) abortCommand('failed', `Cannot promote ${path} from ${source.name}. ${fieldObstacles[obstacle]}`);
-  const risks: string[] = [];
-  if (isOlder) risks.push(`Warning: ${path} gets an older value, because ${source.name} is behind ${target.name}.`);
+  const risks: Finding[] = [];
+  if (isOlder)
+    risks.push(
+      createRisk('promotion-outdated', `${path} gets an older value, because ${source.name} is behind ${target.name}.`),
+    );
   const replacement = `This replaces the override of ${path} in ${target.name}.`;
-  if (risk) risks.push(`Warning: ${path}: ${fieldRisks[risk]}`);
-  else if (isLeftOverride && !isNamed) risks.push(`Warning: ${replacement} Name only the fields to copy.`);
+  if (risk) risks.push(createRisk(riskCodes[risk], `${path}: ${fieldRisks[risk]}`));
+  else if (isLeftOverride && !isNamed)
+    risks.push(createRisk('override-replaced', replacement, 'Name only the fields to copy.'));
   else if (isLeftOverride) out.message(replacement);
   return risks;
 }

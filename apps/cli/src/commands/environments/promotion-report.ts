@@ -1,5 +1,4 @@
-import { isAtOrBelow, textOf, findBlockedIncludes, findSkippedKeys, isMissingInBase } from '@config-guardian/values';
-import type { SkipReason } from '@config-guardian/values';
+import { isAtOrBelow, textOf, isMissingInBase } from '@config-guardian/values';
 import type { ApiSchemas, WithOptional } from '../../api/api-schemas';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
@@ -7,12 +6,11 @@ import type { Lines } from '../../terminal/terminal-text';
 import { formatTime } from '../../terminal/time-arguments';
 import { localZone } from '../../terminal/local-zone';
 import type { Context } from '../shared/command';
-import type { LinkedConfig } from '../shared/linked-configs';
 import { describeKeptOverride, formatOverrideListItem, describeRemovedOverride } from './describe-overrides';
 import type { Override } from './describe-overrides';
 import { compareFields } from './promoted-fields';
 import type { Sides } from './promoted-fields';
-import { formatWarning } from '../shared/risky-changes';
+import { type Finding } from '../shared/risky-changes';
 
 /** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */
 export type Promotion = WithOptional<
@@ -73,39 +71,20 @@ export async function reportTargetOverrides(
   context.out.message(listOverrides(heading, overrides, source.name));
 }
 
-const describeOmission = (message: string): string => formatWarning({ code: 'promotion-incomplete', message });
-
-/** Warns of each included override that the target's own override keeps out. */
-export function describeBlockedIncludes(
-  promotion: Promotion,
-  { include = [], keepConflicts = false }: Pick<ApiSchemas['PromoteDto'], 'include' | 'keepConflicts'>,
-  { target }: Names,
-): readonly string[] {
-  const advice = 'To replace it, promote that path.';
-  return findBlockedIncludes(promotion, include, keepConflicts).map(({ key, pointer }) =>
-    describeOmission(`Despite --include, ${target} keeps its own ${key}#${pointer}. ${advice}`),
+/** Returns the promotion's warnings, with the way around each omission. */
+export const findingsOf = (promotion: Promotion): readonly Finding[] =>
+  (promotion.warnings ?? []).map((warning) =>
+    warning.code === 'promotion-incomplete' ? { ...warning, advice: adviseOnOmission(promotion, warning) } : warning,
   );
-}
 
-/** Warns of each named config that the promotion skips. */
-export function describeSkippedKeys(
-  promotion: Promotion,
-  keys: readonly string[],
-  { target, source, base }: Names,
-): readonly string[] {
-  const reasons: Readonly<Record<SkipReason, string>> = {
-    'deleted-in-base': `the base project deleted it, but ${target} has overrides. Use cg delete there.`,
-    'temporary-in-source': `it holds a temporary value in ${source ?? base}. Wait until that expires, or make it permanent.`,
-    'text-edited': `${target} has edited this text, and it was not merged. See why with --dry-run.`,
-  };
-  return [
-    ...findSkippedKeys(promotion, keys).map(({ key, reason }) => `This skips ${key}: ${reasons[reason]}`),
-    ...findNamedCopies(promotion, keys).map(({ key }) => `This skips ${key}: it is a linked config.`),
-  ].map(describeOmission);
+function adviseOnOmission({ kept, skipped = [], unmerged = [] }: Promotion, { key }: Finding): readonly string[] {
+  const text = unmerged.find((each) => each.key === key);
+  if (text) return [`${text.message}${unmergedHints[text.reason]}`];
+  if (skipped.some((each) => each.key === key)) return ['Wait until that value expires, or make it permanent.'];
+  const overrides = kept.filter((each) => each.key === key);
+  if (overrides.some(isMissingInBase)) return ['To delete it there too, use cg delete.'];
+  return overrides.length > 0 ? ['To replace an override, promote its path.'] : [];
 }
-
-export const findNamedCopies = ({ linkedConfigs = [] }: Promotion, keys: readonly string[]): readonly LinkedConfig[] =>
-  linkedConfigs.filter(({ key }) => keys.includes(key));
 
 /** Reports everything that does not reach the target, and why there is nothing to promote if that is so. */
 export function reportUnpromoted({ out }: Context, promotion: Promotion, names: Names): void {

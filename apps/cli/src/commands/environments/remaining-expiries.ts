@@ -2,10 +2,10 @@ import { isAtOrBelow } from '@config-guardian/values';
 import type { Project } from '../../api/find-project';
 import { formatTime } from '../../terminal/time-arguments';
 import type { ChangeRequest } from '../change-requests/change-request';
-import { warnAboutFailedCheck } from '../change-requests/failed-checks';
+import { reviewFailedCheck } from '../change-requests/failed-checks';
 import { findRequest } from '../change-requests/find-request';
 import type { Context } from '../shared/command';
-import type { RiskOptions } from '../shared/risky-changes';
+import { type Finding, createRisk } from '../shared/risky-changes';
 
 interface Selection {
   readonly key: string;
@@ -26,26 +26,27 @@ const wholeConfig = '';
 export const overlap = (one: string, other: string): boolean => isAtOrBelow(one, other) || isAtOrBelow(other, one);
 
 /**
- * Warns about values that the user promotes, but that will still expire. For example, staging has a limit of 50, and
+ * Finds values that the user promotes, but that will still expire. For example, staging has a limit of 50, and
  * production has 50 through a temporary change. The promotion skips the equal value, so its expiry stays in place.
  */
-export async function describeRemainingExpiries(
+export async function findRemainingExpiries(
   context: Context,
   target: Project,
   { key, named, differing }: Selection,
-  options: RiskOptions,
-): Promise<readonly string[]> {
+): Promise<readonly Finding[]> {
   const values = await listTemporaryValues(context, target.id, key).catch(
-    warnAboutFailedCheck(context, 'temporary values', options),
+    reviewFailedCheck(context, 'temporary values'),
   );
   const isRequested = (pointer: string): boolean => named.some((path) => overlap(path, pointer));
   const isWritten = (pointer: string): boolean => differing.some((field) => overlap(field.pointer, pointer));
   return (values ?? [])
     .filter(({ pointer }) => isRequested(pointer) && !isWritten(pointer))
-    .map(
-      ({ pointer, until }) =>
-        `Warning: ${key}#${pointer} is temporary in ${target.name}, and still expires on ${formatTime(until)}. ` +
+    .map(({ pointer, until }) =>
+      createRisk(
+        'expiry-kept',
+        `${key}#${pointer} is temporary in ${target.name}, and still expires on ${formatTime(until)}.`,
         'To keep or extend it, use cg set there.',
+      ),
     );
 }
 

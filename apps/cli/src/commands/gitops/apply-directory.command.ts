@@ -1,11 +1,10 @@
 // `cg apply` compares the files with the server (`planApply`), and then sends the changes (`applyPlan`) as a dry run, one
 // changeset, several changesets (--in-parts) or change requests. The `record...` calls save local state for the next run.
 import { formatCount } from '@config-guardian/values';
-import type { Command } from 'commander';
-import type { Warning } from '@config-guardian/values';
+import { type Command, Option } from 'commander';
+import type { Query } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type Context, defineCommand, withContext } from '../shared/command';
-import { requireNoneSkipped } from '../shared/linked-configs';
 import type { Output } from '../shared/output';
 import { remindToPromote } from '../shared/sibling-environments';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
@@ -18,14 +17,13 @@ import {
 } from '../change-requests/open-request';
 import { shortId, showItems } from '../change-requests/change-request';
 import { type PlannedChange, publishInPhases, requirePossible, toPhases } from '../change-requests/stages/phases';
-import { previewItems, reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
-import { describeLostExpiries, warnAboutExpiries } from '../change-requests/expiry-warnings';
+import { reportStoppedSchedules, warnAboutAffectedRequests } from '../change-requests/affected-requests';
 import { listPendingIfPossible, reportRunningChanges } from '../change-requests/remaining-requests';
 import type { CreatedSchema } from '../configs/inferred-schema';
-import { confirmRisk, confirmRisks, refuseIfStrict, yesOption } from '../shared/risky-changes';
+import { type Finding, yesOption } from '../shared/risky-changes';
 import { warnAboutExposedValues } from '../secrets/reference-changes';
 import { type Part, requireOnePart, sendParts, splitIntoParts, validateParts } from './apply/changeset-parts';
-import { describeOlderSecrets, describeReusedNames } from './checks/cipher-secrets';
+import { findOlderSecrets, findReusedNames } from './checks/cipher-secrets';
 import { applyTitlePrefix, formatCommitNote, formatRangeNote } from './git/commit-notes';
 import { findCommitRequest, findRequestOrigin, withdrawEarlierRequest } from './merge-base/commit-requests';
 import {
@@ -37,18 +35,17 @@ import {
 import { requireMergedFiles, requireNoConflict } from './comparison/conflicts';
 import { warnAboutDeletionsInUse, warnAboutOverrides } from './checks/deletion-warnings';
 import { type Difference, describeDifferences, describeDrift, listDifferences } from './comparison/differences';
-import { describeLinkedFiles, withEdits } from './comparison/linked-files';
+import { describeLinkedFiles, findLinkedEdits } from './comparison/linked-files';
 import { earlierAppliesIn, reportEarlierApplies } from './apply/earlier-applies';
-import { confirmHaltedCommits } from './checks/halted-commits';
+import { withHaltedCommits } from './checks/halted-commits';
 import { parseDirectory, readDirectory } from './directory/local-configs';
 import { toOrderedPatch } from './plan/ordered-patch';
 import { type Step, deletedKeys } from './plan/plan';
-import { createProposedSchemas, deleteUnusedSchemas } from './plan/proposed-schemas';
-import { describeLostMapping, requireEarlierPhases, requireSafePrune } from './checks/prune-guard';
+import { createSchemas, deleteUnusedSchemas, findMissingSchemas } from './plan/proposed-schemas';
+import { describeLostMapping, findNeededConfigs, requireSafePrune } from './checks/prune-guard';
 import { awaitsPublication } from './merge-base/published-requests';
 import { recordApplied, recordRequested, recordSent, recordUnchanged } from './apply/record-apply';
-import { describeLostSchemas } from './checks/renamed-configs';
-import { reviewSteps, toPlannedWrites } from './checks/risky-steps';
+import { findLostSchemas } from './checks/renamed-configs';
 import { SchemasFile } from './directory/schemas-file';
 import {
   type Changeset,
@@ -57,16 +54,25 @@ import {
   toChangesetItems,
   withFileLocations,
 } from './apply/send-changeset';
-import { describeStaleValues, findStaleValues, requireNoRevertedPull } from './checks/stale-values';
+import { findStaleValues, toStaleRisks } from './checks/stale-values';
 import {
-  describeKeptExpiries,
+  findKeptExpiries,
   findTemporaryDeletionsOrWarn,
   warnAboutTemporaryMatches,
 } from './comparison/temporary-changes';
-import { describeTemporaryCommits } from './checks/temporary-commits';
-import { describeSchemaEdits, describeSkippedKeys } from './checks/unapplied-edits';
-import { reportUnmappedFiles } from './checks/unmapped-files';
-import { findWarnings } from '../change-requests/write-warnings';
+import { findTemporaryCommits } from './checks/temporary-commits';
+import { findSchemaEdits, findSkippedKeys } from './checks/unapplied-edits';
+import { findUnmappedFiles } from './checks/unmapped-files';
+import { previewSteps } from './apply/preview-steps';
+import { findTemporaryLists } from './checks/temporary-lists';
+import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
+import {
+  canHoldReferences,
+  describeManualMove,
+  findPasswordFiles,
+  reviewKeptSecrets,
+  withSecretFiles,
+} from '../secrets/secret-files';
 
 interface Options extends ChangeOptions {
   readonly base?: string;
@@ -74,6 +80,7 @@ interface Options extends ChangeOptions {
   readonly prune?: true;
   readonly inParts?: true;
   readonly inferSchema?: true;
+  readonly secrets?: true;
 }
 
 interface ApplyPlan {
@@ -86,7 +93,8 @@ interface ApplyPlan {
   readonly items: readonly ChangesetItem[];
   /** The steps as diffs, for output. A dry run also lists the new configs that it cannot validate. */
   readonly differences: readonly Difference[];
-  readonly warnings: readonly Warning[];
+  /** The server's dry run of the steps. */
+  readonly previews: readonly ApiSchemas['DryRunItemDto'][];
 }
 
 export const applyCommand = (): Command =>
@@ -95,7 +103,7 @@ export const applyCommand = (): Command =>
       'cg apply configs --dry-run',
       'cg apply configs --note "Raise the checkout timeout"',
       '# In CI: open a change request for the last commit',
-      'cg apply configs --base HEAD~1 --prune --request --strict',
+      'cg apply configs --base HEAD~1 --prune --request',
       '# Publish new configs, roll the updates out in stages, and then delete',
       'cg apply configs --prune --stages',
       '# Send an import that is too large for one changeset',
@@ -109,6 +117,11 @@ export const applyCommand = (): Command =>
     .option('--prune', 'Delete configs whose files were removed')
     .option('--infer-schema', 'Create the schema PROJECT.KEY from the content of each new config that has no schema')
     .option('--in-parts', 'If one changeset cannot hold the changes, apply them as several. Each is atomic on its own')
+    .addOption(
+      new Option('--secrets', 'Move passwords into secrets, and write references to them into the files').conflicts(
+        'base',
+      ),
+    )
     .addOption(yesOption())
     .action(withContext(applyDirectory));
 
@@ -118,22 +131,46 @@ async function applyDirectory(
   keys: readonly string[],
   options: Options,
 ): Promise<void> {
+  const { out, risks, targetFlags } = context;
+  const apply = (movedKeys: readonly string[] = []) => applyFiles(context, directory, { keys, movedKeys }, options);
+  const mayOfferSecrets = options.base === undefined && risks.wouldAsk('plain-password');
+  if (!options.secrets && !mayOfferSecrets) return apply();
+  const passwordFiles = await findPasswordFiles(context, readDirectory(directory, keys).values());
+  const movable = passwordFiles.filter(({ file }) => canHoldReferences(file));
+  if (!options.secrets) {
+    const passwords = movable.flatMap(({ file: { key, value }, current }) =>
+      findNewPasswords({ key, before: current?.content, after: value }),
+    );
+    if (!(await offerSecrets(context, passwords))) return apply();
+  }
+  for (const { file } of passwordFiles)
+    if (!canHoldReferences(file)) out.message(describeManualMove(file, targetFlags));
+  if (!options.dryRun) return withSecretFiles(context, movable, apply);
+  await reviewKeptSecrets(context, movable);
+  for (const { file } of movable) out.message(`The passwords of ${file.path} would become secrets.`);
+  await apply(movable.map(({ file }) => file.key));
+}
+
+interface Selection {
+  readonly keys: readonly string[];
+  /** In a dry run, the configs whose passwords the real run would first move into secrets. */
+  readonly movedKeys: readonly string[];
+}
+
+async function applyFiles(context: Context, directory: string, selection: Selection, options: Options): Promise<void> {
   // Planning creates the proposed or inferred schemas of new configs. A failed run deletes them again.
   const createdSchemas: CreatedSchema[] = [];
-  let plan: ApplyPlan;
   try {
-    plan = await planApply(context, directory, keys, options, (schema) => createdSchemas.push(schema));
+    const plan = await planApply(context, directory, selection, options, (schema) => createdSchemas.push(schema));
     await applyPlan(context, plan, options);
   } catch (error) {
     await deleteUnusedSchemas(context, createdSchemas);
     throw error;
   }
-  requireNoneSkipped(withEdits(plan.comparison.linkedFiles));
 }
 
 async function applyPlan(context: Context, plan: ApplyPlan, options: Options): Promise<void> {
   if (plan.differences.length === 0) return reportNoChanges(context, plan, options);
-  await confirmHaltedCommits(context, plan, options);
   if (options.inParts) {
     const parts = splitIntoParts(plan);
     if (parts.length > 1) return applyInParts(context, plan, parts, options);
@@ -147,17 +184,14 @@ async function applyPlan(context: Context, plan: ApplyPlan, options: Options): P
     return context.out.message(`Change request ${shortId(commitRequest)} already contains these changes.`);
   }
 
-  const pendingRequests = await listPendingIfPossible(context, plan.comparison.project.id, options);
+  const pendingRequests = await listPendingIfPossible(context, plan.comparison.project.id);
   // Change requests of earlier runs may be replaced by this run, so `reportEarlierApplies` covers them at the end.
   const earlierIds = opensChangeRequest(options) ? earlierAppliesIn(pendingRequests).map(({ id }) => id) : [];
   const replacedIds = earlierIds.filter((id) => mayReplace(plan, id));
   const change = { projectId: plan.comparison.project.id, items: plan.items, commitRequest, replacedIds };
   if (options.dryRun) return previewApply(context, plan, change, options);
-  // The server previews how the changes affect pending change requests, if there are any.
-  const previews = pendingRequests.length === 0 ? [] : await previewItems(context, plan.items, options);
+  const { previews } = plan;
   warnAboutAffectedRequests(context, previews, earlierIds);
-  warnAboutExpiries(context, previews, options);
-  await confirmRisks(describeLostExpiries(previews, options), options);
 
   if (options.stages) await applyInPhases(context, plan, { ...change, previews }, options);
   const changeset = options.stages ? undefined : await submitApply(context, plan, options);
@@ -203,14 +237,16 @@ async function applyInParts(
 ): Promise<void> {
   const { api, out, targetFlags } = context;
   const { comparison, differences } = plan;
-  const send = ({ steps, items }: Part, overrides: Partial<ApiSchemas['CreateChangesetDto']>): Promise<Changeset> =>
+  const send = (
+    { steps, items }: Part,
+    overrides: Partial<ApiSchemas['CreateChangesetDto']>,
+    query?: Query,
+  ): Promise<Changeset> =>
     withFileLocations(steps, targetFlags, () =>
-      sendChangeset(api, { ...toChangesetBody({ ...plan, items }, options), ...overrides }),
+      sendChangeset(api, { ...toChangesetBody({ ...plan, items }, options), ...overrides }, query),
     );
   const previews = await validateParts(comparison.project, parts, options, (part) => send(part, { dryRun: true }));
   warnAboutAffectedRequests(context, previews);
-  warnAboutExpiries(context, previews, options);
-  await confirmRisks(describeLostExpiries(previews, options), options);
   if (options.dryRun) {
     out.differences(differences, describeDifferences(differences));
     return out.message(`${describeDryRun(plan)}, in ${parts.length} parts.`);
@@ -218,7 +254,7 @@ async function applyInParts(
   const pendingRequests = await listPendingIfPossible(context, comparison.project.id);
   const changesets = await sendParts(out, parts, async (part) => {
     recordSent(comparison, part.steps);
-    const changeset = await send(part, { emergency: options.emergency });
+    const changeset = await context.risks.send((query) => send(part, { emergency: options.emergency }, query));
     recordApplied(comparison, part.steps, changeset, out);
     return changeset;
   });
@@ -228,11 +264,11 @@ async function applyInParts(
   await reportEarlierApplies(context, pendingRequests);
 }
 
-/** Compares the files with the server and decides what to send. Fails on a conflict or an unsafe `--prune`. */
+/** Compares the files with the server and decides what to send. Fails on a conflict, an unsafe `--prune` or a risk. */
 async function planApply(
   context: Context,
   directory: string,
-  keys: readonly string[],
+  { keys, movedKeys }: Selection,
   options: Options,
   onSchemaCreated: (schema: CreatedSchema) => void,
 ): Promise<ApplyPlan> {
@@ -241,60 +277,69 @@ async function planApply(
   const isRequest = opensChangeRequest(options);
   const hasExplicitKeys = keys.length > 0;
   const mayPrompt = base === undefined && !isDryRun;
-  if (!hasExplicitKeys && (await reportUnmappedFiles(out, directory, { mayPrompt }))) refuseIfStrict(options);
+  const unmappedFiles = hasExplicitKeys ? [] : await findUnmappedFiles(out, directory, { mayPrompt });
+  // A skipped file can explain a later error, such as an unsafe --prune.
+  await context.risks.report(unmappedFiles);
   const files = readDirectory(directory, keys);
   const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun, isRequest });
   const schemas = new SchemasFile(directory);
   await requireMergedFiles(comparison);
   if (prune) await requireSafePrune(comparison, hasExplicitKeys);
-  const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison, options);
+  const temporaryDeletions = await findTemporaryDeletionsOrWarn(context, comparison);
   requireNoConflict(comparison, prune, temporaryDeletions);
-  const temporaryCommits = await describeTemporaryCommits(comparison, prune ? temporaryDeletions : new Set());
+  const temporaryCommits = await findTemporaryCommits(comparison, prune ? temporaryDeletions : new Set());
   if (temporaryCommits.length === 0) warnAboutTemporaryMatches(out, comparison, temporaryDeletions);
 
   const selectedSteps = selectSteps(comparison, prune, out);
-  const staleValues = await findStaleValues(api, comparison, selectedSteps);
-  if (!options.yes) requireNoRevertedPull(comparison, staleValues);
-  if (!options.yes && prune && options.stages) requireEarlierPhases(comparison);
   warnAboutFiles(out, selectedSteps);
   const { project } = comparison;
   await warnAboutDeletionsInUse(context, project, selectedSteps);
   await warnAboutOverrides(context, comparison);
-  const lostSchemas = infersSchemas ? await describeLostSchemas(api, comparison, schemas) : [];
-  const target = { project, directory, schemas, isDryRun, infersSchemas, onCreated: onSchemaCreated };
-  const unvalidatedSteps = await createProposedSchemas(context, target, selectedSteps);
-  const stepsWithSchema = selectedSteps.filter((step) => !unvalidatedSteps.includes(step));
-  const steps = await convertUntypedValues(api, stepsWithSchema, schemas);
-  const items = await toChangesetItems(api, project.id, steps, schemas);
+  const lostSchemas = infersSchemas ? await findLostSchemas(api, comparison, schemas) : [];
+  const target = { project, directory, schemas, isDryRun, infersSchemas };
+  const missingSchemas = await findMissingSchemas(context, target, selectedSteps);
+  const stepsWithoutSchema: readonly Step[] = missingSchemas.map(({ step }) => step);
+  const prepare = async (selected: readonly Step[]): Promise<Part> => {
+    const steps = await convertUntypedValues(api, selected, schemas);
+    return { steps, items: await toChangesetItems(api, project.id, steps, schemas) };
+  };
+  const prepared = await prepare(selectedSteps.filter((step) => !stepsWithoutSchema.includes(step)));
+  const allSteps = [...prepared.steps, ...stepsWithoutSchema];
+  const preview = await previewSteps(context, comparison, { ...prepared, steps: allSteps }, options);
+  const isMoved = ({ code, key = '' }: Finding): boolean =>
+    movedKeys.includes(key) && (code === 'plain-password' || code === 'secret-replaced');
+  const warnings = preview.warnings.filter((warning) => !isMoved(warning));
+  const keepsExpiries = options.until !== undefined && base === undefined && allSteps.length === 0;
+  const findings = [
+    ...unmappedFiles,
+    ...findLinkedEdits(comparison.linkedFiles),
+    ...temporaryCommits,
+    ...(keepsExpiries ? findKeptExpiries(comparison) : []),
+    ...(prune && options.stages ? findNeededConfigs(comparison) : []),
+    ...lostSchemas,
+    ...findSkippedKeys(comparison, keys, allSteps),
+    ...(await findSchemaEdits(api, comparison, schemas)),
+    ...toStaleRisks(comparison, await findStaleValues(api, comparison, selectedSteps)),
+    ...findTemporaryLists(allSteps),
+    ...(await findOlderSecrets(api, comparison)),
+    ...(await findReusedNames(comparison)),
+    ...(await withHaltedCommits(context, { keys, comparison, steps: allSteps }, warnings, options)),
+  ];
+  // Authors must not approve their own commits, so a failure to list them has to be known before the review.
+  if (isRequest) await findRequestOrigin(comparison, directory, keys);
+  await context.risks.review([...findings, ...comparison.gitFailures]);
+
+  const createsSchemas = !isDryRun && missingSchemas.length > 0;
+  if (createsSchemas) await createSchemas(context, target, missingSchemas, onSchemaCreated);
+  const { steps, items } = createsSchemas ? await prepare(selectedSteps) : prepared;
   // Show only what is sent, without the skipped keys.
   const diff = (shown: readonly Step[]) =>
     listDifferences(comparison, { steps: shown, outdatedKeys: [], conflicts: [] });
-  const differences = [
-    ...diff(steps),
-    ...diff(unvalidatedSteps).map((each) => ({ ...each, isUnvalidated: true as const })),
-  ];
-  const isOneChangeset = unvalidatedSteps.length === 0 && splitIntoParts({ steps, items }).length === 1;
-  const writes = toPlannedWrites(project, [...steps, ...unvalidatedSteps]);
-  const warnings = await findWarnings(context, isOneChangeset ? items : undefined, writes, options);
-  const risks = [
-    ...temporaryCommits,
-    ...(options.until !== undefined && base === undefined && differences.length === 0
-      ? describeKeptExpiries(comparison)
-      : []),
-    ...lostSchemas,
-    ...describeSkippedKeys(comparison, keys, steps),
-    ...(await describeSchemaEdits(api, comparison, schemas)),
-    ...describeStaleValues(staleValues),
-    ...reviewSteps(context, steps, warnings),
-    ...(await describeOlderSecrets(api, comparison)),
-    ...(await describeReusedNames(comparison)),
-  ];
-  // Authors must not approve their own commits, so a failure to list them has to be known before the confirmation.
-  if (isRequest) await findRequestOrigin(comparison, directory, keys);
-  out.message(risks);
-  const isPartial = differences.length > 0 && withEdits(comparison.linkedFiles).length > 0;
-  if (risks.length > 0 || isPartial || comparison.gitFailures.size > 0) await confirmRisk('Continue?', options);
-  return { keys, comparison, steps, items, differences, warnings };
+  const unvalidated = diff(isDryRun ? stepsWithoutSchema : []).map((each) => ({
+    ...each,
+    isUnvalidated: true as const,
+  }));
+  return { keys, comparison, steps, items, differences: [...diff(steps), ...unvalidated], previews: preview.items };
 }
 
 async function reportNoChanges(context: Context, { comparison }: ApplyPlan, { dryRun }: Options): Promise<void> {
@@ -321,12 +366,10 @@ async function previewApply(
   change: Omit<PlannedChange, 'previews'>,
   options: Options,
 ): Promise<void> {
-  const { out, targetFlags } = context;
+  const { out } = context;
   const result = plan.items.length === 0 ? { items: [] } : await validateApply(context, plan, options);
   out.differences(plan.differences, describeDifferences(plan.differences));
   warnAboutAffectedRequests({ out }, result.items);
-  warnAboutExpiries({ out, targetFlags }, result.items, options);
-  await confirmRisks(describeLostExpiries(result.items, options), options);
   await requirePossible(context, { ...change, previews: result.items }, options);
   out.message(`${describeDryRun(plan)}.${approvalHint(result.items, options)}`);
 }
@@ -340,9 +383,9 @@ function describeDryRun({ comparison, differences }: ApplyPlan): string {
 /** Sends the changes. Returns the applied changeset, or undefined if the changes are in a change request instead. */
 async function submitApply(context: Context, plan: ApplyPlan, options: Options): Promise<Changeset | undefined> {
   const buildDraft = (): Promise<RequestDraft> => draftChangeRequest(context.out, plan, options);
-  const applyDirectly = (): Promise<Changeset> => {
+  const applyDirectly = (query: Query): Promise<Changeset> => {
     recordSent(plan.comparison, plan.steps);
-    return sendChangeset(context.api, { ...toChangesetBody(plan, options), emergency: options.emergency });
+    return sendChangeset(context.api, { ...toChangesetBody(plan, options), emergency: options.emergency }, query);
   };
   const send = (): Promise<Changeset | undefined> => applyOrOpenRequest(context, options, buildDraft, applyDirectly);
   return withFileLocations(plan.steps, context.targetFlags, send);

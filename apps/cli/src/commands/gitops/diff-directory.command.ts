@@ -5,14 +5,14 @@ import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { compareDirectory, convertUntypedValues, warnAboutFiles } from './comparison/compare-directory';
 import { describeMissingBase } from './comparison/conflicts';
 import { describeDifferences, listDifferences, listLinkedEdits } from './comparison/differences';
-import { describeLinkedFiles } from './comparison/linked-files';
+import { describeLinkedFiles, findLinkedEdits } from './comparison/linked-files';
 import { parseDirectory, readDirectory } from './directory/local-configs';
-import { reviewSteps, toPlannedWrites } from './checks/risky-steps';
 import { SchemasFile } from './directory/schemas-file';
-import { describeStaleValues, findStaleValues } from './checks/stale-values';
+import { findStaleValues, toStaleRisks } from './checks/stale-values';
 import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './comparison/temporary-changes';
-import { reportUnmappedFiles } from './checks/unmapped-files';
-import { findLocalWarnings } from '../change-requests/local-warnings';
+import { findUnmappedFiles } from './checks/unmapped-files';
+import { previewSteps } from './apply/preview-steps';
+import { findTemporaryLists } from './checks/temporary-lists';
 
 export const diffCommand = (): Command =>
   defineCommand('diff', 'Compare local files with the server. Exits with 1 if they differ', [
@@ -31,7 +31,7 @@ async function diffDirectory(
   keys: readonly string[],
   { base }: { readonly base?: string },
 ): Promise<void> {
-  const { api, out } = context;
+  const { api, out, risks } = context;
   // Catch the mistake `cg diff KEY 3 4`.
   const looksLikeVersions = keys.length > 0 && keys.every((key) => /^\d+$/.test(key));
   if (looksLikeVersions && !existsSync(directory))
@@ -39,7 +39,7 @@ async function diffDirectory(
       'failed',
       `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`,
     );
-  if (keys.length === 0) await reportUnmappedFiles(out, directory, { mayPrompt: base === undefined });
+  if (keys.length === 0) await risks.report(await findUnmappedFiles(out, directory, { mayPrompt: base === undefined }));
   const files = readDirectory(directory, keys);
   const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun: true });
   warnAboutFiles(out, comparison.plan.steps);
@@ -52,9 +52,13 @@ async function diffDirectory(
     ...listDifferences(comparison, { ...comparison.plan, steps }, temporaryDeletions),
     ...listLinkedEdits(comparison),
   ];
-  out.message(describeStaleValues(await findStaleValues(api, comparison, comparison.plan.steps)));
-  const warnings = await findLocalWarnings(api, toPlannedWrites(comparison.project, steps));
-  out.message(reviewSteps(context, steps, warnings));
+  await risks.report([
+    ...findLinkedEdits(comparison.linkedFiles),
+    ...toStaleRisks(comparison, await findStaleValues(api, comparison, comparison.plan.steps)),
+    ...findTemporaryLists(steps),
+    // A viewer may not send a dry run, and gets none of these.
+    ...(await previewSteps(context, comparison, { steps, items: [] }, {})).warnings,
+  ]);
   if (differences.length > 0) process.exitCode = exitCodes.differs;
   else out.message(`No differences from ${comparison.project.name}.`);
   if (differences.length > 0 || out.format === 'json') out.differences(differences, describeDifferences(differences));

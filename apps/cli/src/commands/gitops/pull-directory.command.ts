@@ -13,9 +13,9 @@ import { deletedKeys } from './plan/plan';
 import { describeLostMapping } from './checks/prune-guard';
 import { type PullOptions, PullWriter } from './pull/pull-writer';
 import { SchemasFile } from './directory/schemas-file';
-import { describeStaleValues, findStaleValues } from './checks/stale-values';
+import { describeStaleValue, findStaleValues } from './checks/stale-values';
 import { findTemporaryDeletions, warnAboutTemporaryMatches } from './comparison/temporary-changes';
-import { reportUnmappedFiles } from './checks/unmapped-files';
+import { findUnmappedFiles } from './checks/unmapped-files';
 
 const noFiles: DirectoryFiles = { configs: new Map(), invalidFiles: [], missingFiles: [] };
 
@@ -48,7 +48,8 @@ async function pullDirectory(
 ): Promise<void> {
   const { out } = context;
   const { force = false, asOf } = options;
-  if (keys.length === 0 && existsSync(directory)) await reportUnmappedFiles(out, directory, { mayPrompt: true });
+  if (keys.length === 0 && existsSync(directory))
+    await context.risks.report(await findUnmappedFiles(out, directory, { mayPrompt: true }));
   const files = existsSync(directory) ? readFiles(directory, keys) : noFiles;
   requireReplaceable(files, force);
   let comparison = await compareDirectory(context, directory, files.configs, { keys, asOf });
@@ -150,7 +151,9 @@ async function reconcileStaleFiles({ api, out }: Context, comparison: Comparison
   const updates = plan.steps.filter((step) => step.kind === 'update');
   const values = (await findStaleValues(api, comparison, updates)).filter(({ revertsPull }) => revertsPull);
   if (!force) {
-    out.message(describeStaleValues(values).map((line) => `${line} To take the server's version, add --force.`));
+    out.message(
+      values.map((value) => `Warning: ${describeStaleValue(value)} To take the server's version, add --force.`),
+    );
     return comparison;
   }
   const staleSteps = new Set(values.map(({ step }) => step));

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { formatCount } from '@config-guardian/values';
 import { type Context, withContext } from '../shared/command';
-import { type RiskOptions, refuseIfStrict, isStrict } from '../shared/risky-changes';
+import { type Finding, acceptOption, createRisk, withAdvice, yesOption } from '../shared/risky-changes';
 import { abortCommand } from '../../terminal/command-error';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { FormatError } from '../../files/file-format';
-import { parseConfigFile, parseDirectory } from '../gitops/directory/local-configs';
+import { parseConfigFile, parseDirectory, readFiles } from '../gitops/directory/local-configs';
 import { importFolderName } from '../gitops/plan/proposed-schemas';
 import type { EarlierKeys } from './config-keys';
 import { type EntryForms, formsName, parseForms } from './entry-forms';
@@ -18,8 +18,11 @@ import { warnAboutPlainPasswords } from './plain-passwords';
 import type { Verification, VerifyTarget } from './verification';
 import { readVerifyTarget, reportVerification } from './verification';
 import { type FolderChanges, readIfExists, readLastCommand, writeFolder } from './write-folder';
+import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
+import { canHoldReferences, findPasswordFiles, withSecretFiles } from '../secrets/secret-files';
 
-export interface ImportOptions extends RiskOptions {
+export interface ImportOptions {
+  readonly secrets?: true;
   readonly out: string;
   readonly force?: true;
   readonly verify?: string;
@@ -67,8 +70,9 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
       'With --verify: read the project as a service does, so that secrets are compared too',
     )
     .option('--force', 'Overwrite edits, except secrets, or another import. Keeps copies in DIR/.cg')
-    .option('--strict', 'Write nothing if a part of the source would be skipped (CG_STRICT)')
-    .option('--yes', 'Accept skipped parts, even with --strict')
+    .option('--secrets', "Move passwords into the project's secrets, and write references to them into the files")
+    .addOption(acceptOption())
+    .addOption(yesOption())
     .action(
       withContext(async (context, input: string, options: Options) => {
         const { out: directory, force = false, verify: url } = options;
@@ -76,17 +80,18 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
         const notes = [...result.notes, ...warnAboutPlainPasswords(result.configs)];
         if (result.configs.length === 0)
           abortCommand('differs', [...describeNotes(notes), `Nothing was written: ${input} has nothing to import.`]);
-        if (isStrict(options) && notes.some(({ kind }) => kind === 'skipped')) {
-          context.out.message(describeNotes(notes));
-          refuseIfStrict(options);
-        }
 
         const folder = toFolderFiles(command.name(), { ...result, notes }, describeLayout(command));
+        const movesPasswords = await reviewImport(context, folder, result, options);
         const earlierFiles = readExtraFiles(directory, result);
         const changes = writeFolder(directory, folder, force);
+        if (movesPasswords) await movePasswords(context, directory, folder);
         const editedConfigs = readEditedConfigs(directory, folder, result);
         const remainingNotes = [...result.notes, ...warnAboutPlainPasswords(editedConfigs)];
-        context.out.message([...describeNotes(remainingNotes), ...describeChanges(directory, result, changes)]);
+        context.out.message([
+          ...describeNotes(remainingNotes.filter(({ kind }) => kind !== 'skipped')),
+          ...describeChanges(directory, result, changes),
+        ]);
         await importer.afterWrite?.(context, result, options, earlierFiles);
 
         if (url === undefined) {
@@ -99,6 +104,48 @@ export const withImporter = <Options extends ImportOptions, Result extends Impor
         reportVerification(context, target, await importer.verify(context, url, target, result, options));
       }),
     );
+
+/** Settles the risks before anything is written. Returns whether passwords are to be moved into secrets. */
+async function reviewImport(
+  context: Context,
+  folder: FolderFiles,
+  result: ImportResult,
+  options: ImportOptions,
+): Promise<boolean> {
+  const earlier = new Map(readEditedConfigs(options.out, folder, result).map(({ key, content }) => [key, content]));
+  const passwords = result.configs.flatMap(({ key, content }) =>
+    findNewPasswords({ key, before: earlier.get(key), after: content }),
+  );
+  const movableKeys = new Set(folder.configFiles.filter(canHoldReferences).map(({ key }) => key));
+  const movable = passwords.filter(({ key = '' }) => movableKeys.has(key));
+  const inTexts = passwords.filter((password) => !movable.includes(password));
+  const movesPasswords = options.secrets ?? (await offerSecrets(context, movable));
+  // Without a project, the passwords would stay in the files.
+  if (movesPasswords) await context.currentProject();
+  await context.risks.review([
+    ...findSkippedEntries(result.notes),
+    ...withAdvice(movesPasswords ? [] : movable, {
+      'plain-password': 'To move passwords into secrets, add --secrets --project NAME.',
+    }),
+    ...withAdvice(inTexts, {
+      'plain-password':
+        'For a text file, accept this risk, and make the file a template before you commit or apply it.',
+    }),
+  ]);
+  return movesPasswords;
+}
+
+function findSkippedEntries(notes: readonly ImportNote[]): readonly Finding[] {
+  return notes
+    .filter(({ kind }) => kind === 'skipped')
+    .map(({ subject, message }) => createRisk('import-incomplete', `Skipped ${subject}: ${message}`));
+}
+
+async function movePasswords(context: Context, directory: string, { configFiles }: FolderFiles): Promise<void> {
+  const keys = configFiles.map(({ key }) => key);
+  const files = [...readFiles(directory, keys).configs.values()].filter(canHoldReferences);
+  await withSecretFiles(context, await findPasswordFiles(context, files), () => Promise.resolve());
+}
 
 function readExtraFiles(directory: string, { extraFiles = {} }: ImportResult): EarlierFiles {
   const read = (name: string): string | undefined => readIfExists(join(directory, importFolderName, name))?.toString();

@@ -1,15 +1,10 @@
 import type { Command } from 'commander';
-import { countInstances } from '@config-guardian/values';
-import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { qualifiedName } from '../../api/find-project';
-import { abortCommand } from '../../terminal/command-error';
-import { hangingIndent } from '../../terminal/terminal-text';
-import { describeInstances, describeUnreachableNode } from '../deletions/deletion-preview';
+import { describeUnreachableNode } from '../deletions/deletion-preview';
 import { defineCommand, defineGroup, withContext } from '../shared/command';
 import { showOnce } from '../shared/new-secret';
-import { confirmRisks } from '../shared/risky-changes';
-import type { RiskOptions } from '../shared/risky-changes';
+import { withRiskOptions, yesOption } from '../shared/risky-changes';
 
 export const apiKeyCommand = (): Command =>
   defineGroup('api-key', 'Manage the API keys that services read with', [
@@ -69,44 +64,18 @@ const createCommand = (): Command =>
     );
 
 const revokeCommand = (): Command =>
-  defineCommand('revoke', 'Revoke a named API key permanently', ['cg api-key revoke orders -p shop/production'])
+  withRiskOptions(
+    defineCommand('revoke', 'Revoke a named API key permanently', ['cg api-key revoke orders -p shop/production']),
+  )
     .argument('<name>', 'Name of the key')
-    .option('--yes', 'Revoke the key even if it is in use')
-    .option('--strict', 'Refuse if any client used the key within the last hour (CG_STRICT)')
+    .addOption(yesOption('Revoke the key even if it is in use'))
     .action(
-      withContext(async ({ api, out, currentProject }, name: string, options: RiskOptions) => {
+      withContext(async ({ api, out, risks, currentProject }, name: string) => {
         const project = await currentProject();
         const projectLabel = await qualifiedName(api, project);
-        const label = `API key ${name} of ${projectLabel}`;
-        const advice = 'Give the services another key first, or use --yes to revoke it now.';
-        await confirmRevocation(api, project.id, { name, label, advice }, options);
-        await api.change('DELETE', `/v1/projects/${project.id}/api-keys/${encodeURIComponent(name)}`);
-        out.message(`Revoked ${label}.`);
+        const path = `/v1/projects/${project.id}/api-keys/${encodeURIComponent(name)}`;
+        const advice = { 'key-in-use': 'Give the services another key first.' };
+        await risks.send((query) => api.change<void>('DELETE', path, undefined, query), advice);
+        out.message(`Revoked API key ${name} of ${projectLabel}.`);
       }),
     );
-
-type RevokedKey = Readonly<Record<'name' | 'label' | 'advice', string>>;
-
-/** Revoking a key that instances use needs `--yes`. Revoking one that other clients have used recently is risky. */
-export async function confirmRevocation(
-  api: Api,
-  projectId: string,
-  key: RevokedKey,
-  options: RiskOptions,
-): Promise<void> {
-  if (options.yes) return;
-  await requireNoInstances(api, projectId, key);
-  const listed = await api.get<ApiSchemas['ApiKeysDto']>(`/v1/projects/${projectId}/api-keys`);
-  const use = listed.items.find(({ name }) => name === key.name);
-  if (!use?.recentlyUsed) return;
-  const warning = `Warning: A client used ${key.label} within the last hour (${use.lastUsedAt}), and loses access immediately.`;
-  await confirmRisks([warning], options, 'Revoke the key?');
-}
-
-async function requireNoInstances(api: Api, projectId: string, { name, label, advice }: RevokedKey): Promise<void> {
-  const { items, unreachableNodes } = await api.get<ApiSchemas['InstancesDto']>(`/v1/projects/${projectId}/instances`);
-  const count = countInstances(items.filter(({ apiKeyName = 'default' }) => apiKeyName === name));
-  if (count === 0 && unreachableNodes.length === 0) return;
-  const usage = [`In use by ${describeInstances(count)}.`, ...unreachableNodes.map(describeUnreachableNode)];
-  abortCommand('failed', hangingIndent([`This would revoke ${label} immediately.`, ...usage, advice]));
-}

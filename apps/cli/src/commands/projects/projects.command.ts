@@ -14,8 +14,7 @@ import {
   listVisibleProjects,
   withoutNestedEnvironments,
 } from '../../api/find-project';
-import type { RiskOptions } from '../shared/risky-changes';
-import { confirmRevocation } from './api-keys.command';
+import { withRiskOptions, yesOption } from '../shared/risky-changes';
 import { createProjectCommand } from './create-project.command';
 import { delegateCommand } from './delegate-project.command';
 import { resolveNewName } from './project-names';
@@ -84,16 +83,17 @@ const renameCommand = (): Command =>
     );
 
 const newKeyCommand = (): Command =>
-  defineCommand('new-key', 'Rotate the default API key of a project or environment and print the new key', [
-    '# Give services a day to switch to the new key',
-    'cg project new-key shop/production --grace 24h',
-    '# Revoke a leaked key immediately',
-    'cg project new-key shop/production --yes',
-  ])
+  withRiskOptions(
+    defineCommand('new-key', 'Rotate the default API key of a project or environment and print the new key', [
+      '# Give services a day to switch to the new key',
+      'cg project new-key shop/production --grace 24h',
+      '# Revoke a leaked key immediately',
+      'cg project new-key shop/production --yes',
+    ]),
+  )
     .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
     .option('--grace <duration>', 'Keep the old key valid for this long, up to 168h', parseDurationMs)
-    .option('--yes', 'Without --grace, revoke the old key even if it is in use')
-    .option('--strict', 'Without --grace, refuse if any client used the key within the last hour (CG_STRICT)')
+    .addOption(yesOption('Without --grace, revoke the old key even if it is in use'))
     .addHelpText(
       'after',
       '\nWithout --grace, the old key is revoked immediately, and services that use it stop receiving changes.',
@@ -101,20 +101,19 @@ const newKeyCommand = (): Command =>
     .action(
       withContext(
         async (
-          { api, out },
+          { api, out, risks },
           projectName: string,
-          { grace: graceMs, ...options }: RiskOptions & { readonly grace?: number },
+          { grace: graceMs, yes }: { readonly grace?: number; readonly yes?: true },
         ) => {
           const project = await findProject(api, projectName);
-          const advice = 'Use --grace 24h to keep it valid for a day, or --yes to revoke it now.';
-          const oldKey = { name: 'default', label: `the API key of ${projectName}`, advice };
-          if (graceMs === undefined) await confirmRevocation(api, project.id, oldKey, options);
           const graceSeconds = graceMs === undefined ? undefined : Math.ceil(graceMs / 1_000);
           const path = `${projectPath(project)}/api-key/regenerate`;
-          const rotated = await api.change<ApiSchemas['RegeneratedApiKeyDto']>('POST', path, {
-            gracePeriodSeconds: graceSeconds,
-          });
-          await showKey(out, rotated, { id: project.id, projectLabel: projectName, graceSeconds, yes: options.yes });
+          const body = { gracePeriodSeconds: graceSeconds };
+          const rotated = await risks.send(
+            (query) => api.change<ApiSchemas['RegeneratedApiKeyDto']>('POST', path, body, query),
+            { 'key-in-use': 'To keep the old key valid for a day, add --grace 24h.' },
+          );
+          await showKey(out, rotated, { id: project.id, projectLabel: projectName, graceSeconds, yes });
           const until = rotated.previousKeyExpiresAt;
           out.message(
             `Rotated the API key of ${projectName}. The old key ${until === null ? 'is revoked' : `is valid until ${until}`}.`,

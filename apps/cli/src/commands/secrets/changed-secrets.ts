@@ -5,13 +5,13 @@ import { abortCommand, exitCodes } from '../../terminal/command-error';
 import { listRevisions } from '../shared/revisions';
 import type { StoredConfig } from '../shared/stored-config';
 import type { Project } from '../../api/find-project';
-import { formatWarning } from '../shared/risky-changes';
+import { describeSecretRemedy } from '../shared/warning-advice';
 
 type SecretsContext = Pick<Context, 'api' | 'out' | 'targetFlags'>;
 type Config = Pick<StoredConfig, 'key' | 'version' | 'content'>;
 
 const describeRemedy = (name: string, targetFlags: string): string =>
-  `A rollback does not restore the value of a secret. Use cg secret undo if it was kept, or run: cg secret set ${name}${targetFlags}`;
+  `A rollback does not restore the value of a secret. ${describeSecretRemedy(name, targetFlags)}`;
 
 /** Names the secrets that a rollback leaves at their new value. The rollback is then partial, so `cg` exits with 1. */
 export function reportChangedSecrets({ out, targetFlags }: SecretsContext, names: readonly string[]): void {
@@ -30,23 +30,6 @@ async function findChangedSince(
 ): Promise<readonly string[]> {
   const body = { at, keys: [key] };
   return (await api.check<ApiSchemas['RestorationDto']>(`/v1/projects/${id}/restorations`, body)).changedSecrets ?? [];
-}
-
-/** Returns a warning for each secret whose value has changed since the version that a rollback returns to. */
-export async function describeChangedSecrets(
-  { api, targetFlags }: SecretsContext,
-  project: Project,
-  target: Config & { readonly createdAt: string },
-): Promise<readonly string[]> {
-  if (!referencesSecrets(target)) return [];
-  const names = await findChangedSince(api, project, target.key, target.createdAt);
-  return names.flatMap((name) => [
-    formatWarning({
-      code: 'secret-rotated-since',
-      message: `The secret ${name} has changed since version ${target.version}.`,
-    }),
-    describeRemedy(name, targetFlags),
-  ]);
 }
 
 /** Fails if a secret was rotated after the last edit. Rolling back would then discard an unrelated, older change. */

@@ -13,7 +13,7 @@ import { toRolloutFields, rollOut } from '../change-requests/stages/start-rollou
 import type { Context } from '../shared/command';
 import { secretsPath } from '../shared/secrets';
 import { reconnectHint } from './describe-secret';
-import { formatWarning } from '../shared/risky-changes';
+import { withRiskOptions, yesOption } from '../shared/risky-changes';
 
 export interface RotationOptions
   extends RolloutOptions, Pick<ChangeOptions, 'note' | 'request' | 'publishOnApproval' | 'emergency'> {
@@ -31,6 +31,7 @@ export function withRotationOptions(command: Command): Command {
     new Option('--note <text>', 'Note for the reviewers of the change request'),
     emergencyOption().conflicts(['request', 'publishOnApproval']),
   ];
+  withRiskOptions(command).addOption(yesOption());
   for (const option of options) command.addOption(option.helpGroup('Approval:'));
   return withRolloutOptions(command);
 }
@@ -47,8 +48,7 @@ export async function requestRotation(
   const rolloutFields = await toRolloutFields(api, project.id, options);
   const path = `${secretsPath(project)}/${encodeURIComponent(name)}/rotations`;
   const body = { value, note, publishOnApproval, keepPrevious, ...rolloutFields };
-  const request = await api.change<ChangeRequestDetails>('POST', path, body);
-  out.message((request.warnings ?? []).map(formatWarning));
+  const request = await context.risks.send((query) => api.change<ChangeRequestDetails>('POST', path, body, query));
   await warnAboutMissingApprovers(context, request);
   if (options.stages) {
     await rollOut(context, request, options);

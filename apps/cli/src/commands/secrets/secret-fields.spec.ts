@@ -1,6 +1,6 @@
 import { pointerOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { findSecretFields } from './secret-fields';
+import { findPasswordFields, findSecretFields } from './secret-fields';
 
 const pointersOf = (input: JsonValue, patterns: string): readonly string[] =>
   findSecretFields(input, patterns, undefined).map(({ path }) => pointerOf(path));
@@ -10,13 +10,20 @@ it('selects the strings in and below the matching fields, in any case', () => {
   expect(pointersOf(input, '*password, tls.keys')).toEqual(['/DB_PASSWORD', '/dbs/0/password', '/tls.keys/0']);
 });
 
+it('selects the passwords by itself, and stores a number as its text', () => {
+  const input = { host: 'db', password: 480_213, replicas: [{ url: 'redis://:k3Jx9Qm2@cache' }], token: '' };
+  expect(findPasswordFields(input, 'app', undefined)).toEqual([
+    { path: ['password'], text: '480213' },
+    { path: ['replicas', 0, 'url'], text: 'redis://:k3Jx9Qm2@cache' },
+  ]);
+});
+
 it('skips empty values, switches and references', () => {
   expect(pointersOf({ a: '', b: null, c: true, d: { $secret: 'db' } }, '*')).toEqual([]);
 });
 
 it.each<[string, JsonValue, string, RegExp]>([
   ['a pattern without a match', { password: 'a' }, 'password,pasword', /no field matches "pasword"/],
-  ['a number', { pin: 1234 }, 'pin', /^[^1]*\/pin is a number[^1]*$/],
   ['a text', 'password=a', 'password', /needs a file with fields/],
 ])('rejects %s', (_name, input, patterns, message) => {
   expect(() => pointersOf(input, patterns)).toThrow(message);

@@ -1,5 +1,8 @@
-// Decides which values of a file `cg set --secrets` stores as secrets. No message in this file may quote a value.
+// Decides which values `--secrets` stores as secrets. No message in this file may quote a value.
 import {
+  findPlainPasswords,
+  scalarToString,
+  tokensOf,
   isJsonArray,
   isJsonObject,
   isSecretOrTemplate,
@@ -27,7 +30,7 @@ function toRegExp(pattern: string): RegExp {
 }
 
 /**
- * Returns the strings in the fields whose names match one of the comma-separated `patterns`, at any depth. `current` is
+ * Returns the values in the fields whose names match one of the comma-separated `patterns`, at any depth. `current` is
  * the value that `input` replaces.
  */
 export function findSecretFields(input: JsonValue, patterns: string, current: MaybeJson): readonly SecretField[] {
@@ -57,22 +60,29 @@ export function findSecretFields(input: JsonValue, patterns: string, current: Ma
   return fields;
 }
 
+/** Returns the values that look like passwords. `name` is the name of the field or config that `input` is stored in. */
+export function findPasswordFields(input: JsonValue, name: string, current: MaybeJson): readonly SecretField[] {
+  return findPlainPasswords(input, name).map((pointer) => {
+    const tokens = tokensOf(pointer) ?? [];
+    const path = tokens.map((token, depth) =>
+      isJsonArray(valueAt(input, tokens.slice(0, depth))) ? Number(token) : token,
+    );
+    return toField(valueAt(input, tokens) ?? null, path, current);
+  });
+}
+
 /** A secret cannot be empty, and a switch has nothing to hide. */
 const holdsSecret = (scalar: JsonValue): boolean => scalar !== '' && scalar !== null && typeof scalar !== 'boolean';
 
 function toField(value: JsonValue, path: FieldPath, current: MaybeJson): SecretField {
-  if (typeof value !== 'string')
-    return abortCommand(
-      'failed',
-      `Nothing was changed: ${pointerOf(path)} is a number, but services get a secret as a string. Put it in quotes.`,
-    );
+  const text = scalarToString(value) ?? '';
   const tokens = path.map(String);
   const listDepth = path.findIndex((token) => typeof token === 'number');
   if (listDepth < 0) {
     const currentValue = valueAt(current, tokens) ?? null;
     return {
       path,
-      text: value,
+      text,
       ...(hasReferences(currentValue) && isSecretOrTemplate(currentValue) && { currentReference: currentValue }),
     };
   }
@@ -83,7 +93,7 @@ function toField(value: JsonValue, path: FieldPath, current: MaybeJson): SecretF
       `Nothing was changed: the list that contains ${pointerOf(path)} already has secrets. In the file, write ` +
         '{"$secret": "NAME"} in place of each of them.',
     );
-  return { path, text: value };
+  return { path, text };
 }
 
 const hasReferences = (value: JsonValue): boolean => !findSecretReferences(value).next().done;

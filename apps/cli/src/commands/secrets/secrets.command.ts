@@ -24,7 +24,6 @@ import type { Secret } from '../shared/secrets';
 import { secretsPath, listSecrets } from '../shared/secrets';
 import type { RotationOptions } from './request-rotation';
 import { withRotationOptions, requestRotation, isMissingApproval, emergencyOption } from './request-rotation';
-import { formatWarning } from '../shared/risky-changes';
 
 export const secretCommand = (): Command =>
   defineGroup('secret', 'Manage secrets, whose values only services can read', [
@@ -145,21 +144,22 @@ async function setSecret(context: Context, name: string, options: SetOptions): P
   if (isRequest) return requestRotation(context, project, { name, value }, options);
   const path = `${secretsPath(project)}/${encodeURIComponent(name)}`;
   const body = { value, keepPrevious: keep, expectedVersion: create ? 0 : expectedVersion, emergency };
-  const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
-    if (isMissingApproval(error, options))
-      abortCommand(
-        'failed',
-        `Nothing was changed: a new value for ${name} requires approval. Use --request or --stages to open a change ` +
-          'request, or --emergency "REASON" to bypass approval.',
-      );
-    if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
-    return abortCommand('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
-  });
+  const secret = await context.risks
+    .send((query) => api.change<Secret>('PUT', path, body, query))
+    .catch((error: unknown) => {
+      if (isMissingApproval(error, options))
+        abortCommand(
+          'failed',
+          `Nothing was changed: a new value for ${name} requires approval. Use --request or --stages to open a change ` +
+            'request, or --emergency "REASON" to bypass approval.',
+        );
+      if (!create || !(error instanceof ApiError) || error.code !== 'version-conflict') throw error;
+      return abortCommand('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
+    });
   const result = secret.isUnchanged
     ? `Secret ${name} in ${project.name} already has this value (version ${secret.version}). Nothing was changed.`
     : `Set secret ${name} in ${project.name} (version ${secret.version}).`;
   out.object(secret, result);
-  out.message((secret.warnings ?? []).map(formatWarning));
   if (secret.isUnchanged) return;
   if (secret.undoableUntil) out.message(`To undo it within seven days, run: cg secret undo ${name}${targetFlags}`);
   await reportSecretUsage(context, project, secret);

@@ -1,4 +1,4 @@
-// Creates the secrets of `cg set --secrets`. It never rotates a secret, so services see nothing until the config is
+// Creates the secrets of `--secrets`. It never rotates a secret, so services see nothing until the config is
 // written, and deleting the new secrets undoes a failed command completely.
 import { findSecretReferences, formatConfigPath, formatCount, pointerOf } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
@@ -6,8 +6,7 @@ import { ApiError } from '../../api/api-error';
 import type { ConfigPath } from '../../api/config-path';
 import type { Project } from '../../api/find-project';
 import type { Context } from '../shared/command';
-import { confirmRisks } from '../shared/risky-changes';
-import type { RiskOptions } from '../shared/risky-changes';
+import { type Finding, createRisk } from '../shared/risky-changes';
 import { listSecrets, secretsPath } from '../shared/secrets';
 import type { Secret } from '../shared/secrets';
 import { describePendingUses } from './describe-secret';
@@ -23,19 +22,17 @@ export interface SecretFieldsWrite {
   readonly configPath: ConfigPath;
   readonly value: JsonValue;
   readonly fields: readonly SecretField[];
+  /** Called after a failure, unless a config or change request uses one of the new secrets. */
+  readonly onReverted?: () => void;
 }
 
 /** Stores the fields as secrets, and calls `writeConfig` with a value that references them. */
 export async function withSecretFields(
   context: Context,
-  { project, configPath, value, fields }: SecretFieldsWrite,
-  options: RiskOptions,
+  { project, configPath, value, fields, onReverted }: SecretFieldsWrite,
   writeConfig: (value: JsonValue) => Promise<void>,
 ): Promise<void> {
-  await confirmRisks(
-    fields.flatMap((field) => describeKeptSecret(context, configPath, field)),
-    options,
-  );
+  await context.risks.review(fields.flatMap((field) => findKeptSecret(context, configPath, field)));
   const takenNames = new Set((await listSecrets(context.api, project)).map(({ name }) => name));
   const created: Secret[] = [];
   const references = new Map<string, JsonValue>();
@@ -53,19 +50,22 @@ export async function withSecretFields(
     }
     await writeConfig(withReplacements(value, references));
   } catch (error) {
-    await deleteUnusedSecrets(context, project, created);
+    if (await deleteUnusedSecrets(context, project, created)) onReverted?.();
     throw error;
   }
 }
 
 /** Nobody can read a secret back, so it is unknown whether the file has a new value. */
-function describeKeptSecret({ targetFlags }: Context, { key, tokens }: ConfigPath, field: SecretField): string[] {
+export function findKeptSecret(
+  { targetFlags }: Context,
+  { key, tokens }: ConfigPath,
+  field: SecretField,
+): readonly Finding[] {
   const [site] = findSecretReferences(field.currentReference ?? null);
   if (!site) return [];
-  return [
-    `Warning: ${formatConfigPath(key, pointerOf([...tokens, ...field.path]))} keeps its secret, so the value in the ` +
-      `file is not stored. To rotate it, run: cg secret set ${site.name}${targetFlags}`,
-  ];
+  const path = formatConfigPath(key, pointerOf([...tokens, ...field.path]));
+  const advice = `To rotate it, run: cg secret set ${site.name}${targetFlags}`;
+  return [createRisk('secret-kept', `${path} keeps its secret, so the value in the file is not stored.`, advice)];
 }
 
 /** Uses the first free name of `stem`, `stem-2` and so on, and adds it to `takenNames`. */
@@ -89,21 +89,32 @@ async function createSecret(
   }
 }
 
-/** The config or its change request may exist although the command failed, for example after a halted rollout. */
-async function deleteUnusedSecrets(context: Context, project: Project, created: readonly Secret[]): Promise<void> {
+/**
+ * The config or its change request may exist although the command failed, for example after a halted rollout. Returns
+ * false in that case.
+ */
+async function deleteUnusedSecrets(context: Context, project: Project, created: readonly Secret[]): Promise<boolean> {
   const { api, out, targetFlags } = context;
   let deletedCount = 0;
+  let isAnyUsed = false;
   for (const [index, { name, version }] of created.entries()) {
     try {
-      if ((await describePendingUses(context, project, name)).length > 0) continue;
+      if ((await describePendingUses(context, project, name)).length > 0) {
+        isAnyUsed = true;
+        continue;
+      }
       await api.change('DELETE', `${secretsPath(project)}/${name}`, undefined, { expectedVersion: version });
       deletedCount++;
     } catch (error) {
-      if (error instanceof ApiError && error.code === 'secret-in-use') continue;
+      if (error instanceof ApiError && error.code === 'secret-in-use') {
+        isAnyUsed = true;
+        continue;
+      }
       const names = created.slice(index).map((secret) => secret.name);
       out.message(`Could not delete ${names.join(', ')}. For each, run: cg secret delete NAME${targetFlags}`);
       break;
     }
   }
   if (deletedCount > 0) out.message(`Deleted ${formatCount(deletedCount, 'new secret')} again.`);
+  return !isAnyUsed;
 }

@@ -12,11 +12,13 @@ import { getExamples, isComment } from '../../terminal/examples';
 import type { Format } from './output';
 import { Output } from './output';
 import { Progress } from '../../terminal/progress';
+import { type RiskOptions, Risks } from './risky-changes';
+import { findAdvice } from './warning-advice';
 import { quoteForShell } from '../../terminal/shell-quoting';
 
 export * from '../../terminal/define-command';
 
-interface GlobalOptions {
+interface GlobalOptions extends RiskOptions {
   readonly output?: Format;
   readonly profile?: string;
   readonly project?: string;
@@ -36,6 +38,8 @@ export interface Context {
    * suggested command, or it could act on another project.
    */
   readonly targetFlags: string;
+  /** Settles the risks of the command's writes, according to its flags. */
+  readonly risks: Risks;
   /** The API client, authenticated with the user's session or token. Fails with `login-needed` if there is neither. */
   readonly api: Api;
   /**
@@ -72,16 +76,23 @@ export const withContext =
     const options = command.optsWithGlobals<GlobalOptions>();
     if (options.output === 'csv' && !csvCommands.has(command))
       abortCommand('failed', '-o csv only works for cg access and cg audit list. Use -o json instead.');
-    await action(createContext(options), ...(args.slice(0, -1) as Args));
+    const context = createContext(options);
+    await action(context, ...(args.slice(0, -1) as Args));
+    context.risks.finishDryRun();
   };
 
-export function createContext({ output, profile: profileFlag, project }: GlobalOptions): Context {
+export function createContext(options: GlobalOptions): Context {
+  const { output, profile: profileFlag, project } = options;
   const env = process.env;
   const sessions = new SessionStore(env);
   const profile = profileFlag ?? (env['CG_PROFILE'] || 'default');
   const progress = new Progress();
   let cachedApi: Api | undefined;
   const api = (): Api => (cachedApi ??= new Api(resolveAccess(env, sessions, profile), progress));
+  const targetFlags = [
+    project === undefined ? '' : ` -p ${quoteForShell(project)}`,
+    profileFlag ? ` --profile ${quoteForShell(profileFlag)}` : '',
+  ].join('');
   return {
     out: new Output(output),
     progress,
@@ -89,16 +100,14 @@ export function createContext({ output, profile: profileFlag, project }: GlobalO
     sessions,
     profile,
     projectFlag: project,
-    targetFlags: [
-      project === undefined ? '' : ` -p ${quoteForShell(project)}`,
-      profileFlag ? ` --profile ${quoteForShell(profileFlag)}` : '',
-    ].join(''),
+    targetFlags,
+    risks: new Risks(options, env, (finding) => findAdvice(api, targetFlags, finding)),
     get api() {
       return api();
     },
-    currentProject(options) {
+    currentProject(lookup) {
       const sessionProject = env['CG_TOKEN'] ? undefined : sessions.get(profile)?.project;
-      return findProject(api(), project ?? (env['CG_PROJECT'] || sessionProject), options);
+      return findProject(api(), project ?? (env['CG_PROJECT'] || sessionProject), lookup);
     },
   };
 }

@@ -1,20 +1,42 @@
-import { diffJson, diffLines, jsonText, referencedSecretName, templateText, textOf } from '@config-guardian/values';
+import {
+  diffJson,
+  diffLines,
+  jsonText,
+  maskChange,
+  maskHunk,
+  referencedSecretName,
+  templateText,
+  textOf,
+} from '@config-guardian/values';
 import type { Change, JsonValue, LineHunk, MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from './output';
 
+interface DiffOptions {
+  readonly key?: string | undefined;
+  readonly isComplete?: boolean;
+  readonly isPlainData?: boolean | undefined;
+}
+
+type ConfigChange = Change & Pick<DiffOptions, 'key'>;
+
 /**
  * Formats one line per changed value (`/port 8080 → 9090`), and a unified diff for multiline text. With `isComplete`,
- * only the unchanged parts of a value are truncated. With `isPlainData`, `$template` is an ordinary field.
+ * only the unchanged parts of a value are truncated. With `isPlainData`, `$template` is an ordinary field. Plain
+ * passwords are masked. `key` decides whether a whole content is one.
  */
 export const describeChanges = (
   changes: readonly Change[],
-  { isComplete = false, isPlainData = false } = {},
+  { key, isComplete = false, isPlainData = false }: DiffOptions = {},
 ): readonly string[] =>
-  changes.flatMap(
-    (change) =>
-      describeMoveToSecret(change) ?? describeTextChange(change, isPlainData) ?? describeInOneLine(change, isComplete),
-  );
+  changes
+    .map((change) => ({ ...change, key }))
+    .flatMap(
+      (change) =>
+        describeMoveToSecret(change) ??
+        describeTextChange(change, isPlainData) ??
+        describeInOneLine(change, isComplete),
+    );
 
 /** The old value is usually the password that the secret now holds, and the output may go to a CI log. */
 function describeMoveToSecret({ pointer, before, after }: Change): string | undefined {
@@ -24,19 +46,21 @@ function describeMoveToSecret({ pointer, before, after }: Change): string | unde
 
 /** Returns undefined unless the change is one of multiline text. */
 function describeTextChange(
-  { pointer, kind, before, after }: Change,
+  { key, pointer, kind, before, after }: ConfigChange,
   isPlainData: boolean,
 ): readonly string[] | undefined {
   if (isPlainData && [before, after].some((value) => templateText(value) !== undefined)) return undefined;
   const [oldText, newText] = [kind === 'added' ? '' : textOf(before), kind === 'removed' ? '' : textOf(after)];
   if (oldText === undefined || newText === undefined) return undefined;
   if (!oldText.includes('\n') && !newText.includes('\n')) return undefined;
-  return describeHunks(pointer, diffLines(oldText, newText), describeKind({ kind, before, after }), isPlainData);
+  const hunks = diffLines(oldText, newText).map((hunk) => maskHunk(hunk, { key, pointer }));
+  return describeHunks(pointer, hunks, describeKind({ kind, before, after }), isPlainData);
 }
 
 /** Formats a change in one of the server's previews, which omit long values but include a shortened diff of text. */
 export function describePreviewedChange(change: ApiSchemas['ShownChangeDto'], isPlainData = false): readonly string[] {
-  const { pointer, kind, hunks, isCut } = change;
+  const { pointer, kind, isCut } = change;
+  const hunks = change.hunks?.map((hunk) => maskHunk(hunk, { pointer }));
   if (isPlainData && !isCut && [change.before, change.after].some((value) => templateText(value) !== undefined))
     return [describeInOneLine(change)];
   if (!hunks) return isCut ? [`${pointer} (value too long to show)`.trim()] : describeChanges([change]);
@@ -97,7 +121,8 @@ function describeHunk({ beforeLine, afterLine, lines, isCut }: ShownHunk): reado
 }
 
 /** Formats a change on one line, even if it is one of multiline text. */
-export function describeInOneLine({ pointer, kind, before, after }: Change, isComplete = false): string {
+export function describeInOneLine(change: ConfigChange, isComplete = false): string {
+  const { pointer, kind, before, after } = maskChange(change);
   const format = (value: JsonValue | undefined): string =>
     isComplete ? jsonText(value ?? null) : formatShortValue(value);
   const prefix = pointer === '' ? '' : `${pointer} `;

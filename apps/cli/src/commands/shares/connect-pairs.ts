@@ -4,9 +4,8 @@ import { formatCount } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { requireConfirmation } from '../../terminal/prompt';
-import { printMessage } from '../../terminal/terminal-text';
 import type { Context } from '../shared/command';
-import { confirmRisk } from '../shared/risky-changes';
+import { type Finding, createRisk } from '../shared/risky-changes';
 import {
   type Outcome,
   describeProposal,
@@ -41,11 +40,9 @@ export async function connectPairs(context: Context, connection: Connection): Pr
     if (renewsShares === 'always' || (renewsShares === 'if-needed' && needsRenewal)) renewedIds.add(pair.consumer.id);
   }
   const pending = initial.filter(({ state }) => state !== 'linked' && state !== goal);
-  const warnings = pending.flatMap((pair) => warnOfUnprotectedConsumer(key, pair));
-  printMessage(warnings);
+  await context.risks.review(pending.flatMap((pair) => findUnprotectedConsumer(key, pair)));
   if (pairing.isProposed && pending.length > 0 && !connection.yes)
     await requireConfirmation('Continue?', describeProposal(key, pending));
-  else if (warnings.length > 0) await confirmRisk('Continue?', connection.yes ? { yes: true } : {});
 
   const outcomes: Outcome[] = [];
   for (const outcome of initial)
@@ -61,13 +58,13 @@ export async function connectPairs(context: Context, connection: Connection): Pr
   ]);
 }
 
-const warnOfUnprotectedConsumer = (key: string, { owner, consumer }: Pair): readonly string[] =>
-  owner.isProtected && consumer.isProtected === false
-    ? [
-        `Warning: ${consumer.label} is not protected, although ${owner.label} is. ` +
-          `Its API keys get ${key} with its secrets, and a manage token can create such a key.`,
-      ]
-    : [];
+function findUnprotectedConsumer(key: string, { owner, consumer }: Pair): readonly Finding[] {
+  if (!owner.isProtected || consumer.isProtected !== false) return [];
+  const message =
+    `${consumer.label} is not protected, although ${owner.label} is. ` +
+    `Its API keys get ${key} with its secrets, and a manage token can create such a key.`;
+  return [createRisk('consumer-unprotected', message)];
+}
 
 /** Skips the owner's environments that lack the config, unless all do. The server then reports it. */
 async function withoutMissingSources({ api, out }: Context, { key, pairing }: Connection): Promise<readonly Pair[]> {

@@ -11,6 +11,7 @@ import { type Side, mergePairings, pairUp, sideOf } from './pairs';
 import { type Family, findPartyById, findVisibleProject, isNamedBy, loadFamily, toParty, toSide } from './parties';
 import { finishRemoval, removeCopies } from './remove-copies';
 import { describeHidden, linkPath, listLinks } from './shares';
+import { acceptOption } from '../shared/risky-changes';
 
 export const linkCommand = (): Command =>
   defineGroup('link', 'Use configs that other projects share', [listCommand(), addCommand(), removeCommand()]);
@@ -47,6 +48,7 @@ const addCommand = (): Command =>
     .argument('<key>', 'Config key. A config with this key must have the same value as the source, or not exist')
     .argument('<owner>', 'Project, PROJECT/ENVIRONMENT, or ID. An ID is paired with exactly the current project')
     .option('--yes', 'Confirm the proposed pairs of environments')
+    .addOption(acceptOption())
     .action(
       withContext(async (context, key: string, name: string, { yes }: { readonly yes?: true }) => {
         const pairs = await pairConsumers(context, requireKey(key), name);

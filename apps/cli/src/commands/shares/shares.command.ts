@@ -20,6 +20,7 @@ import {
 } from './parties';
 import { type Removal, finishRemoval, removeCopies } from './remove-copies';
 import { consumerOf, describeHidden, listShares, sharePath } from './shares';
+import { acceptOption } from '../shared/risky-changes';
 
 export const shareCommand = (): Command =>
   defineGroup('share', "Let other projects link this project's configs", [
@@ -72,6 +73,7 @@ const addCommand = (): Command =>
     )
     .option('--no-link', 'Only share the config, or renew its shares')
     .option('--yes', 'Confirm the proposed pairs of environments')
+    .addOption(acceptOption())
     .action(
       withContext(async (context, key: string, names: readonly string[], { link, yes }: AddOptions) => {
         requireKey(key);

@@ -31,7 +31,7 @@ import type { Submission } from '../../content/write-gate/warning-source';
 import type { WriteInspection } from '../../content/write-gate/write-inspection';
 import { toCheckedWrite } from '../changesets/dry-run-item';
 
-export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'reads'> {
+export interface SeriesInput extends ChangeIntent, Pick<ChangesetInput, 'title' | 'previewedRequest' | 'reads'> {
   /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
   readonly items: ChangeInputs;
   /**
@@ -120,7 +120,7 @@ export class ChangesetSeries {
     this.consensus.requireSupported(applyChangeset);
     const results: DryRunItem[] = [];
     const sizes: number[] = [];
-    const submission = { ...submissionOf(input), isDryRun: true };
+    const submission = { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true };
     const inspection = this.#inspect(submission, context);
     for await (const [item, pointer] of withPointers(input)) {
       const simulation = this.#simulate(input, item, context);

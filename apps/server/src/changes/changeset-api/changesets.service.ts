@@ -17,6 +17,7 @@ import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { DryRunItem } from '../changesets/dry-run-item';
 import { PartialUndos } from '../undo/partial-undos';
 import { UndoPlans } from '../undo/undo-plans';
+import { parsePreviewedRequest } from '../changesets/previewed-request.dto';
 
 /** The result of a dry run. It has no ID or index because nothing was written. */
 export type DryRunResponse = Omit<ChangesetResponse<DryRunItem>, 'id' | 'index'> & { readonly valid: boolean };
@@ -54,7 +55,8 @@ export class ChangesetsService {
     const mustVerifyUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
     const changes = mustVerifyUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };
     const { title, isRollback } = dto;
-    return this.applyOrDryRun({ title, isRollback, ...intentOf(dto), ...changes }, dto, context);
+    const previewedRequest = parsePreviewedRequest(dto);
+    return this.applyOrDryRun({ title, isRollback, previewedRequest, ...intentOf(dto), ...changes }, dto, context);
   }
 
   /** Applies the inverse of a changeset, provided that none of its configs has changed since. */

@@ -55,6 +55,8 @@ export interface ChangesetInput extends ChangeIntent {
   readonly undo?: UndoneChange | undefined;
   /** The caller's statement that the items restore an earlier state. It affects only the checks for risks. */
   readonly isRollback?: boolean | undefined;
+  /** For a dry run, the change request whose risks it reports. */
+  readonly previewedRequest?: Submission['changeRequest'];
   /** The change request that this changeset publishes. */
   readonly request?: {
     readonly id: string;
@@ -157,7 +159,7 @@ export class ChangesetWriter {
 
   /** Returns the diff or the errors of each item. Rejects if a role is missing or the changeset is too large. */
   async dryRun(
-    input: IntentInput & Pick<ChangesetInput, 'items' | 'undo' | 'isRollback'>,
+    input: IntentInput & Pick<ChangesetInput, 'items' | 'undo' | 'isRollback' | 'previewedRequest'>,
     context: RequestContext,
   ): Promise<readonly DryRunItem[]> {
     const { items } = input;
@@ -183,7 +185,11 @@ export class ChangesetWriter {
       .filter(({ before, after }) => before !== after)
       .map(({ projectId, key, after }) => ({ projectId, key, content: after }));
     enforceCopyLimits(this.consensus.state, changedConfigs);
-    await this.warnings.check(writes, { ...submissionOf(input), isDryRun: true }, context);
+    await this.warnings.check(
+      writes,
+      { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true },
+      context,
+    );
     return results;
   }
 

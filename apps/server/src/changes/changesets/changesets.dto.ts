@@ -34,6 +34,7 @@ import { ContentRemovedProperty } from '../../content/configs/history/config-rev
 import type { RemovalReason } from '../../storage/database/columns';
 import { IsNonEmptyStringUpTo, IsStringUpTo } from '../../common/http/validation/bounds';
 import { WarningsProperty } from '../../common/http/warnings.dto';
+import { AsRequestProperty } from './previewed-request.dto';
 
 const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback', 'delete'];
 const projectIdExample = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
@@ -207,6 +208,9 @@ export class CreateChangesetDto extends ChangeIntentDto {
 
   @IsRollbackProperty()
   readonly isRollback?: boolean;
+
+  @AsRequestProperty()
+  readonly asRequest?: object;
 }
 
 export class RevertChangesetDto extends ChangeIntentDto {

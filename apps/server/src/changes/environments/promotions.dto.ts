@@ -24,6 +24,7 @@ import { AnyJson } from '../../content/schemas/any-json';
 import { maxVersion } from '../../content/schemas/expected-version';
 import { unmergedReasons } from './merge/merge-texts';
 import { WarningsProperty } from '../../common/http/warnings.dto';
+import { AsRequestProperty } from '../changesets/previewed-request.dto';
 
 const positiveIntegerError = { message: 'must be a positive integer' };
 
@@ -150,6 +151,9 @@ export class PromoteDto extends ChangeIntentDto {
   @IsOptional()
   @IsBoolean()
   readonly dryRun?: boolean;
+
+  @AsRequestProperty()
+  readonly asRequest?: object;
 }
 
 export class OverrideDto {

@@ -43,6 +43,7 @@ import { SourceOverrides } from './source-overrides';
 import type { IncludedConfig } from './source-overrides';
 import { describeUnmerged } from './unmerged-texts';
 import { findPromotionWarnings } from './promotion-warnings';
+import { parsePreviewedRequest } from '../changesets/previewed-request.dto';
 
 export interface PromotionResponse extends Omit<PromotionDto, 'changesets' | 'kept' | 'ended' | 'leftBehind'> {
   readonly changesets: readonly (ChangesetResponse | DryRunResponse)[];
@@ -103,6 +104,7 @@ export class PromotionsService {
     const series: SeriesInput = {
       title: 'Promotion',
       ...intentOf(dto),
+      previewedRequest: parsePreviewedRequest(dto),
       ...this.#changesOf(plan, report),
       reads: [...new Set([promotion.parentId, promotion.fromId])],
       pointerOf: (item) => errorPointerOf(promotion, item),

@@ -1,6 +1,7 @@
 // A rollback restores published values only. The instances in a rollout keep its candidates until it is halted.
 import { abortCommand } from '../../../terminal/command-error';
 import { confirm } from '../../../terminal/prompt';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 import type { RolloutContext } from './follow-rollout';
 import { type Rollout, type RolloutSummary, describeEnd, listNames, rolloutId } from './rollout';
 
@@ -19,9 +20,12 @@ export const describeActive = (rollout: RolloutSummary): string =>
   '--halt-rollouts halts it before the rollback.';
 
 /** For a user who may be trying to revert a rollout by writing to its config. */
-export const describeCandidateWarning = (rollout: RolloutSummary, targetFlags: string): string =>
-  `Warning: Instances use unpublished values from the rollout ${rolloutId(rollout)} (${rollout.title}). ` +
-  `To return them to the published values, run: cg rollout halt ${rolloutId(rollout)}${targetFlags}`;
+export const createCandidateRisk = (rollout: RolloutSummary, targetFlags: string): Finding =>
+  createRisk(
+    'candidate-in-use',
+    `Instances keep the unpublished values of the rollout ${rolloutId(rollout)} (${rollout.title}).`,
+    `To return them to the published values, run: cg rollout halt ${rolloutId(rollout)}${targetFlags}`,
+  );
 
 /** Halts each rollout if `shouldHalt` is true. If it is undefined, asks on a terminal. */
 export async function offerToHalt(

@@ -58,7 +58,7 @@ export const unstagedOption = (): Option =>
 export const confirmOption = (): Option =>
   new Option(
     '--confirm',
-    'Allow a change that the size guard rejects because a list, object or text halves or doubles',
+    'Allow a list, object or text to halve or double, despite the size guard. Accepts config-shrunk',
   );
 
 /** Adds the options that roll a change out in stages. */

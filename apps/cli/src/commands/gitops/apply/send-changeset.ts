@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { formatCount, referencedSecretName, tokensOf, valueAt } from '@config-guardian/values';
-import type { Api } from '../../../api/api';
+import type { Api, Query } from '../../../api/api';
 import { type InputError, ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import { errorMessage, isDirectWriteError } from '../../../api/policy-errors';
@@ -34,16 +34,11 @@ export async function toChangesetItems(
   const items: ChangesetItem[] = [];
   const schemaIds = new Map<string, string>();
   for (const step of steps) {
-    if (step.kind === 'delete') {
-      const { key, version: expectedVersion } = step.remote;
-      items.push({ projectId, key, operation: 'delete', expectedVersion });
+    if (step.kind !== 'create') {
+      items.push(toWriteItem(projectId, step));
       continue;
     }
     const { key, value: content } = step.local;
-    if (step.kind === 'update') {
-      items.push({ projectId, key, content, operation: 'update', expectedVersion: step.remote.version });
-      continue;
-    }
     // `requireSchemas` has checked that the entry exists.
     const schemaName = schemas.get(key) as string;
     const schemaId = schemaIds.get(schemaName) ?? (await findSchema(api, schemaName));
@@ -51,6 +46,14 @@ export async function toChangesetItems(
     items.push({ projectId, key, content, operation: 'create', schemaId });
   }
   return items;
+}
+
+/** Returns the item that updates or deletes an existing config. */
+export function toWriteItem(projectId: string, step: Exclude<Step, { kind: 'create' }>): ChangesetItem {
+  const { key, version: expectedVersion } = step.remote;
+  return step.kind === 'delete'
+    ? { projectId, key, operation: 'delete', expectedVersion }
+    : { projectId, key, content: step.local.value, operation: 'update', expectedVersion };
 }
 
 /** Fails if a new config has no schema, and prints the lines to add to the schemas file. */
@@ -71,8 +74,8 @@ function requireSchemas(steps: readonly Step[], schemas: SchemasFile): void {
   ]);
 }
 
-export const sendChangeset = (api: Api, request: ApiSchemas['CreateChangesetDto']): Promise<Changeset> =>
-  api.change('POST', '/v1/changesets', request);
+export const sendChangeset = (api: Api, request: ApiSchemas['CreateChangesetDto'], query?: Query): Promise<Changeset> =>
+  api.change('POST', '/v1/changesets', request, query);
 
 /**
  * Runs `send`, which sends the steps as a changeset or change request. If the server rejects the steps, nothing was

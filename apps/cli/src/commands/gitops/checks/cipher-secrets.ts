@@ -6,6 +6,7 @@ import type { Api } from '../../../api/api';
 import { listSecrets } from '../../shared/secrets';
 import type { Comparison } from '../comparison/compare-directory';
 import { importFolderName } from '../plan/proposed-schemas';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
 /** The file in which the import records the secret name that it gave to each `{cipher}` value. */
 export const ciphersName = 'ciphers';
@@ -30,23 +31,26 @@ export const parseCiphers = (text: string): readonly CipherEntry[] =>
     return secretName === undefined ? [] : { cipher, secretName, path, item };
   });
 
-/** Warns about secrets that existed before the import gave their names to {cipher} values. */
-export async function describeOlderSecrets(api: Api, comparison: Comparison): Promise<readonly string[]> {
+/** Finds secrets that existed before the import gave their names to {cipher} values. */
+export async function findOlderSecrets(api: Api, comparison: Comparison): Promise<readonly Finding[]> {
   const path = join(comparison.directory, pendingName);
   if (!existsSync(path)) return [];
   const importedAt = statSync(path).mtimeMs;
   const pendingNames = readFileSync(path, 'utf8').split(/\r?\n/);
   return (await listSecrets(api, comparison.project))
     .filter(({ name, updatedAt }) => pendingNames.includes(name) && Date.parse(updatedAt) < importedAt)
-    .map(
-      ({ name }) =>
-        `Warning: The secret ${name} is older than the import, and did not get its {cipher} value. If that has changed, ` +
-        `run: cg secret set ${name}${comparison.targetFlags}. To accept the existing secrets, delete ${path}.`,
+    .map(({ name }) =>
+      createRisk(
+        'cipher-secret-outdated',
+        `The secret ${name} is older than the import, and did not get its {cipher} value.`,
+        `If that has changed, run: cg secret set ${name}${comparison.targetFlags}`,
+        `To accept the existing secrets, delete ${path}.`,
+      ),
     );
 }
 
-/** Warns about secret names that stood for another {cipher} value in the base commit. */
-export async function describeReusedNames({ directory, commitRange }: Comparison): Promise<readonly string[]> {
+/** Finds secret names that stood for another {cipher} value in the base commit. */
+export async function findReusedNames({ directory, commitRange }: Comparison): Promise<readonly Finding[]> {
   const name = `${importFolderName}/${ciphersName}`;
   const path = join(directory, name);
   if (!commitRange || !existsSync(path)) return [];
@@ -54,9 +58,11 @@ export async function describeReusedNames({ directory, commitRange }: Comparison
   const earlier = parseCiphers(baseFile?.toString() ?? '');
   return parseCiphers(readFileSync(path, 'utf8'))
     .filter(({ secretName, cipher }) => earlier.some((old) => old.secretName === secretName && old.cipher !== cipher))
-    .map(
-      ({ secretName }) =>
-        `Warning: The {cipher} value of ${secretName} has changed, but it reuses the secret's name. ` +
+    .map(({ secretName }) =>
+      createRisk(
+        'cipher-secret-outdated',
+        `The {cipher} value of ${secretName} has changed, but it reuses the secret's name.`,
         `Restore ${directory} from the base commit, and import into it again with --put-secrets.`,
+      ),
     );
 }

@@ -1,55 +1,56 @@
 // A change whose rollout was halted stays in the files until it is reverted there, so any later `cg apply` would
-// publish it. This check warns about that, and asks for confirmation.
+// publish it. The server finds such repeats, except those of a change request that was withdrawn.
 //
 // In CI, `cg apply --base COMMIT` applies the commits after COMMIT, which are its `commitRange`. A change request that it
 // opens records that range, so later runs can find it.
-import type { Warning } from '@config-guardian/values';
 import { type ChangeOptions, opensChangeRequest } from '../../change-requests/change-options';
 import type { ChangeRequestDetails } from '../../change-requests/change-request';
-import { confirmRepeats, findRepeats } from '../../change-requests/stages/halted-changes';
 import { hasRequestedStages } from '../../change-requests/stages/start-rollout';
 import type { Context } from '../../shared/command';
 import { findCommitRequest, findUnpublishedRequest } from '../merge-base/commit-requests';
 import type { Comparison } from '../comparison/compare-directory';
-import type { Difference } from '../comparison/differences';
+import { reviewFailedCheck } from '../../change-requests/failed-checks';
+import { type Finding } from '../../shared/risky-changes';
+import { type Step } from '../plan/plan';
+import { findRepeatOfWithdrawn } from './withdrawn-rollouts';
 
 /** One run of `cg apply`, which writes the differences between a directory and the server. */
 interface Apply {
   /** The config keys on the command line. Empty for the whole directory. */
   readonly keys: readonly string[];
   readonly comparison: Comparison;
-  readonly differences: readonly Difference[];
-  readonly warnings: readonly Warning[];
+  readonly steps: readonly Step[];
 }
 
-export async function confirmHaltedCommits(context: Context, apply: Apply, options: ChangeOptions): Promise<void> {
+/** Returns the server's `warnings`, adjusted to what git knows about earlier runs. */
+export async function withHaltedCommits(
+  context: Context,
+  apply: Apply,
+  warnings: readonly Finding[],
+  options: ChangeOptions,
+): Promise<readonly Finding[]> {
+  if (apply.steps.length === 0) return warnings;
   // A rerun publishes nothing new: it follows the existing rollout, and fails if that was halted.
-  if (isRerunOfRollout(apply, options)) return;
-
-  const { project, serverConfigs } = apply.comparison;
-  const writes = apply.differences.map(({ key, changes }) => ({
-    projectId: project.id,
-    key,
-    previousVersion: serverConfigs.get(key)?.version ?? null,
-    changes,
-  }));
+  if (isRerunOfRollout(apply, options)) return warnings.filter(({ code }) => code !== 'halted-change-repeated');
   const earlierRequest = await findEarlierRequest(context, apply, options);
-  const withdrawnRepeats =
-    earlierRequest?.state === 'withdrawn' ? await findRepeats(context, writes, options, earlierRequest) : [];
-  await confirmRepeats(context, [...apply.warnings, ...withdrawnRepeats], options);
+  if (earlierRequest?.state !== 'withdrawn') return warnings;
+  const repeats = await findRepeatOfWithdrawn(context.api, earlierRequest, apply.steps, options).catch(
+    reviewFailedCheck(context, 'halted rollouts'),
+  );
+  return [...warnings, ...(repeats ?? [])];
 }
 
 /** Whether the checked-out commit already has a change request with the same stages, as when a CI job is retried. */
-function isRerunOfRollout({ comparison, differences }: Apply, options: ChangeOptions): boolean {
+function isRerunOfRollout({ comparison, steps }: Apply, options: ChangeOptions): boolean {
   const requestForHead = findCommitRequest(comparison.commitRange, options);
   if (!requestForHead || !options.stages) return false;
   // New configs are created first, by a separate change request, so such a run does more than follow the rollout.
-  const createsConfigs = differences.some(({ state }) => state === 'new');
+  const createsConfigs = steps.some(({ kind }) => kind === 'create');
   return hasRequestedStages(requestForHead, options) && !createsConfigs;
 }
 
 /**
- * Returns the unpublished change request of an earlier run, if this run applies its commits again. `findRepeats`
+ * Returns the unpublished change request of an earlier run, if this run applies its commits again. The caller
  * checks whether its rollout was halted. The server's list of halted rollouts is not enough: a user may have withdrawn
  * the change request, which removes it from that list, but leaves its commits in git.
  */

@@ -6,6 +6,7 @@ import type { Comparison } from '../comparison/compare-directory';
 import { mappingsFileName } from '../directory/file-mappings';
 import { deletedKeys } from '../plan/plan';
 import { configFileRule, findSkippedFiles, guessKey } from './skipped-files';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
 /**
  * Fails unless the missing files were clearly removed on purpose. A file may also be missing because it was renamed,
@@ -42,15 +43,16 @@ export async function requireSafePrune(comparison: Comparison, hasExplicitKeys: 
 }
 
 /** Deletions are the last phase of --stages, because the values before the rollout may still need those configs. */
-export function requireEarlierPhases({ plan, mergeBase }: Comparison): void {
+export function findNeededConfigs({ plan, mergeBase }: Comparison): readonly Finding[] {
   const keys = deletedKeys(plan.steps);
   const changedKeys = plan.outdatedKeys.filter((key) => mergeBase.wasApplied(key));
-  if (keys.length > 0 && changedKeys.length > 0)
-    abortCommand('differs', [
-      `Nothing was changed. An earlier apply of ${changedKeys.join(', ')} was undone or changed on the server, so ` +
-        `services may still need ${keys.join(', ')}.`,
-      'Restore the removed files, or make the other files match the server. To delete anyway, add --yes.',
-    ]);
+  if (keys.length === 0 || changedKeys.length === 0) return [];
+  const message =
+    `An earlier apply of ${changedKeys.join(', ')} was undone or changed on the server, so ` +
+    `services may still need ${keys.join(', ')}.`;
+  return [
+    createRisk('config-still-needed', message, 'Restore the removed files, or make the other files match the server.'),
+  ];
 }
 
 /** Warns about skipped files that may be the missing files of `keys`, such as old/app.json for the key app. */

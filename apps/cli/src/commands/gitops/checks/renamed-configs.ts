@@ -7,30 +7,34 @@ import { fetchSchemaNames } from '../../configs/find-schema';
 import type { Comparison } from '../comparison/compare-directory';
 import { proposedSchemaName } from '../plan/proposed-schemas';
 import type { SchemasFile } from '../directory/schemas-file';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
-/** Warns if --infer-schema would give a renamed config a schema that checks only types, in place of its own. */
-export async function describeLostSchemas(
+/** Finds renamed configs to which --infer-schema would give a schema that checks only types, in place of their own. */
+export async function findLostSchemas(
   api: Api,
   { directory, plan }: Comparison,
   schemas: SchemasFile,
-): Promise<readonly string[]> {
+): Promise<readonly Finding[]> {
   const deletions = plan.steps.filter((step) => step.kind === 'delete');
   const removedByShape = new Map(deletions.map(({ remote }) => [shapeOf(remote.content), remote]));
   const removedByContent = new Map(deletions.map(({ remote }) => [jsonText(remote.content), remote]));
-  const warnings: string[] = [];
+  const risks: Finding[] = [];
   for (const { local } of plan.steps.filter((step) => step.kind === 'create')) {
     const { key, value } = local;
     const hasSchema = schemas.get(key) !== undefined || existsSync(join(directory, proposedSchemaName(key)));
     const removed = removedByContent.get(jsonText(value)) ?? removedByShape.get(shapeOf(value));
     if (hasSchema || !removed) continue;
     const [schemaName = removed.schemaId] = (await fetchSchemaNames(api, [removed.schemaId])).values();
-    warnings.push(
-      `Warning: ${removed.key} seems to be renamed to ${key}, which would get an inferred schema. ` +
-        `To keep its schema, add this line to ${schemas.path}:`,
-      yamlFile.write({ [key]: schemaName }).trimEnd(),
+    risks.push(
+      createRisk(
+        'schema-lost',
+        `${removed.key} seems to be renamed to ${key}, which would get an inferred schema.`,
+        `To keep the schema of ${removed.key}, add this line to ${schemas.path}:`,
+        yamlFile.write({ [key]: schemaName }).trimEnd(),
+      ),
     );
   }
-  return warnings;
+  return risks;
 }
 
 /** Objects are alike if they have the same field names. Texts and other values must be equal. */

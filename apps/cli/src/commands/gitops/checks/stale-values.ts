@@ -3,7 +3,6 @@
 // earlier state, or the replaced state was pulled and is now on another branch or in a stash.
 import { type MaybeJson, isAtOrBelow } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
-import { abortCommand } from '../../../terminal/command-error';
 import { type Revision, fetchRecentRevisions, listRevisions } from '../../shared/revisions';
 import { listChangedValues } from './changed-values';
 import { committedValue } from '../merge-base/commit-merge-base';
@@ -11,6 +10,7 @@ import { parseCommitNote } from '../git/commit-notes';
 import type { Comparison } from '../comparison/compare-directory';
 import type { GitFolder } from '../git/git-folder';
 import type { Step } from '../plan/plan';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
 export interface StaleValue {
   readonly step: Step;
@@ -90,19 +90,19 @@ async function* findInStep(api: Api, comparison: Comparison, git: GitFolder, ste
   }
 }
 
-export const describeStaleValues = (values: readonly StaleValue[]): readonly string[] =>
-  Array.from(
-    new Set(values.map(({ path }) => path)),
-    (path) => `Warning: Applying the files discards a change to ${path} that is not committed on this branch.`,
-  );
+export const describeStaleValue = ({ path }: StaleValue): string =>
+  `Applying the files discards a change to ${path} that is not committed on this branch.`;
 
-export function requireNoRevertedPull({ directory, targetFlags }: Comparison, values: readonly StaleValue[]): void {
-  if (values.some(({ revertsPull }) => revertsPull))
-    abortCommand('differs', [
-      ...describeStaleValues(values),
-      'Nothing was changed. The files are older than the last pull, as after git checkout, stash or reset.',
-      'Merge the branch that has the pull, or add --base HEAD to send only your uncommitted edits.',
-      'To revert these changes on purpose, add --yes.',
-      `To take the server's version and keep a copy of yours, run: cg pull ${directory} --force${targetFlags}`,
-    ]);
+export function toStaleRisks(
+  { directory, targetFlags }: Comparison,
+  values: readonly StaleValue[],
+): readonly Finding[] {
+  const pullAdvice = [
+    'The files are older than the last pull, as after git checkout, stash or reset.',
+    'Merge the branch that has the pull, or add --base HEAD to send only your uncommitted edits.',
+    `To take the server's version and keep a copy of yours, run: cg pull ${directory} --force${targetFlags}`,
+  ];
+  return values.map((value) =>
+    createRisk('uncommitted-change-reverted', describeStaleValue(value), ...(value.revertsPull ? pullAdvice : [])),
+  );
 }

@@ -1,10 +1,18 @@
-// Warns about commits that look applied, but that an expiry will undo. For example, a temporary change raises a limit
+// Finds commits that look applied, but that an expiry will undo. For example, a temporary change raises a limit
 // from 10 to 50, and a user commits 50 to keep it. The file equals the server's content, so `cg apply --base COMMIT`
 // sends nothing, and the limit still returns to 10. Later runs apply only later commits, so they do not send it either.
-import { type MaybeJson, jsonText, type Edit, findContainedEdits } from '@config-guardian/values';
+import {
+  type MaybeJson,
+  jsonText,
+  type Edit,
+  findContainedEdits,
+  isSameJsonValue,
+  maskPasswords,
+} from '@config-guardian/values';
 import { quoteForShell } from '../../../terminal/shell-quoting';
 import type { StoredConfig } from '../../shared/stored-config';
 import type { Comparison } from '../comparison/compare-directory';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
 const rootPointer = '';
 const expireFirstAdvice = 'To keep it, end the temporary change with cg requests expire ID, and apply again.';
@@ -13,16 +21,20 @@ const expireFirstAdvice = 'To keep it, end the temporary change with cg requests
  * With --prune, `temporarilyDeletedKeys` are the configs that a temporary change has deleted on the server. Without it, `cg apply`
  * does not apply committed deletions at all, so they need no warning, and the caller passes an empty set.
  */
-export async function describeTemporaryCommits(
+export async function findTemporaryCommits(
   { commitRange, plan, files, serverConfigs, mergeBase, targetFlags }: Comparison,
   temporarilyDeletedKeys: ReadonlySet<string>,
-): Promise<readonly string[]> {
+): Promise<readonly Finding[]> {
   const isApplyingCommits = commitRange !== undefined;
   if (!isApplyingCommits) return [];
   const warnings = plan.keysDeletedOnBothSides
     .filter((key) => temporarilyDeletedKeys.has(key))
-    .map(
-      (key) => `Warning: The deletion of ${key} is temporary on the server, and still expires. ${expireFirstAdvice}`,
+    .map((key) =>
+      createRisk(
+        'expiry-kept',
+        `The deletion of ${key} is temporary on the server, and still expires.`,
+        expireFirstAdvice,
+      ),
     );
 
   for (const [key, file] of files) {
@@ -36,11 +48,9 @@ export async function describeTemporaryCommits(
     const reportedPointers = new Set(
       findTemporaryEditsIn(contentAtBaseCommit, serverConfig).map(({ pointer }) => pointer),
     );
-    for (const edit of edits)
-      if (!reportedPointers.has(edit.pointer)) warnings.push(describeEdit(key, edit, targetFlags));
+    for (const edit of edits) if (!reportedPointers.has(edit.pointer)) warnings.push(toRisk(key, edit, targetFlags));
   }
-  // Several edits of one multiline string have the same warning.
-  return [...new Set(warnings)];
+  return warnings;
 }
 
 /** Returns the edits that temporary changes have made on the server, and that the file has too. */
@@ -55,12 +65,18 @@ function findTemporaryEditsIn(fileContent: MaybeJson, serverConfig: StoredConfig
 /**
  * Advises `cg set` where possible, because writing a value again cancels its expiry. It cannot address lines of a multiline string.
  */
-function describeEdit(key: string, edit: Edit, targetFlags: string): string {
+function toRisk(key: string, edit: Edit, targetFlags: string): Finding {
   const isField = edit.kind !== 'lines' && edit.pointer !== rootPointer;
   const path = isField ? `${key}#${edit.pointer}` : key;
-  const warning = `Warning: The committed change to ${path} is temporary on the server, and still expires.`;
-  if (edit.kind === 'removal') return `${warning} ${expireFirstAdvice}`;
-  if (edit.kind === 'value' && isField)
-    return `${warning} To keep it, run: cg set ${quoteForShell(path)} ${quoteForShell(jsonText(edit.value))}${targetFlags}`;
-  return `${warning} To keep all of its live content, run: cg get ${key} -o json${targetFlags} | cg set ${key} -f -${targetFlags}`;
+  const risk = (advice: string): Finding =>
+    createRisk('expiry-kept', `The committed change to ${path} is temporary on the server, and still expires.`, advice);
+  if (edit.kind === 'removal') return risk(expireFirstAdvice);
+  if (edit.kind === 'value' && isField) {
+    const isShown = isSameJsonValue(maskPasswords(edit.value, { key, pointer: edit.pointer }), edit.value);
+    const argument = isShown ? quoteForShell(jsonText(edit.value)) : 'VALUE';
+    return risk(`To keep it, run: cg set ${quoteForShell(path)} ${argument}${targetFlags}`);
+  }
+  return risk(
+    `To keep all of its live content, run: cg get ${key} -o json${targetFlags} | cg set ${key} -f -${targetFlags}`,
+  );
 }

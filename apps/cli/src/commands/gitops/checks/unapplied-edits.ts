@@ -1,4 +1,4 @@
-// Warns about edits that `cg apply` skips, although the user probably expects it to apply them.
+// Finds edits that `cg apply` skips, although the user probably expects it to apply them.
 import { type MaybeJson, valueAt } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
 import { quoteForShell } from '../../../terminal/shell-quoting';
@@ -8,29 +8,32 @@ import { formatSetCommand } from '../directory/local-configs';
 import { readCommittedNames } from '../comparison/merge-schema-names';
 import { type Step, deletedKeys } from '../plan/plan';
 import type { SchemasFile } from '../directory/schemas-file';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
-/** Warns about keys from the command line that have no file, unless `steps` delete their configs. */
-export function describeSkippedKeys(
+/** Finds keys from the command line that have no file, unless `steps` delete their configs. */
+export function findSkippedKeys(
   { directory, files, serverConfigs, linkedFiles }: Comparison,
   keys: readonly string[],
   steps: readonly Step[],
-): readonly string[] {
+): readonly Finding[] {
   const deleted = new Set(deletedKeys(steps));
   const isAbsentCopy = (key: string): boolean => linkedFiles.some((file) => file.key === key && !file.local);
   return keys
     .filter((key) => isAbsentCopy(key) || (serverConfigs.has(key) && !files.has(key) && !deleted.has(key)))
-    .map((key) => `Warning: ${key} is not applied, because no file in ${directory} is read as that config.`);
+    .map((key) =>
+      createRisk('file-skipped', `${key} is not applied, because no file in ${directory} is read as that config.`),
+    );
 }
 
 /**
  * `.schemas.yaml` maps config keys to the names or IDs of their schemas, but `cg apply` uses it only to create configs.
- * This warns if the user has edited the entry of an existing config, and it now differs from the schema on the server.
+ * This finds entries of existing configs that the user has edited, and that now differ from the schema on the server.
  */
-export async function describeSchemaEdits(
+export async function findSchemaEdits(
   api: Api,
   { files, serverConfigs, commitRange, pulledVersions, targetFlags }: Comparison,
   schemas: SchemasFile,
-): Promise<readonly string[]> {
+): Promise<readonly Finding[]> {
   // An entry counts as edited if it has changed since the --base commit or, without one, since the last `cg pull`.
   const committedNames = commitRange && (await readCommittedNames(commitRange.git, commitRange.base));
   const uneditedNameOf = (key: string): MaybeJson =>
@@ -49,8 +52,11 @@ export async function describeSchemaEdits(
   );
   return edits
     .filter(({ name, schemaId }) => name !== serverNames.get(schemaId))
-    .flatMap(({ file, name, schemaId }) => [
-      `Warning: ${file.key} keeps the schema ${serverNames.get(schemaId)}, although ${schemas.path} names ${name}.`,
-      `Correct that entry, or run: ${formatSetCommand(file)} --schema ${quoteForShell(name)}${targetFlags}`,
-    ]);
+    .map(({ file, name, schemaId }) =>
+      createRisk(
+        'schema-edit-ignored',
+        `${file.key} keeps the schema ${serverNames.get(schemaId)}, although ${schemas.path} names ${name}.`,
+        `Correct that entry, or run: ${formatSetCommand(file)} --schema ${quoteForShell(name)}${targetFlags}`,
+      ),
+    );
 }

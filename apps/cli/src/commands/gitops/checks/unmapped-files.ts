@@ -15,6 +15,7 @@ import {
 import { keepLineEndings } from '../git/line-endings';
 import { describeBadTarget, listDirectory } from '../directory/local-configs';
 import { configFileRule, findSkippedFiles } from './skipped-files';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
 /** Matches dotfiles other than `.env.*`, Markdown, and the usual files of a repository. */
 const nonConfigFiles = /^(?:\.(?!env\.)|readme|license|codeowners|makefile)|\.md$/i;
@@ -22,15 +23,14 @@ const nonConfigFiles = /^(?:\.(?!env\.)|readme|license|codeowners|makefile)|\.md
 const maxListed = 10;
 
 /**
- * Reports files that cg skips although they may be meant as configs, and proposes entries in `.files.yaml` for them.
- * In a terminal, and if `mayPrompt` is set, it asks whether to add each entry. Otherwise it prints the entries.
- * Returns whether any such file remains.
+ * Finds files that cg skips although they may be meant as configs, and proposes entries in `.files.yaml` for them.
+ * In a terminal, and if `mayPrompt` is set, it asks whether to add each entry. The remaining files are a risk.
  */
-export async function reportUnmappedFiles(
+export async function findUnmappedFiles(
   out: Output,
   directory: string,
   { mayPrompt }: { readonly mayPrompt: boolean },
-): Promise<boolean> {
+): Promise<readonly Finding[]> {
   const mappings = readMappings(directory);
   const usedKeys = new Set(mappings.configFiles(listDirectory(directory)).map(({ key }) => key));
   let skippedNames = findSkippedFiles(directory, { ignoresErrors: true }).filter(
@@ -53,17 +53,19 @@ export async function reportUnmappedFiles(
       if (file.format === 'text' && !readFileSync(path).includes('\r\n')) keepLineEndings(directory, file.name);
       skippedNames = skippedNames.filter((name) => name !== file.name);
     }
-  if (skippedNames.length === 0) return false;
+  if (skippedNames.length === 0) return [];
   const paths = skippedNames.slice(0, maxListed).map((name) => join(directory, name));
   const moreSuffix = skippedNames.length > maxListed ? ` and ${skippedNames.length - maxListed} more` : '';
-  out.message(`Skipped ${paths.join(', ')}${moreSuffix}. ${configFileRule}`);
   const remaining = proposals.filter(({ name }) => skippedNames.includes(name));
-  if (remaining.length > 0)
-    out.message([
-      `To read them as configs, add these lines to ${mappingsPath}. To skip a file silently, add "FILE: ignore".`,
-      ...formatMappings(remaining).trimEnd().split('\n'),
-    ]);
-  return true;
+  const entries = remaining.length === 0 ? [] : formatMappings(remaining).trimEnd().split('\n');
+  return [
+    createRisk(
+      'file-skipped',
+      `Skipped ${paths.join(', ')}${moreSuffix}. ${configFileRule}`,
+      `To skip a file silently, add "FILE: ignore" to ${mappingsPath}.`,
+      ...(entries.length > 0 ? ['To read them as configs, add these lines there:', ...entries] : []),
+    ),
+  ];
 }
 
 /** Returns undefined for a file of unknown format, and for what looks like a copy of another config's file. */

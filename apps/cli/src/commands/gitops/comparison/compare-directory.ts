@@ -20,6 +20,7 @@ import { PulledMergeBase } from '../merge-base/pulled-merge-base';
 import type { PulledVersions } from '../merge-base/pulled-versions';
 import type { SchemasFile } from '../directory/schemas-file';
 import { type LinkedFile, findLinkedFiles } from './linked-files';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
 /** The common ancestor of the files and the server: the last pull, or the commit that --base names. */
 interface Baseline {
@@ -48,7 +49,7 @@ export interface Comparison extends Baseline {
   /** The git checkout that contains the files, if any. */
   readonly git: GitFolder | undefined;
   /** The failures of git, which are already printed. Later queries of `git` add to it. */
-  readonly gitFailures: ReadonlySet<string>;
+  readonly gitFailures: readonly Finding[];
 }
 
 interface ComparisonOptions {
@@ -65,16 +66,16 @@ interface ComparisonOptions {
 }
 
 export async function compareDirectory(
-  { api, currentProject, out, targetFlags }: Context,
+  { api, currentProject, out, risks, targetFlags }: Context,
   directory: string,
   allFiles: ReadonlyMap<string, LocalConfig>,
   { keys, base, isDryRun, isRequest, asOf }: ComparisonOptions,
 ): Promise<Comparison> {
   const project = await currentProject();
-  const gitFailures = new Set<string>();
+  const gitFailures: Finding[] = [];
   const gitOrError = await GitFolder.open(directory, (reason) => {
-    if (!gitFailures.has(reason)) out.message(`Warning: Could not check the files against their history. ${reason}`);
-    gitFailures.add(reason);
+    gitFailures.push(createRisk('not-checked', `Could not check the files against their history. ${reason}`));
+    void risks.report(gitFailures);
   });
   const git = gitOrError instanceof GitFolder ? gitOrError : undefined;
   const branch = (await git?.sourceId()) ?? '';

@@ -1,4 +1,4 @@
-import { type MaybeJson, jsonText, textOf } from '@config-guardian/values';
+import { type MaybeJson, jsonText, textOf, maskChange, maskPasswords, passwordMask } from '@config-guardian/values';
 import { formatShortValue, formatShortValuePair } from '../../shared/output';
 import { quoteForShell } from '../../../terminal/shell-quoting';
 import { abortCommand, nothingChanged } from '../../../terminal/command-error';
@@ -81,7 +81,10 @@ function describeSides(conflict: Conflict, targetFlags: string): readonly string
   if (conflictingLines)
     return [
       ...conflictingLines.map(({ line, ours, theirs }) => {
-        const [localText, serverText] = formatShortValuePair(ours, theirs);
+        const [localText, serverText] = formatShortValuePair(
+          maskPasswords(ours, { key, pointer: '' }),
+          maskPasswords(theirs, { key, pointer: '' }),
+        );
         return `${local.path}:${line}: ${localText} in the file, but ${serverText} on the server.`;
       }),
       overwriteHint,
@@ -102,11 +105,14 @@ function describeSides(conflict: Conflict, targetFlags: string): readonly string
   return conflictingPaths.map((pathConflict) => describePathConflict(key, pathConflict, targetFlags));
 }
 
-function describePathConflict(
-  key: string,
-  { pointer, localValue, serverValue }: PathConflict,
-  targetFlags: string,
-): string {
+function describePathConflict(key: string, conflict: PathConflict, targetFlags: string): string {
+  const { pointer } = conflict;
+  const { before: serverValue, after: localValue } = maskChange({
+    key,
+    pointer,
+    before: conflict.serverValue,
+    after: conflict.localValue,
+  });
   const path = pointer === '' ? key : `${key}#${pointer}`;
   const [localText, serverText] =
     localValue === undefined || serverValue === undefined
@@ -115,7 +121,7 @@ function describePathConflict(
   const description = `${path} is ${localText} in the file, but ${serverText} on the server.`;
   if (localValue === undefined) return `${description} To keep yours: cg unset ${quoteForShell(path)}${targetFlags}`;
   const json = jsonText(localValue);
-  const argument = json.length > maxInlineValueLength ? 'VALUE' : quoteForShell(json);
+  const argument = json.length > maxInlineValueLength || json.includes(passwordMask) ? 'VALUE' : quoteForShell(json);
   return `${description} To keep yours: cg set ${quoteForShell(path)} ${argument}${targetFlags}`;
 }
 

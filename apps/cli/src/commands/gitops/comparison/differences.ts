@@ -75,7 +75,7 @@ export const describeDifferences = (differences: readonly Difference[]): readonl
   differences.flatMap((difference) => {
     const { key, state, changes, isPlainData } = difference;
     const heading = `${diffMarkers[state]} ${key}${labelOf(difference)}`;
-    return hangingIndent([heading, ...describeChanges(changes, { isPlainData })], 4);
+    return hangingIndent([heading, ...describeChanges(changes, { key, isPlainData })], 4);
   });
 
 function labelOf({ state, source, isTemporary, isUnvalidated }: Difference): string {
@@ -89,7 +89,7 @@ export function describeDrift({ plan, files, serverConfigs, commitRange }: Compa
   const describe = (key: string, heading: string, content: JsonValue): readonly string[] => {
     const changes = diffValues(files.get(key)?.value, content);
     return hangingIndent(
-      [heading, ...describeChanges(changes, { isPlainData: holdsPlainData(serverConfigs.get(key)) })],
+      [heading, ...describeChanges(changes, { key, isPlainData: holdsPlainData(serverConfigs.get(key)) })],
       4,
     );
   };

@@ -6,6 +6,7 @@ import { type ConfigSource, ownerOf } from '../../shared/linked-configs';
 import type { StoredConfig } from '../../shared/stored-config';
 import { type LocalConfig, normalizeLike } from '../directory/local-configs';
 import { type MergeBase, BaseGoneError } from '../plan/plan';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 
 export interface LinkedFile {
   readonly key: string;
@@ -59,15 +60,21 @@ async function isEdited(local: LocalConfig, remote: StoredConfig, mergeBase: Mer
 export const withEdits = (linkedFiles: readonly LinkedFile[]): readonly LinkedFile[] =>
   linkedFiles.filter(({ state }) => state === 'edited');
 
-/** Explains why `cg apply` and `cg diff` skip a file, or its removal. */
+export const findLinkedEdits = (linkedFiles: readonly LinkedFile[]): readonly Finding[] =>
+  withEdits(linkedFiles).map(({ key, source, local }) =>
+    createRisk(
+      'file-skipped',
+      `Skipped ${key}: it is linked to ${ownerOf(source)}, so ${local?.path} cannot be applied.`,
+      'Make the change there, and remove the file.',
+    ),
+  );
+
+/** Explains why `cg apply` and `cg diff` skip a file without edits, or its removal. */
 export function describeLinkedFiles(linkedFiles: readonly LinkedFile[], targetFlags: string): readonly string[] {
   return linkedFiles.flatMap(({ key, source, local, state }) => {
     const skipped = `Skipped ${key}: it is linked to ${ownerOf(source)}`;
     if (state === 'removed')
       return `${skipped}, and stays without its file. To delete it, run: cg link remove ${key}${targetFlags}`;
-    if (!local) return [];
-    return state === 'edited'
-      ? `${skipped}, so ${local.path} cannot be applied. Make the change there, and remove the file.`
-      : `${skipped}, so ${local.path} has no effect. Remove the file.`;
+    return local && state !== 'edited' ? `${skipped}, so ${local.path} has no effect. Remove the file.` : [];
   });
 }

@@ -3,10 +3,10 @@
 // Files hold only permanent values, or an apply after the expiry would restore the temporary ones.
 import { isSameJsonValue } from '@config-guardian/values';
 import type { Api } from '../../../api/api';
-import { warnAboutFailedCheck } from '../../change-requests/failed-checks';
+import { reviewFailedCheck } from '../../change-requests/failed-checks';
 import type { Context } from '../../shared/command';
 import type { Output } from '../../shared/output';
-import type { RiskOptions } from '../../shared/risky-changes';
+import { type Finding, createRisk } from '../../shared/risky-changes';
 import type { ConfigItem } from '../../shared/stored-config';
 import type { Comparison } from './compare-directory';
 
@@ -37,12 +37,15 @@ export function warnAboutTemporaryMatches(
 }
 
 /** A file that matches the server is not sent, so --until cannot move the expiry of its values. */
-export const describeKeptExpiries = ({ plan, targetFlags }: Comparison): readonly string[] =>
+export const findKeptExpiries = ({ plan, targetFlags }: Comparison): readonly Finding[] =>
   plan.unchangedConfigs
     .filter(({ isTemporary, permanentContent }) => isTemporary || permanentContent !== undefined)
-    .map(
-      ({ key }) =>
-        `Warning: ${key} keeps its expiry. To move it, run: cg set '${key}#/PATH' VALUE --until TIME${targetFlags}`,
+    .map(({ key }) =>
+      createRisk(
+        'expiry-kept',
+        `${key} keeps its expiry.`,
+        `To move it, run: cg set '${key}#/PATH' VALUE --until TIME${targetFlags}`,
+      ),
     );
 
 /** Returns the directory's keys whose configs are deleted only until a temporary change expires. */
@@ -58,9 +61,8 @@ export async function findTemporaryDeletions(api: Api, comparison: Comparison): 
 export async function findTemporaryDeletionsOrWarn(
   context: Context,
   comparison: Comparison,
-  risk?: RiskOptions,
 ): Promise<ReadonlySet<string>> {
-  const warn = warnAboutFailedCheck(context, 'temporary deletions', risk);
+  const warn = reviewFailedCheck(context, 'temporary deletions');
   return (await findTemporaryDeletions(context.api, comparison).catch(warn)) ?? new Set();
 }
 

@@ -49,6 +49,8 @@ export type Step =
     }
   | { readonly kind: 'delete'; readonly remote: StoredConfig };
 
+export const keyOf = (step: Step): string => (step.kind === 'delete' ? step.remote.key : step.local.key);
+
 export interface PathConflict {
   readonly pointer: string;
   readonly localValue: MaybeJson;

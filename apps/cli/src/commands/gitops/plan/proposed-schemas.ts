@@ -29,21 +29,31 @@ interface Target {
   readonly schemas: SchemasFile;
   readonly isDryRun: boolean;
   readonly infersSchemas: boolean;
-  readonly onCreated: (schema: CreatedSchema) => void;
+}
+
+/** A schema that a new config needs, and that does not exist yet. */
+export interface MissingSchema {
+  readonly name: string;
+  readonly owner: Pick<Project, 'id' | 'name'>;
+  readonly step: Extract<Step, { kind: 'create' }>;
+  readonly key: string;
+  readonly path: string;
+  readonly content: JsonValue;
+  readonly isInferred: boolean;
 }
 
 /**
- * Creates the schemas of new configs, from the proposals of `cg import` or with --infer-schema from their content. Each is
- * named `PROJECT.KEY`, and reused if the project already owns it. Their IDs go into `target.schemas`, in memory only.
- * A dry run creates none, and returns the steps that therefore cannot be validated.
+ * Chooses the schemas of new configs, from the proposals of `cg import` or with --infer-schema from their content. Each is
+ * named `PROJECT.KEY`, and reused if the project already owns it. The IDs of those go into `target.schemas`, in memory
+ * only. Returns the others.
  */
-export async function createProposedSchemas(
+export async function findMissingSchemas(
   context: Context,
   target: Target,
   steps: readonly Step[],
-): Promise<readonly Step[]> {
+): Promise<readonly MissingSchema[]> {
   const { api, out, targetFlags } = context;
-  const { project, directory, schemas, isDryRun, infersSchemas, onCreated } = target;
+  const { project, directory, schemas, isDryRun, infersSchemas } = target;
   const creations = steps
     .filter((step) => step.kind === 'create')
     .filter(({ local }) => infersSchemas || existsSync(join(directory, proposedSchemaName(local.key))));
@@ -77,32 +87,39 @@ export async function createProposedSchemas(
       `To validate the others, add --infer-schema. To see the changes, run: cg diff ${directory}${targetFlags}`,
     ]);
   for (const { name, existingId, key, path, content, isInferred } of proposals) {
-    if (existingId !== undefined) {
-      schemas.set(key, existingId);
-      if (isInferred) out.message(`Using the existing schema ${name}.`);
-      else if (!isSameJsonValue((await api.get<Schema>(`/v1/schemas/${existingId}`)).content, content))
-        out.message(`Using the existing schema ${name}. To replace it, run: cg schema change ${name} -f ${path}`);
-      continue;
-    }
-    if (isDryRun) continue;
+    if (existingId === undefined) continue;
+    schemas.set(key, existingId);
+    if (isInferred) out.message(`Using the existing schema ${name}.`);
+    else if (!isSameJsonValue((await api.get<Schema>(`/v1/schemas/${existingId}`)).content, content))
+      out.message(`Using the existing schema ${name}. To replace it, run: cg schema change ${name} -f ${path}`);
+  }
+  return missing.map((schema) => ({ ...schema, owner: ownerProject }));
+}
+
+/** Creates the schemas, and puts their IDs into `target.schemas`. */
+export async function createSchemas(
+  { api, out }: Context,
+  { project, schemas }: Pick<Target, 'project' | 'schemas'>,
+  missing: readonly MissingSchema[],
+  onCreated: (schema: CreatedSchema) => void,
+): Promise<void> {
+  for (const { name, owner, key, path, content, isInferred } of missing) {
     const note = isInferred ? `Inferred from ${key}` : 'Proposed by cg import';
-    const body = { name, projectId: ownerProject.id, content, note };
+    const body = { name, projectId: owner.id, content, note };
     const created = await api.change<Schema>('POST', '/v1/schemas', body).catch(async (error: unknown) => {
       if (error instanceof ApiError)
         out.message(
-          `No config was changed, because ${await describeMissingRole(api, { name, key, path }, ownerProject.name, schemas)}`,
+          `No config was changed, because ${await describeMissingRole(api, { name, key, path }, owner.name, schemas)}`,
         );
       throw error;
     });
-    if (name !== `${ownerProject.name}.${key}`)
-      out.message(`The schema of ${key} is named ${name}, because ${ownerProject.name}.${key} is taken.`);
+    if (name !== `${owner.name}.${key}`)
+      out.message(`The schema of ${key} is named ${name}, because ${owner.name}.${key} is taken.`);
     schemas.set(key, created.id);
     onCreated({ id: created.id, version: created.version, projectId: project.id, key });
   }
-  if (isDryRun) return missing.map(({ step }) => step);
-  if (missing.length > 0)
-    out.message(`Created ${formatCount(missing.length, 'schema')}, named ${ownerProject.name}.KEY.`);
-  return [];
+  const [first] = missing;
+  if (first) out.message(`Created ${formatCount(missing.length, 'schema')}, named ${first.owner.name}.KEY.`);
 }
 
 const describeMissingRole = async (

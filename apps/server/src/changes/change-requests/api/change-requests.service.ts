@@ -52,7 +52,7 @@ import {
 } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { parseMetadata, parsePromotion, type ChangeRequestMetadata } from '../input/parse-change-request';
-import { rejectField } from '../input/body-fields';
+import { rejectField } from '../../changesets/body-fields';
 import { precheckAccess } from '../input/precheck-access';
 import { RotationWriter } from '../publishing/rotation-writer';
 import type { CreateRotationDto } from '../input/rotations.dto';

@@ -9,7 +9,7 @@ import { users } from '../../../access/users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
 import { confirmationOf } from '../../../content/write-gate/change-intent';
 import type { ChangeRequestInput } from '../rules/write-change-request.rules';
-import { parseField, rejectField } from './body-fields';
+import { parseField, rejectField } from '../../changesets/body-fields';
 
 /** The fields of a change request other than its ID and items. */
 export type ChangeRequestMetadata = Omit<ChangeRequestInput, 'items' | 'requestId'>;

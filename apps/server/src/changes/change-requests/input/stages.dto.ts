@@ -8,7 +8,7 @@ import type { StateView } from '../../../storage/consensus/state/state';
 import { ignorableSignals, ignoringSignals, requiringWork } from '../../../content/write-gate/stages.rules';
 import type { Check, Stage } from '../../../content/write-gate/stages.rules';
 import { IsNonEmptyStringUpTo } from '../../../common/http/validation/bounds';
-import { parseField, rejectField } from './body-fields';
+import { parseField, rejectField } from '../../changesets/body-fields';
 
 const maxStages = 10;
 const maxChecks = 10;

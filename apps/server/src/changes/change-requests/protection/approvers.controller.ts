@@ -17,7 +17,7 @@ import { authorsOf, projectApprovalsOf, requiredRolesOf } from '../../../content
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { queryRequestProjects } from '../input/request-projects';
 import { highestRoles } from '../rules/write-change-request.rules';
-import { parseField } from '../input/body-fields';
+import { parseField } from '../../changesets/body-fields';
 
 /** These routes reveal the members of a project, which only manage tokens and logged-in users may list. */
 @ApiTags('Requests')

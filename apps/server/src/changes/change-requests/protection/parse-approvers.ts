@@ -12,7 +12,7 @@ import { users } from '../../../access/users/users.table';
 import { visibleCharacter } from '../../../common/http/validation/is-name';
 import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
-import { rejectField } from '../input/body-fields';
+import { rejectField } from '../../changesets/body-fields';
 
 const groupNamePattern = /^\P{Cc}{1,250}$/u;
 

@@ -1,6 +1,6 @@
-import { StrictValidationPipe } from '../../../common/http/validation/strict-validation.pipe';
-import { reject, Rejected } from '../../../common/problems/rejected';
-import { errorsAt } from '../../changesets/item-errors';
+import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
+import { reject, Rejected } from '../../common/problems/rejected';
+import { errorsAt } from './item-errors';
 
 const pipe = new StrictValidationPipe();
 
