@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { release, releaseOf } from '../../apps/server/src/common/release';
-import { releasedBuilds } from '../cluster/builds/released-build';
+import { release } from '../../apps/server/src/common/release';
 import { releaseNames } from './release-names';
 
 const root = join(__dirname, '..', '..');
@@ -65,11 +64,4 @@ describe('the release tool', () => {
       new Set(['apps/server/src/common/release.ts', chart, javaGuide, ...packages, ...sdkFiles, ...examples]),
     );
   });
-});
-
-it.each(Object.entries(releasedBuilds))('a node of release %s is reported with that version', (name, build) => {
-  // Parsing the whole document would take seconds.
-  const [, reported = ''] =
-    /^info:\n(?: .*\n|\n)*? {2}version: (.*)/m.exec(textOf(`test/released/${name}/openapi.yaml`)) ?? [];
-  expect(releaseOf({ version: reported, clusterVersion: build.clusterVersion })).toBe(name);
 });

@@ -1,5 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { newestClusterVersion } from '../../../apps/server/src/common/release';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
 import type { PostgresPair } from '../../support/postgres/postgres-pair';
@@ -98,9 +99,9 @@ export class ClusterOfProcesses {
     await Promise.all(this.nodes.map((node) => node.start()));
     await this.admin.logIn();
     if (this.options.entryOf || process.env.CLUSTER_SERVER !== undefined) return;
-    // A new cluster is at version 1 for a moment. Each node rewrites the fingerprints of such writes at its own time.
+    // A new cluster is at the floor until its last node has announced itself.
     await eventually('the cluster version is raised', async () => {
-      return (await this.admin.do('GET', '/v1/cluster'))['clusterVersion'] !== 1;
+      return (await this.admin.do('GET', '/v1/cluster'))['clusterVersion'] === newestClusterVersion;
     });
   }
 

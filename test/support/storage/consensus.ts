@@ -6,17 +6,25 @@ import { NodeObservation } from '../../../apps/server/src/storage/consensus/obse
 import { DomainEvents } from '../../../apps/server/src/storage/consensus/domain-events';
 import { IssuedIndexes } from '../../../apps/server/src/storage/consensus/succession/issued-indexes';
 import { Deadline } from '../../../apps/server/src/common/deadline';
+import { clusterVersionFloor } from '../../../apps/server/src/common/release';
 import type { RequestContext } from '../../../apps/server/src/common/http/request-context';
 import type { MachineWithLog } from './state-machine';
 
-/** A `ConsensusService` over a real state machine and a log that commits immediately, with no disk or database. */
+/**
+ * A `ConsensusService` over a real state machine and a log that commits immediately, with no disk or database. Like a
+ * starting node, it first raises the cluster version to the floor.
+ */
 export function aConsensus(
   { machine }: MachineWithLog,
   members: LogStatus['members'] = [],
 ): { consensus: ConsensusService; events: DomainEvents } {
+  machine.state.clusterVersion = Math.max(machine.state.clusterVersion, clusterVersionFloor);
   const events = new DomainEvents();
   const node = {
     machine,
+    get isBelowFloor() {
+      return machine.state.clusterVersion < clusterVersionFloor;
+    },
     observation: new NodeObservation(),
     clock: new LogClock(() => undefined),
     applied: {

@@ -8,6 +8,12 @@ export const release = '0.9.0'; // x-release-please-version
  */
 export const newestClusterVersion = 10;
 
-/** Releases 0.2.0 and 0.3.0 both report themselves as 0.1.0. Their cluster version tells them apart. */
-export const releaseOf = (node: { readonly version: string; readonly clusterVersion: number }): string =>
-  node.version === '0.1.0' ? `0.${node.clusterVersion}.0` : node.version;
+/**
+ * The lowest cluster version at which this build serves, which is the newest version of the previous release. Below it,
+ * a node only replays its log and raises the version, so no other code needs to handle an older cluster when it proposes.
+ */
+export const clusterVersionFloor = 9;
+
+/** The upgrade step for a cluster in which some node does not support `clusterVersionFloor`. */
+export const fullStopUpgradeStep =
+  'To upgrade from a release before 0.9.0, stop all nodes first, then start the new release';

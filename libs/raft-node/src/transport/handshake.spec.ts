@@ -19,6 +19,8 @@ function party(
   return { identity: anIdentity(nodeId, clusterId), keys: secrets.map((secret) => new ClusterKey(secret)), versions };
 }
 
+const selective = (self: HandshakeParty): HandshakeParty => ({ ...self, findIncompatibility: () => 'too old' });
+
 const deliver = (to: Handshake, bytes: Buffer) =>
   to.receive(bytes[FRAME_HEADER_BYTES - 1]!, bytes.subarray(FRAME_HEADER_BYTES));
 
@@ -59,6 +61,8 @@ describe('handshake', () => {
     ['another cluster', [dialler(), acceptor(party('node-2', { clusterId: 'd' }))], 'cluster'],
     ['an unexpected node ID', [dialler(party('node-1'), 'node-3'), acceptor()], 'identity'],
     ["a peer with this node's own ID", [dialler(party('node-2'), null), acceptor()], 'identity'],
+    ['an incompatible acceptor', [dialler(selective(party('node-1'))), acceptor()], 'protocol'],
+    ['an incompatible dialler', [dialler(), acceptor(selective(party('node-2')))], 'protocol'],
     ['only newer versions', [dialler(), acceptor(party('node-2', { versions: [2, 3] }))], 'protocol'],
   ] as const)('rejects %s', (_, [one, other], reason) => {
     expect(() => runHandshake(one, other)).toThrow(expect.objectContaining({ reason }));

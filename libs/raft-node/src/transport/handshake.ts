@@ -10,6 +10,9 @@ import { agreeOnVersion, decodeHello, encodeHello, inSameCluster } from './hello
 import { ConnectionRejection } from './connection-rejection';
 import type { PeerIdentity } from './transport';
 
+/** Returns why this node cannot work with the peer's build, or undefined if it can. */
+export type IncompatibilityCheck = (peer: PeerIdentity) => string | undefined;
+
 /** One side's inputs to a handshake. */
 export interface HandshakeParty {
   readonly identity: PeerIdentity;
@@ -18,6 +21,7 @@ export interface HandshakeParty {
   readonly versions: ProtocolRange;
   /** Removed members. They may open only single-request connections. */
   readonly removedPeers?: ReadonlySet<MemberId>;
+  readonly findIncompatibility?: IncompatibilityCheck | undefined;
 }
 
 /** The result of a successful handshake. */
@@ -154,7 +158,7 @@ function newHello({ versions, identity }: HandshakeParty, lane: ConnectionLane):
 }
 
 function negotiate(
-  { identity, versions, removedPeers }: HandshakeParty,
+  { identity, versions, removedPeers, findIncompatibility }: HandshakeParty,
   hello: Hello,
 ): Omit<Agreement, 'lane' | 'sendKey' | 'receiveKey'> {
   if (hello.lane !== 'once' && hello.identity.nodeId === identity.nodeId) {
@@ -164,12 +168,12 @@ function negotiate(
   if (hello.lane !== 'once' && removedPeers?.has(memberId(nodeId, incarnation))) {
     throw new ConnectionRejection('removed', `${nodeId} was removed from the cluster`);
   }
-  return {
-    local: identity,
-    peer: hello.identity,
-    version: agreeOnVersion(versions, hello.versions),
-    isSameCluster: inSameCluster(identity.clusterId, hello.identity),
-  };
+  const version = agreeOnVersion(versions, hello.versions);
+  // This comes first, so that a member of another cluster is reported as such, whatever its build.
+  const isSameCluster = inSameCluster(identity.clusterId, hello.identity);
+  const incompatibility = findIncompatibility?.(hello.identity);
+  if (incompatibility !== undefined) throw new ConnectionRejection('protocol', incompatibility);
+  return { local: identity, peer: hello.identity, version, isSameCluster };
 }
 
 function expectFrame(type: number, expected: number): void {

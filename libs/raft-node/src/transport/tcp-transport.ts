@@ -7,7 +7,7 @@ import { ClusterKey } from './cluster-key';
 import type { DialContext } from './dial-attempt';
 import { DialAttempt } from './dial-attempt';
 import type { FrameSocket } from './frame-socket';
-import type { Agreement } from './handshake';
+import type { Agreement, IncompatibilityCheck } from './handshake';
 import type { ProtocolRange } from './hello';
 import { SUPPORTED_VERSIONS } from './hello';
 import { Listener } from './listener';
@@ -36,6 +36,8 @@ export interface TcpTransportOptions {
   /** Resolves host names, once per connection. Defaults to `dns.lookup`. */
   readonly lookup?: LookupFunction;
   readonly versions?: ProtocolRange;
+  /** Peers for which this returns a reason are rejected in the handshake. */
+  readonly findIncompatibility?: IncompatibilityCheck;
 }
 
 /** How long to wait for unsent data when the transport closes. */
@@ -60,6 +62,7 @@ export class TcpTransport implements Transport {
       secrets,
       tls,
       lookup,
+      findIncompatibility,
       versions = SUPPORTED_VERSIONS,
       log = () => undefined,
       random = Math.random,
@@ -68,7 +71,13 @@ export class TcpTransport implements Transport {
     const keys = secrets.map((secret) => new ClusterKey(secret));
     const limits = { ...DEFAULT_TRANSPORT_LIMITS, ...options.limits };
     this.identity = options.identity;
-    const party = () => ({ identity: this.identity, keys, versions, removedPeers: this.removedPeers });
+    const party = () => ({
+      identity: this.identity,
+      keys,
+      versions,
+      removedPeers: this.removedPeers,
+      findIncompatibility,
+    });
     const sharedContext = { party, limits, counters: new TransportCounters(log), sockets: this.sockets };
     this.tls = tls;
     this.dialContext = { ...sharedContext, tls: () => this.tls, lookup };

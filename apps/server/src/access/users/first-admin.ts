@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { printText } from '../../common/print';
-import { newestClusterVersion } from '../../common/release';
 import { InvalidSettingError } from '../../common/settings/setting';
 import { readSecret, readOrCreateSecret } from '../../common/settings/secret-file';
 import { CONSENSUS_OPTIONS } from '../../storage/consensus/consensus.options';
@@ -26,8 +25,6 @@ const requirements = {
     '8 to 128 characters, not a common password and not just names, such as the output of: openssl rand -hex 12',
   strict: '12 to 128 characters, not a common password and not just names (AUTH_RULES=strict)',
 };
-/** Each round of leader tasks is half a second, and the nodes of a new cluster announce their versions within a second. */
-const maxRoundsToWait = 6;
 /** The path of the file that stores the generated password. */
 export const passwordFile = (dataDir: string): string => join(dataDir, 'admin-password');
 
@@ -35,7 +32,6 @@ export const passwordFile = (dataDir: string): string => join(dataDir, 'admin-pa
 @Injectable()
 export class FirstAdmin implements LeaderTask, OnModuleInit {
   readonly name = 'create the first administrator';
-  #roundsWaited = 0;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -61,8 +57,6 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
       return this.options.onFatal(
         new InvalidSettingError('ADMIN_PASSWORD', unusable, requirements[this.settings.authRules]),
       );
-    // A new cluster starts at version 1, whose command audits the address. An absent or older node must not block setup.
-    if (this.consensus.state.clusterVersion < newestClusterVersion && ++this.#roundsWaited <= maxRoundsToWait) return;
     // The file is written before the command, so that a retry after a crash uses the same password.
     const password =
       adminPassword ??

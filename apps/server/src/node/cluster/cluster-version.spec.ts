@@ -1,7 +1,9 @@
+import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
 import { aMachine } from '../../../../../test/support/storage/state-machine';
-import { newestClusterVersion, release } from '../../common/release';
+import { clusterVersionFloor, newestClusterVersion, release } from '../../common/release';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import { defineCommand, selectCommandVersion, theSystem } from '../../storage/consensus/command';
+import { succeedCluster } from '../../storage/consensus/succession/succeed-cluster.command';
 import { clusterFeature } from './cluster.feature';
 import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
@@ -76,6 +78,23 @@ describe('the cluster version', () => {
     );
     const { position } = machine.machine;
     expect(() => aCluster().machine.restore({ ...position, clusterVersion: next }, '')).toThrow('start a newer build');
+  });
+});
+
+describe('a cluster below the floor', () => {
+  it('proposes nothing but announcing members and raising the version', async () => {
+    const machine = aMachine(clusterFeature);
+    const { consensus } = aConsensus(machine);
+    machine.state.clusterVersion = clusterVersionFloor - 1;
+    const payload = { clusterId: 'former', succession: 'restored', lastIndex: 1 } as const;
+    const refusal = { code: 'not-ready', detail: { detail: expect.stringContaining('stop all nodes first') } };
+    await expect(consensus.executeAsSystem(succeedCluster, payload)).rejects.toMatchObject(refusal);
+    await expect(consensus.execute(succeedCluster, payload, aContext())).rejects.toMatchObject(refusal);
+    expect(machine.index).toBe(0);
+
+    await consensus.executeAsSystem(announceMember, node('node-1', clusterVersionFloor));
+    await consensus.executeAsSystem(raiseVersion, { clusterVersion: clusterVersionFloor });
+    await expect(consensus.executeAsSystem(succeedCluster, payload)).resolves.toMatchObject({ index: 3 });
   });
 });
 

@@ -1,7 +1,6 @@
 import type { LogMember } from '@config-guardian/raft-node';
 import { Injectable } from '@nestjs/common';
 import type { ReadConsistency } from '../../common/http/request-context';
-import { releaseOf } from '../../common/release';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { describeLogTimeLead } from '../../storage/consensus/log/log-time-lead';
@@ -52,8 +51,7 @@ export class ClusterView {
     // A founding member that has not announced itself yet is known only from its handshake. A replica that shares the
     // database is known from the details it publishes there.
     const identity = row ?? this.directory.findReportedIdentity(id);
-    const { raftAddress = '', apiAddress = '' } = identity ?? {};
-    const version = identity ? releaseOf(identity) : '';
+    const { raftAddress = '', apiAddress = '', version = '' } = identity ?? {};
     const { matchIndex = null, lastContactMs = null } = progress?.find((peer) => peer.member === member) ?? {};
     const { status, detail, keys } = this.keys.statusOf(id);
     return {

@@ -50,7 +50,11 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   ) {}
 
   onModuleInit(): void {
-    this.tasks.register({ name: 'announce this node as a member', perform: () => this.#announce() });
+    this.tasks.register({
+      name: 'announce this node as a member',
+      runsBelowFloor: true,
+      perform: () => this.#announce(),
+    });
     this.network.on(desiredRoleMethod, (_body, from) => this.#desiredRoleOf(from));
     this.events.on(memberChanged, ({ payload: { member } }) => {
       if (member.standing === 'removed' && member.nodeId === this.network.identity.nodeId) this.#stopServing();

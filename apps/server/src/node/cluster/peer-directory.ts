@@ -1,7 +1,8 @@
 import { memberId } from '@config-guardian/raft-node';
-import type { LogMember, PeerIdentity } from '@config-guardian/raft-node';
+import type { PeerIdentity } from '@config-guardian/raft-node';
 import { Inject, Injectable } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { clusterVersionFloor } from '../../common/release';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
@@ -67,23 +68,37 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
    */
   async ensureRecorded(nodeId: string): Promise<void> {
     const logMember = this.consensus.status().members.find((member) => member.nodeId === nodeId);
-    if (logMember && !this.consensus.state.of(clusterMembers).get(nodeId))
-      await this.consensus.executeAsSystem(announceMember, this.#inferIdentity(logMember));
-  }
-
-  /** Builds the best available identity for a member that has not announced itself. */
-  #inferIdentity({ nodeId, member }: LogMember): MemberIdentity {
-    const reportedIdentity = this.#reportedIdentities.get(nodeId);
-    if (reportedIdentity && memberId(nodeId, reportedIdentity.incarnation) === member)
-      return pickIdentity(reportedIdentity);
-    return {
+    if (!logMember || this.consensus.state.of(clusterMembers).get(nodeId)) return;
+    await this.#announceFor({
       nodeId,
-      incarnation: member.slice(memberId(nodeId, '').length),
+      incarnation: logMember.member.slice(memberId(nodeId, '').length),
       raftAddress: this.settings.clusterPeers?.get(nodeId) ?? '',
       apiAddress: '',
       version: '',
       clusterVersion: this.consensus.state.clusterVersion,
-    };
+    });
+  }
+
+  /**
+   * Announces every member that is not yet recorded as supporting the floor. This is safe for an absent one: it can only
+   * return with a build that supports the floor, because the handshake refuses any other.
+   */
+  async recordAllAtFloor(): Promise<void> {
+    for (const { nodeId } of this.consensus.status().members) await this.ensureRecorded(nodeId);
+    const nodeIds = [...this.consensus.state.of(clusterMembers).all()].map(({ nodeId }) => nodeId);
+    for (const nodeId of nodeIds) {
+      // The member may have announced itself during an earlier iteration.
+      const row = this.consensus.state.of(clusterMembers).get(nodeId);
+      if (row && row.standing !== 'removed' && row.clusterVersion < clusterVersionFloor) await this.#announceFor(row);
+    }
+  }
+
+  /** Announces the identity from the member's latest handshake, or `lastKnown` if there was none. */
+  async #announceFor(lastKnown: MemberIdentity): Promise<void> {
+    const reported = this.#reportedIdentities.get(lastKnown.nodeId);
+    const identity = pickIdentity(reported?.incarnation === lastKnown.incarnation ? reported : lastKnown);
+    const clusterVersion = Math.max(identity.clusterVersion, clusterVersionFloor);
+    await this.consensus.executeAsSystem(announceMember, { ...identity, clusterVersion });
   }
 
   /** Stops dialing peers, because this node is no longer a member. */

@@ -1,8 +1,9 @@
 import { LogError } from '@config-guardian/raft-node';
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
 import { reject } from '../../common/problems/rejected';
-import { newestClusterVersion, release } from '../../common/release';
+import { clusterVersionFloor, fullStopUpgradeStep, newestClusterVersion, release } from '../../common/release';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { LeaderTask } from '../../storage/consensus/leader-tasks';
@@ -27,12 +28,14 @@ const transferTimeoutMs = 5_000;
 @Injectable()
 export class SharedReplicas implements LeaderTask, OnModuleInit {
   readonly name = "announce the replicas' cluster version";
+  readonly runsBelowFloor = true;
 
   constructor(
     private readonly node: ConsensusNode,
     private readonly consensus: ConsensusService,
     private readonly directory: PeerDirectory,
     private readonly tasks: LeaderTasks,
+    private readonly logger: PinoLogger,
   ) {}
 
   onModuleInit(): void {
@@ -42,12 +45,19 @@ export class SharedReplicas implements LeaderTask, OnModuleInit {
   async perform(): Promise<void> {
     const { members, nodeId } = this.consensus.status();
     const others = members.filter((member) => member.nodeId !== nodeId);
-    const versions = others.map((other) => this.directory.findReportedIdentity(other.nodeId)?.clusterVersion ?? 1);
-    const clusterVersion = Math.min(newestClusterVersion, ...versions);
+    const versionOf = (id: string): number => this.directory.findReportedIdentity(id)?.clusterVersion ?? 1;
+    const clusterVersion = Math.min(newestClusterVersion, ...others.map((other) => versionOf(other.nodeId)));
     const { state } = this.consensus;
     const memberRow = state.of(clusterMembers).get(allReplicas.nodeId);
     // A replica with an older build cannot load this state, so it is not serving and can be ignored.
     if (clusterVersion < state.clusterVersion) return;
+    // Raising the version would stop the older replicas, which are still serving. They also need a leader that runs
+    // all tasks, so one of them gets the lease.
+    const olderReplica = others.find((other) => versionOf(other.nodeId) < clusterVersionFloor);
+    if (olderReplica) {
+      this.logger.warn(`${olderReplica.nodeId} runs a release that is too old. ${fullStopUpgradeStep}.`);
+      return this.transferLease(olderReplica.nodeId);
+    }
     if (memberRow?.clusterVersion === clusterVersion && memberRow.version === release) return;
     await this.consensus.executeAsSystem(announceMember, { ...allReplicas, version: release, clusterVersion });
   }

@@ -78,6 +78,8 @@ export interface CommandDefinition<Payload extends object = object, Result exten
   readonly since?: number;
   /** The version of this command to propose while the cluster version is below `since`. */
   readonly before?: Predecessor<Payload, Result>;
+  /** Set only on the commands that raise the cluster to `clusterVersionFloor`. No other is proposed below it. */
+  readonly isAllowedBelowFloor?: true;
   readonly requires: Permission;
   /** Allows all API tokens, or only manage tokens, to execute this command. Other commands require a session. */
   readonly allowsApiTokens?: AllowedTokens;

@@ -6,6 +6,7 @@ import { PinoLogger } from 'nestjs-pino';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { DataSource } from 'typeorm';
 import { Readiness } from '../../common/readiness';
+import { clusterVersionFloor, fullStopUpgradeStep } from '../../common/release';
 import { InvalidSettingError } from '../../common/settings/setting';
 import { NodeDatabase } from '../database/node-database';
 import { explainStartupOutage } from '../database/open-database';
@@ -36,6 +37,8 @@ const confirmIntervalMs = 100;
 /** How long shutdown waits for a startup that is still in progress. */
 const startupGraceMs = 500;
 
+export const belowFloorReason = `The node is waiting for a leader to raise the cluster version to ${clusterVersionFloor}. ${fullStopUpgradeStep}.`;
+
 const noop = (): void => undefined;
 
 /** Connects the log, the state machine and the persister, and starts and stops them in the right order. */
@@ -59,6 +62,8 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   #startup: Promise<void> | undefined;
   /** Set while a replica is reloading its state, to the reason for the reload. */
   #reloadReason: string | undefined;
+  /** True if startup is complete, except that the state is below the floor. */
+  #isWaitingForFloor = false;
 
   constructor(
     @Inject(CONSENSUS_OPTIONS) private readonly options: ConsensusOptions,
@@ -100,6 +105,11 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
 
   get isStarted(): boolean {
     return this.#components !== undefined;
+  }
+
+  /** True for a new cluster, and for the data of an older release, until a leader has raised the cluster version. */
+  get isBelowFloor(): boolean {
+    return this.machine.state.clusterVersion < clusterVersionFloor;
   }
 
   get isDatabaseDiskFull(): boolean {
@@ -178,7 +188,8 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     onStarted();
     signal.throwIfAborted();
     await this.#serve(log, barrier);
-    this.logger.info({ appliedIndex: this.applied.value, ...log.identity }, 'node is ready to serve');
+    const status = this.isBelowFloor ? belowFloorReason : 'node is ready to serve';
+    this.logger.info({ appliedIndex: this.applied.value, ...log.identity }, status);
   }
 
   #engineDependencies(): EngineDependencies {
@@ -192,6 +203,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
   #reload(reason: string): void {
     if (this.#reloadReason !== undefined || this.#stopController.signal.aborted) return;
     this.#reloadReason = reason;
+    this.#isWaitingForFloor = false;
     this.logger.warn(`reloading state: ${reason}`);
     this.readiness.wait('The state is being reloaded.');
     const previousStart = this.#startup;
@@ -206,6 +218,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
 
   /** Stops everything that uses the log or the state. */
   async #pause(): Promise<void> {
+    this.#isWaitingForFloor = false;
     clearInterval(this.#confirmTimer);
     await this.tasks.stop();
     await this.#components?.log.stop();
@@ -239,6 +252,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     this.clock.follow(this.machine.position.lastAtMs);
     this.events.emitReplaced(appliedIndex);
     this.logger.info({ appliedIndex }, 'state replaced by a snapshot from the leader');
+    this.#openAtFloor();
   }
 
   async #serve(log: ReplicatedLog<AppliedEntry>, barrier: ReadBarrier): Promise<void> {
@@ -257,15 +271,29 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
       lastLeaderId = leaderId;
       if (becameLeader) this.tasks.wake();
     });
+    const startTasks = () =>
+      this.tasks.start(
+        isLeader,
+        () => barrier.confirm(),
+        () => this.isBelowFloor,
+      );
     if (isSingleNode) {
       // A single node serves only after the first round of leader tasks, so that its first administrator exists.
       await barrier.confirm();
-      await this.tasks.start(isLeader, () => barrier.confirm());
+      await startTasks();
     }
-    this.readiness.open();
+    if (this.isBelowFloor) this.readiness.wait(belowFloorReason);
+    this.#isWaitingForFloor = true;
+    this.#openAtFloor();
     this.#confirmTimer = setInterval(() => void this.#confirm(barrier), confirmIntervalMs);
     this.#confirmTimer.unref();
-    if (!isSingleNode) void this.tasks.start(isLeader, () => barrier.confirm());
+    if (!isSingleNode) void startTasks();
+  }
+
+  #openAtFloor(): void {
+    if (!this.#isWaitingForFloor || this.isBelowFloor) return;
+    this.#isWaitingForFloor = false;
+    this.readiness.open();
   }
 
   /**
@@ -297,6 +325,7 @@ export class ConsensusNode implements LogConsumer<AppliedEntry>, OnApplicationBo
     this.applied.raise(state.appliedIndex);
     const lastEntry = entries.at(-1);
     if (lastEntry) this.clock.follow(lastEntry.at);
+    this.#openAtFloor();
     return results;
   }
 

@@ -10,7 +10,7 @@ import { reject, Rejected } from '../../common/problems/rejected';
 import { inSpan, tracing } from '../../common/tracing';
 import { selectCommandVersion, minClusterVersion } from './command';
 import type { CommandDefinition, CommandResult, Permission, PermissionSubject, VersionChain } from './command';
-import { ConsensusNode } from './consensus-node';
+import { belowFloorReason, ConsensusNode } from './consensus-node';
 import { serializeEnvelope } from './envelope';
 import type { Envelope } from './envelope';
 import { observeBarrier } from './observation/observed-barrier';
@@ -181,6 +181,7 @@ export class ConsensusService {
   ): Promise<Executed<Result>> {
     const earlierResult = this.findRepeated<Result>(context);
     if (earlierResult) return earlierResult;
+    this.#requireFloor(command);
     command.admit?.(this.state, payload);
     const { commandId: id, actorId: actor, token, requestId, trace, plainHash } = context;
     // Nodes on an older release can recognize a retried request only by its unkeyed hash.
@@ -214,6 +215,7 @@ export class ConsensusService {
     command: CommandDefinition<Payload, Result>,
     payload: Payload,
   ): Promise<Executed<Result>> {
+    this.#requireFloor(command);
     command.admit?.(this.state, payload);
     const id = randomUUID();
     const envelope: Envelope = {
@@ -226,6 +228,12 @@ export class ConsensusService {
       birthIndex: this.appliedIndex,
     };
     return this.#propose<Result>(envelope, Deadline.after(systemTimeoutMs));
+  }
+
+  /** Leader tasks and requests already wait for the floor. This also stops timers and requests from peers. */
+  #requireFloor({ isAllowedBelowFloor }: Pick<CommandDefinition, 'isAllowedBelowFloor'>): void {
+    if (this.node.isBelowFloor && !isAllowedBelowFloor)
+      reject('not-ready', { detail: belowFloorReason, retryAfterSeconds: 1 });
   }
 
   async #propose<Result extends CommandResult>(envelope: Envelope, deadline: Deadline): Promise<Executed<Result>> {

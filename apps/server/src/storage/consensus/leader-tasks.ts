@@ -7,6 +7,8 @@ import { PinoLogger } from 'nestjs-pino';
  */
 export interface LeaderTask {
   readonly name: string;
+  /** Set only on the tasks that raise the cluster to `clusterVersionFloor`. All others wait until it is there. */
+  readonly runsBelowFloor?: true;
   /** Called repeatedly while this node is the leader. Must propose only if there is work to do. */
   perform(): Promise<void>;
 }
@@ -32,6 +34,7 @@ export class LeaderTasks {
   #isRoundRequested = false;
   #isStopped = true;
   #isLeader: () => boolean = () => false;
+  #isBelowFloor: () => boolean = () => false;
   #confirmState: () => Promise<unknown> = () => Promise.resolve();
   /** Cancels the wait for a confirmation. */
   #cancelConfirmation: () => void = () => undefined;
@@ -46,7 +49,8 @@ export class LeaderTasks {
    * Resolves after the first round. `confirm` must resolve once the state includes everything that earlier leaders
    * committed, or a new leader would repeat their work.
    */
-  async start(isLeader: () => boolean, confirm: () => Promise<unknown>): Promise<void> {
+  async start(isLeader: () => boolean, confirm: () => Promise<unknown>, isBelowFloor: () => boolean): Promise<void> {
+    this.#isBelowFloor = isBelowFloor;
     this.#isLeader = isLeader;
     this.#confirmState = confirm;
     this.#isStopped = false;
@@ -89,6 +93,7 @@ export class LeaderTasks {
     if (!this.#isLeader() || !(await this.#isConfirmed())) return;
     for (const task of this.#tasks) {
       if (!this.#isLeader() || this.#isStopped) return;
+      if (this.#isBelowFloor() && !task.runsBelowFloor) continue;
       try {
         await task.perform();
       } catch (error) {

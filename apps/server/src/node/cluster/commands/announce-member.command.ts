@@ -6,6 +6,7 @@ import { upsertMember } from '../member.rules';
 export const announceMember = defineCommand<JoiningNode, MemberView>({
   type: 'member.announce',
   version: 1,
+  isAllowedBelowFloor: true,
   requires: theSystem,
   apply: (state, newcomer, context) => upsertMember(state, newcomer, context),
   audit: ({ nodeId, raftAddress, version }) => ({

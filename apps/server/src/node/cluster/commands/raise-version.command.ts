@@ -9,6 +9,7 @@ export interface ClusterVersionView {
 export const raiseVersion = defineCommand<ClusterVersionView, ClusterVersionView>({
   type: 'cluster.raise-version',
   version: 1,
+  isAllowedBelowFloor: true,
   requires: theSystem,
   apply: (state, { clusterVersion }) => {
     // A member with an older build may have joined since this was proposed.

@@ -3,6 +3,7 @@ import { decodeJson, encodeJson, PeerError, TcpTransport } from '@config-guardia
 import { Inject, Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import { Rejected } from '../../../common/problems/rejected';
+import { clusterVersionFloor, fullStopUpgradeStep } from '../../../common/release';
 import { SETTINGS } from '../../../common/settings/settings';
 import type { Settings } from '../../../common/settings/settings';
 import { Certificates } from '../../../common/tls/certificates';
@@ -153,11 +154,16 @@ export class PeerNetwork {
       listen: raftListen,
       secrets: clusterSecrets,
       identity: this.#identity,
+      findIncompatibility,
       ...(peers && { tls: tlsOf(peers.current) }),
       log: (level, text) => this.logger[level](text),
     });
   }
 }
+
+/** An older node must not lead or vote: the floor is raised without it, and it could not apply the entries that follow. */
+const findIncompatibility = ({ nodeId, clusterVersion }: PeerIdentity): string | undefined =>
+  clusterVersion < clusterVersionFloor ? `${nodeId} runs a release that is too old. ${fullStopUpgradeStep}` : undefined;
 
 const tlsOf = ({ cert, key, ca = '' }: KeyPair) => ({ cert, key, ca });
 
