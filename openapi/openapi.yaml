@@ -817,7 +817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the configs of a project
@@ -911,7 +911,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -974,7 +974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a config
@@ -1060,7 +1060,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1122,7 +1122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1191,7 +1191,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Validate config content
@@ -1255,7 +1255,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Search configs across projects
@@ -1308,7 +1308,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the latest config change in each project
@@ -1361,7 +1361,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the revisions of a config
@@ -1405,7 +1405,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a revision of a config
@@ -1466,7 +1466,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Compare two versions of a config
@@ -1547,7 +1547,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1637,7 +1637,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1696,7 +1696,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1747,7 +1747,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a schema
@@ -1807,7 +1807,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1887,7 +1887,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Preview the impact of a schema change
@@ -1924,7 +1924,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the cluster and its members
@@ -1986,7 +1986,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2036,7 +2036,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2090,7 +2090,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2140,7 +2140,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2206,7 +2206,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2256,7 +2256,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the webhooks of a project
@@ -2322,7 +2322,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2375,7 +2375,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a webhook
@@ -2443,7 +2443,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2497,7 +2497,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2548,7 +2548,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2602,7 +2602,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2653,7 +2653,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2698,7 +2698,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List webhook deliveries
@@ -2740,7 +2740,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a webhook delivery
@@ -2790,7 +2790,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2832,7 +2832,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the retention policy of a project
@@ -2892,7 +2892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2963,7 +2963,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3077,7 +3077,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3155,7 +3155,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Check whether a rollout could start
@@ -3221,7 +3221,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List rollouts
@@ -3295,7 +3295,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3346,7 +3346,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a rollout
@@ -3403,7 +3403,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3462,7 +3462,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3524,7 +3524,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3590,7 +3590,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3632,7 +3632,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the safeguards of a project
@@ -3700,7 +3700,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3755,7 +3755,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/cluster-upgrading"
+          $ref: "#/components/responses/no-leader"
       security:
         - apiKey: []
       summary: Ask for a turn to restart
@@ -3816,7 +3816,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/cluster-upgrading"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3858,7 +3858,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the protection settings of a project
@@ -3925,7 +3925,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3968,7 +3968,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4060,7 +4060,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List change requests
@@ -4209,7 +4209,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4251,7 +4251,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a change request
@@ -4327,7 +4327,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4388,7 +4388,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4450,7 +4450,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4513,7 +4513,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4582,7 +4582,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4651,7 +4651,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4722,7 +4722,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4789,7 +4789,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4848,7 +4848,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4892,7 +4892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the comments on a change request
@@ -4953,7 +4953,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5015,7 +5015,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5077,7 +5077,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Find out who could approve a change
@@ -5117,7 +5117,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Find out who can approve a change request
@@ -5194,7 +5194,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5238,7 +5238,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the environments of a project
@@ -5306,7 +5306,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5387,7 +5387,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5438,7 +5438,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the overrides of a config
@@ -5485,7 +5485,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List changesets
@@ -5630,7 +5630,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5672,7 +5672,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a changeset
@@ -5752,7 +5752,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5808,7 +5808,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5865,7 +5865,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5910,7 +5910,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the consumers of shared configs
@@ -5974,7 +5974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6037,7 +6037,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6082,7 +6082,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the configs that are shared with a project
@@ -6122,7 +6122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the delegation settings of a project
@@ -6180,7 +6180,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6224,7 +6224,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the secrets of a project
@@ -6297,7 +6297,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6346,7 +6346,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6410,7 +6410,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-01822"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6465,7 +6465,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List schemas
@@ -6543,7 +6543,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6588,7 +6588,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the versions of a schema
@@ -6633,7 +6633,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a version of a schema
@@ -6693,7 +6693,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Validate a value against a schema
@@ -6754,7 +6754,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6806,7 +6806,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Exchange a login grant for tokens
@@ -6884,7 +6884,11 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6935,7 +6939,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a user
@@ -6990,7 +6994,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7034,7 +7038,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List a user's API tokens
@@ -7116,7 +7120,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7169,7 +7173,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7218,7 +7222,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List teams
@@ -7278,7 +7282,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7320,7 +7324,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a team with its members and roles
@@ -7365,7 +7369,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7408,7 +7412,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7450,7 +7454,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7492,7 +7496,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the teams of a user, with their roles
@@ -7532,7 +7536,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the team roles of a project
@@ -7603,7 +7607,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7661,7 +7665,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7703,7 +7707,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7745,7 +7749,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the group roles of a project
@@ -7805,7 +7809,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7863,7 +7867,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7905,7 +7909,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7970,7 +7974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List projects
@@ -8033,7 +8037,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8085,7 +8089,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get a project
@@ -8148,7 +8152,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8213,7 +8217,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8285,7 +8289,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8326,7 +8330,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List API keys
@@ -8366,7 +8370,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get your permissions in a project
@@ -8403,7 +8407,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the current user
@@ -8445,7 +8449,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the roles of a user
@@ -8487,7 +8491,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List the members of a project
@@ -8557,7 +8561,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8621,7 +8625,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8668,7 +8672,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8714,7 +8718,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the display names of SSO users
@@ -8767,7 +8771,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Log in
@@ -8817,7 +8821,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Refresh tokens
@@ -8857,7 +8861,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Log out
@@ -8916,7 +8920,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8957,7 +8961,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List your sessions
@@ -9006,7 +9010,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9055,7 +9059,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List users
@@ -9113,7 +9117,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9175,7 +9179,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9228,7 +9232,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the names of deleted users
@@ -9268,7 +9272,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9335,7 +9339,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Export configs to a file
@@ -9445,11 +9449,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `secrets-key-missing`: Encryption key missing. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
+          $ref: "#/components/responses/no-leader-19990"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9533,7 +9533,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Compare projects, environments or points in time
@@ -9599,7 +9599,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Preview a find-and-replace across configs
@@ -9706,7 +9706,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List values by environment
@@ -9746,7 +9746,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Check whether values have changed
@@ -9857,7 +9857,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List recent changes
@@ -9911,7 +9911,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List projects with their environments and connected services
@@ -9965,7 +9965,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List who can read or change each project
@@ -10005,7 +10005,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List what a user leaves behind
@@ -10046,7 +10046,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List what a member leaves behind in a project
@@ -10110,7 +10110,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Preview the undo of a change
@@ -10177,7 +10177,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-dd545"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Preview a point-in-time restore
@@ -10230,7 +10230,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
       security:
         - apiKey: []
       summary: Report applied changes
@@ -10285,7 +10285,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List instances
@@ -10354,7 +10354,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10415,7 +10415,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10481,7 +10481,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-146e9"
+          $ref: "#/components/responses/no-leader"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10586,7 +10586,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: List audit records
@@ -10623,7 +10623,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Verify the audit log
@@ -10660,7 +10660,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Get the Redis mirror status
@@ -10703,7 +10703,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Rebuild the Redis mirror
@@ -10747,7 +10747,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-48ee5"
       security:
         - bearer: []
       summary: Take a backup
@@ -10810,7 +10810,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Restore a backup
@@ -13231,7 +13231,7 @@ components:
             - mismatch
             - cannot-decrypt
             - unknown
-          description: "`mismatch`: the node's `SECRETS_KEYS` differ from those of other nodes. `cannot-decrypt`: it lacks the key for stored values. `unknown`: it is unreachable, or runs a release before 0.4.0."
+          description: "`mismatch`: the node's `SECRETS_KEYS` differ from those of other nodes. `cannot-decrypt`: it lacks the key for stored values. `unknown`: it is unreachable."
         detail:
           type: string
           example: 'Keys in use: "2026".'
@@ -17805,12 +17805,6 @@ components:
           type: boolean
           example: true
           description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
-        sourceUntil:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-          deprecated: true
-          description: "Never present: promotions skip configs that hold a temporary value, and list them in `skipped`."
         affectedRequests:
           description: Open or scheduled change requests that touch a value which this item changes. At most 20.
           type: array
@@ -21656,9 +21650,8 @@ components:
           description: Whether there are more changes than fit in one changeset. Apply these, then repeat the request.
         reverts:
           type: integer
-          nullable: true
           example: 42
-          description: Send this as `reverts` with the items. Null during an upgrade, while the cluster does not accept it.
+          description: Send this as `reverts` with the items.
           format: int64
         leftAlone:
           description: The parts of the change that stay. At most 20 per config.
@@ -22795,12 +22788,6 @@ components:
           type: boolean
           example: true
           description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
-        sourceUntil:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-          deprecated: true
-          description: "Never present: promotions skip configs that hold a temporary value, and list them in `skipped`."
         affectedRequests:
           description: Open or scheduled change requests that touch a value which this item changes. At most 20.
           type: array
@@ -23424,12 +23411,6 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    cluster-upgrading:
-      description: "`cluster-upgrading`: Cluster upgrade in progress. `no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
     config-not-found:
       description: "`config-not-found`: Config not found."
       content:
@@ -23515,31 +23496,19 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     no-leader:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
-    no-leader-01822:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress. `secrets-key-missing`: Encryption key missing."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
-    no-leader-146e9:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
-    no-leader-dd545:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached. `cluster-upgrading`: Cluster upgrade in progress."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/ProblemDto"
-    no-leader-e9c6f:
       description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    no-leader-19990:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `secrets-key-missing`: Encryption key missing."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    no-leader-48ee5:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
       content:
         application/problem+json:
           schema:

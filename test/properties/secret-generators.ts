@@ -10,7 +10,7 @@ import {
   reencryptSecrets,
   reencryptSecretsAndKept,
 } from '../../apps/server/src/content/secret-values/commands/reencrypt-secrets.command';
-import { serializeSecretVersions, templateSupport } from '../../apps/server/src/content/secret-values/secret.rules';
+import { serializeSecretVersions } from '../../apps/server/src/content/secret-values/secret.rules';
 import { keptSecrets, secrets as secretRows } from '../../apps/server/src/content/secret-values/secrets.table';
 import type { ProposalGenerator } from './proposal-generator';
 import { generatorFor } from './proposal-generator';
@@ -32,7 +32,7 @@ const expectedVersion = (context: GeneratorContext): number | null =>
 export function secretReferenceFields(context: GeneratorContext, projectId: string) {
   const name = context.pick.of(secretNames);
   const version = versionOf(context, { projectId, name }) || 1;
-  if (context.state.clusterVersion >= templateSupport.since && version % 2 === 0)
+  if (version % 2 === 0)
     return {
       content: `{"$template":"password={{secret ${name}}}"}`,
       secrets: serializeSecretVersions([name], () => version, true),

@@ -1,7 +1,5 @@
 import fc from 'fast-check';
-import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
-import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
-import { cases, sampleUnlessNightly } from '../../support/runner/cases';
+import { cases } from '../../support/runner/cases';
 import { EventStream } from '../../support/delivery/event-stream';
 import type { JsonSample } from '../../support/common/json-texts';
 import { jsonTexts } from '../../support/common/json-texts';
@@ -152,42 +150,4 @@ it('accepts content saved with a byte-order mark and CRLF, and explains an unsup
     ['latin1', 'not valid UTF-8 at line 2'],
   ] as const)
     expect(expectProblem(await put(Buffer.from(text, encoding)), 400, 'malformed-json').detail).toContain(detail);
-});
-
-/** Simulates a cluster that still has a node on the first release. */
-function mockOldClusterVersion(): jest.SpyInstance {
-  const { state } = world.app.get(ConsensusNode).machine;
-  const oldState = { clusterVersion: 1, of: state.of.bind(state), withDeleted: state.withDeleted.bind(state) };
-  return jest.spyOn(ConsensusService.prototype, 'state', 'get').mockReturnValue(oldState);
-}
-
-it('rejects numbers that an older node would round, on every route that accepts content or schemas', async () => {
-  const schema = await world.aSchema(true);
-  const { key } = await world.aConfig(project, schema, unique('old'), 1);
-  const version = mockOldClusterVersion();
-  try {
-    const configs = `/v1/projects/${project.id}/configs`;
-    const routes = [
-      ['post', configs, `"key":"${unique('old')}","schemaId":"${schema.id}",`],
-      ['put', `${configs}/${key}`, '"expectedVersion":1,'],
-      ['post', `${configs}/${key}/validate`, ''],
-      ['post', '/v1/schemas', `"name":"${unique('old')}",`],
-      ['put', `/v1/schemas/${schema.id}`, '"expectedVersion":1,'],
-      ['post', `/v1/schemas/${schema.id}/impact`, ''],
-      ['post', `/v1/schemas/${schema.id}/validate`, ''],
-    ] as const;
-    const rounded = ['9007199254740993', '[0.1000000000000000055511151231257827]', '{"a":1e400}'];
-    for (const [index, [method, path, fields]] of routes.entries()) {
-      for (const text of sampleUnlessNightly(rounded, (_text, n) => n === index % rounded.length)) {
-        const content = path.startsWith('/v1/schemas') && !path.endsWith('/validate') ? `{"default":${text}}` : text;
-        const rejected = await withJson(method, path, `{${fields}"content":${content}}`);
-        const { detail } = expectProblem(rejected, 503, 'cluster-upgrading');
-        expect([path, detail]).toEqual([path, expect.stringContaining('after the upgrade is complete')]);
-        expect(rejected.headers['retry-after']).toBeDefined();
-      }
-    }
-    await withJson('put', `${configs}/${key}`, '{"expectedVersion":1,"content":[1.0,1E2,0.1]}').expect(200);
-  } finally {
-    version.mockRestore();
-  }
 });

@@ -4,7 +4,6 @@ import { changesetLimits } from '../../../apps/server/src/changes/changesets/cha
 import { ChangesetWriter } from '../../../apps/server/src/changes/changesets/changeset-writer';
 import { Rejected } from '../../../apps/server/src/common/problems/rejected';
 import { ChangeValidator } from '../../../apps/server/src/content/configs/change-validator';
-import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
 import type { Method, TestProject, TestSchema, World } from '../../support/node/world';
@@ -302,11 +301,6 @@ describe('a write with an Idempotency-Key that finds its config deleted', () => 
       errors: { length: 2 },
     });
     expect((await send(changeset(item(key)), once)).status).toBe(201);
-  });
-
-  it('still gets 404 during an upgrade', async () => {
-    jest.spyOn(world.app.get(ConsensusService).state, 'clusterVersion', 'get').mockReturnValue(3);
-    expect((await sendUnconditionally(update(unique('missing')), unique('once'))).body.code).toBe('config-not-found');
   });
 });
 

@@ -1,4 +1,3 @@
-import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { sharedWorld } from '../../support/runner/shared-node';
 import { expectProblem } from '../../support/http/problem';
 import type { TestProject, TestSchema, World } from '../../support/node/world';
@@ -50,38 +49,5 @@ describe('a note', () => {
       400,
       'validation-failed',
     );
-  });
-});
-
-describe('a cluster with a node on an older release', () => {
-  it('returns 503 only for features that need the newer release', async () => {
-    const configsUrl = `/v1/projects/${shop.id}/configs`;
-    const config = { key: unique('early'), schemaId: schema.id, content: { port: 1 } };
-    const { state } = world.app.get(ConsensusService);
-    const version = jest.spyOn(state, 'clusterVersion', 'get').mockReturnValue(1);
-    try {
-      expectProblem(await world.asAdmin('post', configsUrl).send({ ...config, note: 'why' }), 503, 'cluster-upgrading');
-      const project = `/v1/projects/${shop.id}`;
-      for (const [method, path, body = {}] of [
-        ['get', '/v1/changesets'],
-        ['get', '/v1/changesets/any'],
-        ['post', '/v1/changesets', { title: 'early', items: [{}] }],
-        ['post', '/v1/changesets/any/revert'],
-        ['get', `${project}/environments`],
-        ['post', `${project}/environments`, { name: 'early' }],
-        ['post', `${project}/promotions`],
-        ['get', `${configsUrl}/any/overrides`],
-        ['get', `${project}/export`],
-        ['post', `${project}/import`, { format: 1 }],
-        ['get', `${project}/webhooks`],
-        ['post', `${project}/webhooks`, { url: 'nothing' }],
-      ] as const) {
-        const request = world.asAdmin(method, path);
-        expectProblem(await (method === 'get' ? request : request.send(body)), 503, 'cluster-upgrading');
-      }
-      await world.asAdmin('post', configsUrl).send(config).expect(201);
-    } finally {
-      version.mockRestore();
-    }
   });
 });

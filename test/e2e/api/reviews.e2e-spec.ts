@@ -1,5 +1,4 @@
 import { ConsensusNode } from '../../../apps/server/src/storage/consensus/consensus-node';
-import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { ChangeRequests } from '../../support/changes/change-requests';
 import { update } from '../../support/changes/changesets';
 import { expectProblem } from '../../support/http/problem';
@@ -119,16 +118,6 @@ describe('comments', () => {
     expect(purge).not.toHaveBeenCalled();
     await world.asAdmin('delete', `${path()}/${body.id}?erase=true`).expect(204);
     expect(purge.mock.calls[0]?.[0]).toBeGreaterThan(body.id);
-  });
-
-  it('cannot be written until every node supports them, while reviews go on', async () => {
-    const version = jest.spyOn(world.app.get(ConsensusService).state, 'clusterVersion', 'get').mockReturnValue(3);
-    expectProblem(await comment(author), 503, 'cluster-upgrading');
-    expectProblem(await world.asAdmin('delete', `${path()}/1`), 503, 'cluster-upgrading');
-    expect((await get(author, path())).items).toEqual([]);
-    expect((await get(reviewer, `/v1/requests/${id}`)).actions).toContain('approve');
-    version.mockRestore();
-    await comment(author).expect(200);
   });
 });
 

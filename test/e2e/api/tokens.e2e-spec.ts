@@ -158,21 +158,6 @@ describe('an API token', () => {
     const { errors } = expectProblem(await world.as(ada, 'post', adaTokensPath).send(input), 400, 'validation-failed');
     expect(errors).toMatchObject([{ pointer }]);
   });
-
-  it('is unavailable until all nodes support API tokens', async () => {
-    const { state } = world.app.get(ConsensusService);
-    const version = jest.spyOn(state, 'clusterVersion', 'get').mockReturnValue(1);
-    try {
-      for (const response of [
-        await world.as(ada, 'get', adaTokensPath),
-        await world.as(ada, 'post', adaTokensPath).send({ name: 'early' }),
-        await world.as(ada, 'delete', `${adaTokensPath}/any`),
-      ])
-        expectProblem(response, 503, 'cluster-upgrading');
-    } finally {
-      version.mockRestore();
-    }
-  });
 });
 
 describe('a backup token', () => {

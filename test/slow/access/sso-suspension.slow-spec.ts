@@ -237,19 +237,6 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       await sso.advanceClock(2);
       expect(await sso.accessOf(user)).toEqual(noAccess);
     });
-
-    it('ends sessions during a rolling upgrade, and suspends API tokens when it is complete', async () => {
-      const version = jest.spyOn(consensus.state, 'clusterVersion', 'get').mockReturnValue(3);
-      const [removed, failing, stayer] = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
-      sso.provider.accounts.delete(removed.login);
-      failFor([failing], 'token', providerProfiles.dex.expiredTokenError);
-      await sso.advanceClock(20);
-      for (const user of [removed, failing]) expect(await sso.accessOf(user)).toEqual({ ...noAccess, apiToken: 200 });
-      version.mockRestore();
-      await sso.advanceClock(20);
-      for (const user of [removed, failing]) expect(await sso.accessOf(user)).toEqual(noAccess);
-      expect(await sso.accessOf(stayer)).toEqual(fullAccess);
-    });
   });
 
   it('checks the other accounts on time while more keep failing than are checked at once', async () => {

@@ -108,7 +108,6 @@ export function consensusOf(machine: MachineWithLog, beforeApply: () => void = (
     barrier: () => Promise.resolve(machine.index),
     findRepeated: ConsensusService.prototype.findRepeated,
     findStoredOutcome: ({ commandId }: RequestContext) => window.find(commandId),
-    requireSupported: ConsensusService.prototype.requireSupported,
     checkPermission: (...[permission, actorId, subject]: Parameters<ConsensusService['checkPermission']>) =>
       registry.checkPermission(machine.state, permission, actorId, subject),
     execute<Payload extends object, Result extends CommandResult>(

@@ -3,7 +3,6 @@ import { aConsensus, aContext } from '../../../../../test/support/storage/consen
 import { aMachineWithMembers } from '../../../../../test/support/access/members';
 import { RequestFingerprinter } from '../../common/http/request-fingerprint';
 import type { ConsensusNode } from '../../storage/consensus/consensus-node';
-import { keyedFingerprintsSince } from '../../storage/consensus/outcome-window';
 import type { NodeDatabase } from '../../storage/database/node-database';
 import { createWebhook } from '../../delivery/webhooks/commands/create-webhook.command';
 import { webhooksFeature } from '../../delivery/webhooks/webhooks.feature';
@@ -14,31 +13,27 @@ const hashes = { mine: 'm'.repeat(43), other: 'o'.repeat(43) };
 
 it('recognizes a retried request before and after an upgrade, and replaces its unkeyed hash', async () => {
   const machine = aMachineWithMembers(webhooksFeature);
-  const { window, state } = machine.machine;
+  const { window } = machine.machine;
   const { consensus } = aConsensus(machine);
   const fingerprinter = new RequestFingerprinter(['x'.repeat(32)]);
+  const webhook = {
+    url: 'https://hooks.example.com/',
+    description: null,
+    events: ['config.changed'],
+    secret: 'whsec_',
+  };
+  const payloadOf = (commandId: string) => ({ projectId: 'shop', webhookId: `hook of ${commandId}`, ...webhook });
   const send = (hash: keyof typeof hashes, commandId = 'once') => {
-    const webhook = {
-      url: 'https://hooks.example.com/',
-      description: null,
-      events: ['config.changed'],
-      secret: 'whsec_',
-    };
-    const payload = { projectId: 'shop', webhookId: `hook of ${commandId}`, ...webhook };
     const identity = { commandId, idempotencyKey: 'key', ...fingerprinter.of('key', hashes[hash]) };
-    return consensus.execute(createWebhook, payload, aContext({ actorId: 'adam', ...identity }));
+    return consensus.execute(createWebhook, payloadOf(commandId), aContext({ actorId: 'adam', ...identity }));
   };
   const expectRecognized = async (commandId: string) => {
     expect(await send('mine', commandId)).toMatchObject({ repeated: true });
     await expect(send('other', commandId)).rejects.toMatchObject({ code: 'idempotency-mismatch' });
   };
 
-  state.clusterVersion = keyedFingerprintsSince - 1;
-  expect(await send('mine')).toMatchObject({ repeated: false });
-  expect(window.find('once')?.fingerprint).toBe(hashes.mine);
-  await expectRecognized('once');
-
-  state.clusterVersion = keyedFingerprintsSince;
+  // An older release stored the unkeyed hash.
+  machine.run(createWebhook, payloadOf('once'), { actor: 'adam', id: 'once', fingerprint: hashes.mine });
   await expectRecognized('once');
   const stored = [{ index: '1', fingerprint: hashes.mine }];
   const statements: unknown[][] = [];

@@ -3,7 +3,7 @@ import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 import type { RequestFingerprinter } from '../../common/http/request-fingerprint';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
-import { isPlainHash, keyedFingerprintsSince } from '../../storage/consensus/outcome-window';
+import { isPlainHash } from '../../storage/consensus/outcome-window';
 import { NodeDatabase } from '../../storage/database/node-database';
 import { AccessTokenSecrets } from './access-token-secrets';
 
@@ -17,7 +17,7 @@ const updateFingerprintsSql = `UPDATE command_outcomes SET fingerprint = keyed.f
 
 /**
  * Earlier releases stored an unkeyed hash of each request with an Idempotency-Key, which allows brute-forcing a weak
- * password. Once all nodes are upgraded, this replaces those hashes with keyed ones, in memory and in the database.
+ * password. This replaces those hashes with keyed ones, in memory and in the database.
  */
 @Injectable()
 export class LegacyFingerprintMigration implements OnApplicationBootstrap, OnModuleDestroy {
@@ -56,11 +56,11 @@ export class LegacyFingerprintMigration implements OnApplicationBootstrap, OnMod
   }
 
   /**
-   * Returns the number of hashes replaced, or undefined if the cluster is not upgraded yet. Runs repeatedly, because
-   * entries with unkeyed hashes may still be in flight when the cluster version is raised.
+   * Returns the number of hashes replaced, or undefined while the node may still replay entries of such a release. Runs
+   * repeatedly, because the rows of those entries reach the database later.
    */
   async replace(): Promise<number | undefined> {
-    if (!this.node.isStarted || this.node.machine.state.clusterVersion < keyedFingerprintsSince) return undefined;
+    if (!this.node.isStarted || this.node.isBelowFloor) return undefined;
     const toKeyed = (fingerprint: string): string => this.#fingerprinter.fromStoredHash(fingerprint);
     let replacedCount = this.node.machine.window.replaceFingerprints(isPlainHash, toKeyed);
     for (let rowCount = batchSize; rowCount === batchSize; replacedCount += rowCount) {

@@ -26,7 +26,7 @@ export class LoginGrantsController {
       'Authorizes a client to log in as you. The console calls this when you confirm a `cg login`. The grant ' +
       'expires after five minutes and can be used once.',
   })
-  @Writes(GrantedLoginDto, { takesIfMatch: false, problems: ['cluster-upgrading', 'code-used'] })
+  @Writes(GrantedLoginDto, { takesIfMatch: false, problems: ['code-used'] })
   grant(@Body() dto: GrantLoginDto, @Ctx() context: RequestContext) {
     return this.grants.grant(dto, context);
   }
@@ -43,7 +43,7 @@ export class LoginGrantsController {
       'code, or call it once the browser has returned `answer`.',
   })
   @ApiResponse({ status: 200, type: LoggedInDto, description: 'OK' })
-  @CredentialProblems('login-not-granted', 'cluster-upgrading')
+  @CredentialProblems('login-not-granted')
   exchange(@Body() dto: TakeLoginDto, @Ctx() context: RequestContext) {
     return this.grants.exchange(dto, context);
   }

@@ -107,7 +107,7 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     if (password !== null) await this.#validatePassword(password, user);
     const newPassword = password ?? randomBytes(18).toString('base64url');
     const passwordHash = await this.hasher.hash(newPassword, deadline);
-    const context = this.#createContext(userId, deadline);
+    const context = this.#createContext(deadline);
     const { nodeId } = this.settings;
     const command = revokeTokens ? resetPasswordAndRevokeTokens : resetPassword;
     const { result } = await this.consensus.execute(command, { userId, passwordHash, nodeId }, context);
@@ -145,15 +145,13 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** The request ID appears in the audit record, so it identifies the node that the request came from. */
-  #createContext(userId: string, deadline: Deadline): RequestContext {
+  #createContext(deadline: Deadline): RequestContext {
     const id = randomUUID();
-    const isSupported = this.consensus.state.clusterVersion >= (resetPassword.since ?? 1);
     return {
       requestId: `reset-password-on-${this.settings.nodeId}-${id}`,
       commandId: id,
       fingerprint: id,
-      // In an older cluster, the reset is recorded as a change by the user.
-      actorId: isSupported ? null : userId,
+      actorId: null,
       deadline,
       trace: null,
       idempotencyKey: null,

@@ -45,7 +45,7 @@ export class GroupRolesController {
     summary: 'Grant a role to a group',
     description: 'Groups and their members come from the SSO identity provider. Requires the `admin` role.',
   })
-  @Writes(GroupRoleDto, { status: 201, problems: ['project-not-found', 'role-exists', 'cluster-upgrading'] })
+  @Writes(GroupRoleDto, { status: 201, problems: ['project-not-found', 'role-exists'] })
   grant(@Param('projectId') projectId: string, @Body() dto: SetGroupRoleDto, @Ctx() context: RequestContext) {
     return this.#set({ projectId, ...dto, when: 'new' }, context);
   }
@@ -57,7 +57,7 @@ export class GroupRolesController {
     summary: 'Change the role of a group',
     description: 'Requires the `admin` role.',
   })
-  @Writes(GroupRoleDto, { problems: ['project-not-found', 'role-not-found', 'cluster-upgrading'] })
+  @Writes(GroupRoleDto, { problems: ['project-not-found', 'role-not-found'] })
   change(
     @Param('projectId') projectId: string,
     @Query() { group }: GroupQuery,
@@ -75,7 +75,7 @@ export class GroupRolesController {
     summary: 'Revoke the role of a group',
     description: "Takes effect immediately, including in the project's environments. Requires the `admin` role.",
   })
-  @Writes(null, { status: 204, problems: ['project-not-found', 'role-not-found', 'cluster-upgrading'] })
+  @Writes(null, { status: 204, problems: ['project-not-found', 'role-not-found'] })
   async revoke(
     @Param('projectId') projectId: string,
     @Query() { group }: GroupQuery,

@@ -20,7 +20,7 @@ import {
 } from './projects.dto';
 import { ProjectsService } from './projects.service';
 
-const keyProblems = ['project-not-found', 'cluster-upgrading'] as const;
+const keyProblems = ['project-not-found'] as const;
 
 @ApiTags('Projects')
 @ApiBearerAuth()

@@ -8,7 +8,6 @@ import { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { accounts, hasSsoAccount } from '../users/accounts.table';
 import { isSuspended } from '../users/suspension.rules';
 import { AccountCheck } from './account-check';
-import { suspendAccount } from './commands/suspend-account.command';
 import { IdentityProvider } from './identity-provider';
 import type { ProviderFailure } from './provider-errors';
 import { providerSessions } from './provider-sessions.table';
@@ -134,8 +133,6 @@ export class AccountCheckScheduler implements LeaderTask, OnModuleInit, OnModule
     const { state } = this.consensus;
     const session = state.of(providerSessions).get(userId);
     if (isSuspended(state, userId) || !hasSsoAccount(state, userId)) return session?.token ? checkIntervalMs : Infinity;
-    const isUpgrading = state.clusterVersion < (suspendAccount.since ?? 1);
-    if (isUpgrading && (!session || session.refusedAt !== null)) return Infinity;
     return this.#failedAt.has(userId) || session?.refusedAt ? retryIntervalMs : checkIntervalMs;
   }
 }

@@ -124,7 +124,7 @@ export class AccountCheck {
     const renewalPayload = { userId, askedAt, token: this.ssoService.encryptToken(refreshToken) };
     const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewalPayload));
     if (result.askedAt === null) return failure;
-    if (areGroupsUnreadable && this.#canRecordFailures) {
+    if (areGroupsUnreadable) {
       const failurePayload = {
         ...renewalPayload,
         askedAt: result.askedAt,
@@ -145,11 +145,6 @@ export class AccountCheck {
     return failure;
   }
 
-  /** False during a rolling upgrade, while older nodes could not apply the command. */
-  get #canRecordFailures(): boolean {
-    return this.consensus.state.clusterVersion >= (noteFailedCheck.since ?? 1);
-  }
-
   #isGraceOver(failingSince: string | null): boolean {
     return failingSince !== null && this.consensus.now - Date.parse(failingSince) >= graceMs;
   }
@@ -161,14 +156,12 @@ export class AccountCheck {
     failure: ProviderFailure,
   ): Promise<ProviderFailure> {
     const { now } = this.consensus;
-    // During a rolling upgrade the first failure cannot be recorded, so only the last confirmation counts.
-    const canRecord = this.#canRecordFailures;
-    if (canRecord && (!session?.refusedAt || token !== session.token)) {
+    if (!session?.refusedAt || token !== session.token) {
       const payload = { userId, askedAt: session?.askedAt ?? null, token };
       await retry(() => this.consensus.executeAsSystem(noteFailedCheck, payload));
     }
     if (!session || isSuspended(this.consensus.state, userId)) return failure;
-    const isGraceOver = !canRecord || this.#isGraceOver(session.refusedAt);
+    const isGraceOver = this.#isGraceOver(session.refusedAt);
     if (isGraceOver && now - Date.parse(session.askedAt) >= maxUnconfirmedMs)
       await this.#suspend(session, 'unconfirmed', failure);
     return failure;

@@ -16,7 +16,7 @@ import type { SetTeamRole } from './commands/set-team-role.command';
 import { setTeamRole } from './commands/set-team-role.command';
 import { GrantTeamRoleDto, TeamQuery, TeamRoleDto } from './team-roles.dto';
 
-const writeProblems = ['project-not-found', 'team-not-found', 'cluster-upgrading'] as const;
+const writeProblems = ['project-not-found', 'team-not-found'] as const;
 
 @ApiTags('Roles')
 @ApiBearerAuth()

@@ -14,7 +14,7 @@ import { removeTeamMember } from './commands/remove-team-member.command';
 import { CreateTeamDto, ListTeamsQuery, TeamDetailDto, TeamDto, TeamWithRolesDto } from './teams.dto';
 import { TeamsService } from './teams.service';
 
-const memberProblems = ['team-not-found', 'user-not-found', 'cluster-upgrading'] as const;
+const memberProblems = ['team-not-found', 'user-not-found'] as const;
 
 @ApiTags('Teams')
 @ApiBearerAuth()
@@ -48,7 +48,7 @@ export class TeamsController {
     summary: 'Create a team',
     description: 'A team is unrelated to an SSO group with the same name. System administrators only.',
   })
-  @Writes(TeamDto, { status: 201, problems: ['name-taken', 'cluster-upgrading'] })
+  @Writes(TeamDto, { status: 201, problems: ['name-taken'] })
   create(@Body() dto: CreateTeamDto, @Ctx() context: RequestContext) {
     return this.teams.create(dto, context);
   }
@@ -72,7 +72,7 @@ export class TeamsController {
     summary: 'Delete a team',
     description: 'The team must have no role and be no approver. It cannot be restored. System administrators only.',
   })
-  @Writes(null, { status: 204, problems: ['team-not-found', 'team-in-use', 'cluster-upgrading'] })
+  @Writes(null, { status: 204, problems: ['team-not-found', 'team-in-use'] })
   async delete(@Param('teamId') teamId: string, @Ctx() context: RequestContext): Promise<void> {
     await this.consensus.execute(deleteTeam, { teamId }, context);
   }

@@ -27,7 +27,7 @@ export class TokensController {
       'Returns metadata only, never the token values. Expired tokens stay listed for 30 days. Available to the ' +
       'token owner and system administrators.',
   })
-  @Reads(PageOf(TokenDto), { list: true, problems: ['forbidden', 'user-not-found', 'cluster-upgrading'] })
+  @Reads(PageOf(TokenDto), { list: true, problems: ['forbidden', 'user-not-found'] })
   list(@Param('userId') userId: string, @Query() query: PageQuery) {
     return this.tokens.list(userId, query);
   }
@@ -46,7 +46,7 @@ export class TokensController {
   })
   @Writes(CreatedTokenDto, {
     status: 201,
-    problems: ['project-not-found', 'name-taken', 'too-many-tokens', 'cluster-upgrading'],
+    problems: ['project-not-found', 'name-taken', 'too-many-tokens'],
   })
   create(@Param('userId') userId: string, @Body() dto: CreateTokenDto, @Ctx() context: RequestContext) {
     return this.tokens.create(userId, dto, context);
@@ -59,7 +59,7 @@ export class TokensController {
     summary: 'Revoke an API token',
     description: 'Takes effect immediately on all nodes. Available to the token owner and system administrators.',
   })
-  @Writes(null, { status: 204, problems: ['token-not-found', 'cluster-upgrading'] })
+  @Writes(null, { status: 204, problems: ['token-not-found'] })
   revoke(@Param('userId') userId: string, @Param('tokenId') tokenId: string, @Ctx() context: RequestContext) {
     return this.tokens.revoke(userId, tokenId, context);
   }

@@ -33,7 +33,6 @@ export class TokensService {
   ) {}
 
   list(userId: string, { limit, cursor }: PageQuery): Page<TokenDto> {
-    this.consensus.requireSupported(createToken);
     const { state } = this.consensus;
     requireUser(state, userId);
     const after = cursor === undefined ? undefined : decodeCursor(cursor, 1)[0];

@@ -49,7 +49,7 @@ export class DeletedUsersController {
       'be restored. History keeps the user ID. If the user was created below cluster version 5, the audit record of ' +
       'the creation keeps the address. System administrators only.',
   })
-  @Writes(null, { status: 204, problems: ['cluster-upgrading', 'user-not-found'] })
+  @Writes(null, { status: 204, problems: ['user-not-found'] })
   async erase(@Param('userId') userId: string, @Ctx() context: RequestContext): Promise<void> {
     await this.consensus.execute(eraseUser, { userId }, context);
   }

@@ -66,7 +66,7 @@ export class UsersController {
       'System administrators only.',
   })
   @ApiOptionalBody(RestoreUserDto)
-  @Writes(UserDto, { problems: ['cluster-upgrading', 'user-not-found', 'email-taken'] })
+  @Writes(UserDto, { problems: ['user-not-found', 'email-taken'] })
   restore(
     @Param('userId') userId: string,
     @OptionalBody(RestoreUserDto) { email }: { readonly email?: string },

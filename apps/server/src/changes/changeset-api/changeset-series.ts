@@ -19,7 +19,6 @@ import type { ChangesetResponse } from '../changesets/changeset-history';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import type { ChangesetInput } from '../changesets/changeset-writer';
 import type { DryRunResponse } from './changesets.service';
-import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { SimulatedItem, DryRunItem } from '../changesets/dry-run-item';
 import { errorsAt } from '../changesets/item-errors';
 import { asItemRejection } from '../changesets/map-items';
@@ -84,7 +83,6 @@ export class ChangesetSeries {
    * computes `items` from the new state, so only the unwritten ones arrive here. The result covers all attempts.
    */
   async write(input: SeriesInput, context: RequestContext): Promise<readonly ChangesetResponse[]> {
-    this.consensus.requireSupported(applyChangeset);
     const commands = new SeriesCommands(this.consensus, context);
     const responses = await this.#loadResponses(commands.writtenIds, context);
     if (commands.isFinished) return responses;
@@ -117,7 +115,6 @@ export class ChangesetSeries {
     context: RequestContext,
     budget = new ResponseBudget(this.settings.maxResponseBytes),
   ): Promise<readonly DryRunResponse[]> {
-    this.consensus.requireSupported(applyChangeset);
     const results: DryRunItem[] = [];
     const sizes: number[] = [];
     const submission = { ...submissionOf(input), changeRequest: input.previewedRequest, isDryRun: true };

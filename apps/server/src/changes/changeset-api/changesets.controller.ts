@@ -29,7 +29,6 @@ const locationOf = (changeset: ChangesetResponse | DryRunResponse): string | nul
   'id' in changeset ? `/v1/changesets/${changeset.id}` : null;
 
 const writeProblems: readonly ProblemCode[] = [
-  'cluster-upgrading',
   ...writePolicyProblems,
   'too-many-emergencies',
   'project-not-found',
@@ -61,7 +60,7 @@ export class ChangesetsController {
     description:
       'Returns changesets that affect projects you can access, newest first. Items in other projects are omitted.',
   })
-  @Reads(PageOf(ChangesetDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
+  @Reads(PageOf(ChangesetDto), { list: true, problems: ['project-not-found'] })
   list(@Query() query: ListChangesetsQuery, @Ctx() context: RequestContext) {
     return this.changesets.list(query, context);
   }
@@ -92,7 +91,7 @@ export class ChangesetsController {
       'Returns the changeset with the diff of each item. Requires a role in an affected project. Items in other ' +
       'projects are omitted.',
   })
-  @Reads(ChangesetWithChangesDto, { problems: ['changeset-not-found', 'cluster-upgrading'] })
+  @Reads(ChangesetWithChangesDto, { problems: ['changeset-not-found'] })
   get(@Param('changesetId') id: string, @Ctx() context: RequestContext) {
     return this.changesets.get(id, context);
   }

@@ -13,7 +13,6 @@ import { ChangesetWriter } from '../changesets/changeset-writer';
 import type { ChangesetInput } from '../changesets/changeset-writer';
 import { projectsOf } from '../changesets/changeset.rules';
 import type { CreateChangesetDto, ListChangesetsQuery, RevertChangesetDto } from '../changesets/changesets.dto';
-import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { DryRunItem } from '../changesets/dry-run-item';
 import { PartialUndos } from '../undo/partial-undos';
 import { UndoPlans } from '../undo/undo-plans';
@@ -39,17 +38,14 @@ export class ChangesetsService {
   ) {}
 
   list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
-    this.consensus.requireSupported(applyChangeset);
     return this.history.list(query, context);
   }
 
   get(id: string, context: RequestContext) {
-    this.consensus.requireSupported(applyChangeset);
     return this.history.get(id, context);
   }
 
   async create(dto: CreateChangesetDto, context: RequestContext): Promise<WriteResponse> {
-    this.consensus.requireSupported(applyChangeset);
     const items = await parseChangeInputs(dto.items);
     // Items that claim to undo a change must match the server's plan. A retry is exempt: its undo is already applied.
     const mustVerifyUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
@@ -61,7 +57,6 @@ export class ChangesetsService {
 
   /** Applies the inverse of a changeset, provided that none of its configs has changed since. */
   async revert(id: string, dto: RevertChangesetDto, context: RequestContext): Promise<WriteResponse> {
-    this.consensus.requireSupported(applyChangeset);
     const repeated = this.consensus.findRepeated<{ readonly id: string }>(context);
     if (repeated) return this.history.findOutcome(repeated.result.id, context);
     const changeset = await this.history.find(id, context);

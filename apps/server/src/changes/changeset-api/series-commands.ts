@@ -41,10 +41,10 @@ export class SeriesCommands {
 
   /** The last command gets a distinct ID, which marks the series as complete. */
   #identity({ isLast }: { readonly isLast: boolean }): RequestIdentity {
-    const { commandId: requestCommandId, idempotencyKey, fingerprint, plainHash, matchesStored } = this.#request;
+    const { commandId: requestCommandId, idempotencyKey, fingerprint, matchesStored } = this.#request;
     const commandId = hash('sha256', JSON.stringify([requestCommandId, this.#commandCount, isLast]), 'base64url');
     // The other fields detect an Idempotency-Key that is reused for a different request.
     if (idempotencyKey === null) return { commandId, fingerprint: commandId };
-    return { commandId, fingerprint, ...(matchesStored && { plainHash, matchesStored }) };
+    return { commandId, fingerprint, ...(matchesStored && { matchesStored }) };
   }
 }

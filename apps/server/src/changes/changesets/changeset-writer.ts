@@ -32,7 +32,7 @@ import {
   requireBaseItemWrites,
 } from './changeset.rules';
 import type { ChangesetItem, SiblingItem } from './changeset.rules';
-import { applyChangeset, applyChangesetV2 } from './commands/apply-changeset.command';
+import { applyChangeset } from './commands/apply-changeset.command';
 import { targetSchema, toCheckedWrite } from './dry-run-item';
 import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
 import { ExpiryWarnings } from './warnings/expiry-warnings';
@@ -134,7 +134,6 @@ export class ChangesetWriter {
     context: RequestContext,
     submission: Submission = {},
   ): Promise<() => Promise<readonly ChangesetItem[]>> {
-    this.consensus.requireSupported(applyChangeset);
     enforceChangesetLimits(items.length);
     // Serialize once, even if validation is repeated.
     const contents = await mapItems(items, context, (item) => this.validator.serializeContent(item));
@@ -163,7 +162,6 @@ export class ChangesetWriter {
     context: RequestContext,
   ): Promise<readonly DryRunItem[]> {
     const { items } = input;
-    this.consensus.requireSupported(applyChangeset);
     enforceChangesetLimits(items.length);
     tryEach(items, (item) => this.#requireRole(item, context));
     const results: DryRunItem[] = [];
@@ -236,8 +234,7 @@ export class ChangesetWriter {
           const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
           return outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;
         });
-        const clusterSkipsNoOps = state.clusterVersion >= (applyChangesetV2.since ?? 1);
-        const isNoOp = clusterSkipsNoOps && isNoOpItem(state, validated);
+        const isNoOp = isNoOpItem(state, validated);
         return {
           ...this.#contentsOf(validated),
           hasTemplates: 'content' in validated && hasTemplates(validated),

@@ -423,14 +423,6 @@ export class DryRunItemDto {
   readonly isPlainData?: true;
 
   @ApiPropertyOptional({
-    format: 'date-time',
-    example: '2026-01-31T12:00:00.000Z',
-    deprecated: true,
-    description: 'Never present: promotions skip configs that hold a temporary value, and list them in `skipped`.',
-  })
-  readonly sourceUntil?: string;
-
-  @ApiPropertyOptional({
     type: [AffectedRequestDto],
     description: 'Open or scheduled change requests that touch a value which this item changes. At most 20.',
   })

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { jsonText, JsonText } from '@config-guardian/values';
 import { temporaryChanges } from '../../content/write-gate/tables/change-request.table';
 import { hasSchedules } from '../../content/write-gate/emergency-writes.rules';
-import { temporaryValuesOf, valueChanges } from '../../content/write-gate/temporary-values.rules';
+import { temporaryValuesOf } from '../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
@@ -86,7 +86,6 @@ export class ItemValidator {
     item: Extract<ChangeInput, { operation: 'patch' }>,
     context: RequestContext,
   ): Promise<ChangesetItem> {
-    this.consensus.requireSupported(valueChanges);
     const { state } = this.consensus;
     this.requireExpectedVersion(item);
     const current = requireConfig(state, item.projectId, item.key);

@@ -25,7 +25,7 @@ export class EnvironmentsController {
       'Requires the `admin` role. To list only the environments where you have a role, use `GET ' +
       '/v1/projects?include=environments`.',
   })
-  @Reads(PageOf(ProjectDto), { list: true, problems: ['forbidden', 'project-not-found', 'cluster-upgrading'] })
+  @Reads(PageOf(ProjectDto), { list: true, problems: ['forbidden', 'project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() query: PageQuery, @Ctx() context: RequestContext) {
     return this.environments.list(projectId, query, context);
   }

@@ -24,7 +24,6 @@ export class EnvironmentsService {
   ) {}
 
   list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Page<ProjectView> {
-    this.consensus.requireSupported(createEnvironment);
     const { state } = this.consensus;
     const after = cursor === undefined ? undefined : encodeKey(decodeCursor(cursor, 1));
     return toPage(

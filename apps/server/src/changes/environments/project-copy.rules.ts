@@ -11,13 +11,13 @@ import type {
   AuditNote,
   Permission,
   PermissionRule,
-  VersionChain,
+  VersionedFeature,
 } from '../../storage/consensus/command';
 import { stampCreation } from '../../storage/consensus/stamp';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 
 /** Creating a project or an environment like another one needs this cluster version. */
-export const creatingLike = { since: 8 } as const satisfies VersionChain;
+export const creatingLike = { since: 8 } as const satisfies VersionedFeature;
 
 /** Requires the permission to create a project like the one identified by `projectId`. */
 export const projectCopier: Permission = { rule: 'project-copier' };
@@ -53,7 +53,7 @@ export interface Inheritance {
   readonly safeguardsFrom?: string | undefined;
 }
 
-export const inheritingSettings = { since: 10 } as const satisfies VersionChain;
+export const inheritingSettings = { since: 10 } as const satisfies VersionedFeature;
 
 export function inheritSettings(
   state: WritableState,

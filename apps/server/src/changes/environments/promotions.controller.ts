@@ -40,7 +40,6 @@ export class PromotionsController {
   @Writes(PromotionDto, {
     takesIfMatch: false,
     problems: [
-      'cluster-upgrading',
       ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',
@@ -74,7 +73,7 @@ export class PromotionsController {
   })
   @Reads(OverrideDto, {
     isArray: true,
-    problems: ['project-not-found', 'config-not-found', 'not-an-environment', 'cluster-upgrading'],
+    problems: ['project-not-found', 'config-not-found', 'not-an-environment'],
   })
   overrides(@Param('projectId') projectId: string, @Param('key') key: string, @Ctx() context: RequestContext) {
     return this.promotions.overrides(projectId, key, context);

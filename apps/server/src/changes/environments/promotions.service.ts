@@ -28,7 +28,6 @@ import { environmentOf, environmentsOf } from '../../access/projects/environment
 import { environments } from '../../access/projects/projects.table';
 import { canView } from '../../access/roles/can-view';
 import { projectRole } from '../../access/roles/roles.permissions';
-import { createEnvironment } from './commands/create-environment.command';
 import { parseExpectedConfigs, parseIncludedOverrides, selectExpected } from './expected-configs';
 import { runMerge } from './merge/merge-reply';
 import { toOverrideView } from './merge/merge-texts';
@@ -86,7 +85,6 @@ export class PromotionsService {
 
   /** Writes a series of changesets, because a promotion may not fit in one. */
   async promote(projectId: string, dto: PromoteDto, context: RequestContext): Promise<PromotionResponse> {
-    this.consensus.requireSupported(createEnvironment);
     // A retry with the same Idempotency-Key gets only the changesets that the first attempt wrote.
     const earlierChangesets = await this.series.findFinished(context);
     if (earlierChangesets) return { changesets: earlierChangesets, ...emptyReport };
@@ -132,7 +130,6 @@ export class PromotionsService {
 
   /** Lists the differences between the config and the version of the base project that was last promoted to it. */
   async overrides(projectId: string, key: string, context: RequestContext): Promise<readonly OverrideView[]> {
-    this.consensus.requireSupported(createEnvironment);
     const { state } = this.consensus;
     const { parentId } = this.#requireEnvironment(projectId);
     this.#requireViewerOfBase(parentId, context);

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isAtOrBelow, jsonText, JsonText, maxQuotedLength, shorten } from '@config-guardian/values';
 import type { ConfigName } from '../../common/config-name';
-import { expiriesIn, inversesOf, valueChanges } from '../../content/write-gate/temporary-values.rules';
+import { expiriesIn, inversesOf } from '../../content/write-gate/temporary-values.rules';
 import type { ChangeInput } from '../changesets/change-input';
 import { enforceChangesetLimits, itemSizeBytes } from '../changesets/changeset-size';
 import { lastVersionOf } from '../changesets/changeset.rules';
@@ -105,7 +105,6 @@ export class SourceOverrides {
     expected: readonly ExpectedConfigDto[] = [],
   ): Promise<readonly IncludedConfig[]> {
     if (!promotion.include) return [];
-    this.consensus.requireSupported(valueChanges);
     if (promotion.fromId === promotion.parentId)
       reject('validation-failed', { errors: [{ pointer: '/include', message: 'requires an environment in from' }] });
     const planned: IncludedConfig[] = [];

@@ -28,7 +28,7 @@ export class ReplacementsController {
       'references and the placeholders of templates are not changed, and neither is a match inside text that already ' +
       'equals the replacement.',
   })
-  @Reads(ProposedReplacementDto, { problems: [...bodyProblems, 'project-not-found', 'cluster-upgrading'] })
+  @Reads(ProposedReplacementDto, { problems: [...bodyProblems, 'project-not-found'] })
   propose(@Body() dto: ReplaceDto, @Ctx() context: RequestContext) {
     return this.replacements.propose(dto, context);
   }

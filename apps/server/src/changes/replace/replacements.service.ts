@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { JsonText, capWarnings, createWarning } from '@config-guardian/values';
 import type { Warning } from '@config-guardian/values';
-import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import type { Proposal } from '../undo/proposed-changes';
 import { ProposedChanges } from '../undo/proposed-changes';
 import type { ChangeInput } from '../changesets/change-input';
@@ -124,8 +123,7 @@ export class ReplacementsService {
     const { state } = this.consensus;
     const baseId = this.#baseIdOf(item.projectId);
     const [base, baseVersion] = [state.of(configs).get(baseId, item.key), baseVersionOf(state, item)];
-    const supportsFollows = state.clusterVersion >= valueChanges.since;
-    if (!supportsFollows || item.operation !== 'update' || !base || baseVersion === null) return item;
+    if (item.operation !== 'update' || !base || baseVersion === null) return item;
     const isBaseReplaced = page.some(({ projectId, key }) => projectId === baseId && key === item.key);
     return isBaseReplaced && hasSameContentAs(base, baseVersion) ? { ...item, follows: baseId } : item;
   }

@@ -42,7 +42,6 @@ export class ErasuresService {
     { versions, dryRun = false, find }: EraseDto,
     context: RequestContext,
   ): Promise<ErasureDto> {
-    this.consensus.requireSupported(eraseVersions);
     if (find !== undefined && !dryRun)
       reject('validation-failed', { errors: [{ pointer: '/find', message: 'requires dryRun' }] });
     for (;;) {

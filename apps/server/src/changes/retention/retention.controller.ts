@@ -47,7 +47,7 @@ export class RetentionController {
       'and notes stay. Set both fields to null to turn retention off. Each environment has its own policy. ' +
       'Requires a system administrator.',
   })
-  @Writes(RetentionDto, { problems: ['project-not-found', 'cluster-upgrading'] })
+  @Writes(RetentionDto, { problems: ['project-not-found'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() { versions, days }: RetentionDto,
@@ -68,14 +68,7 @@ export class RetentionController {
       'times and notes stay. Works even if the config was deleted. Requires a system administrator.',
   })
   @Writes(ErasureDto, {
-    problems: [
-      'project-not-found',
-      'config-not-found',
-      'revision-not-found',
-      'version-in-use',
-      'too-many-copies',
-      'cluster-upgrading',
-    ],
+    problems: ['project-not-found', 'config-not-found', 'revision-not-found', 'version-in-use', 'too-many-copies'],
   })
   erase(
     @Param('projectId') projectId: string,

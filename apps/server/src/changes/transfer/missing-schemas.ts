@@ -90,7 +90,7 @@ export class MissingSchemas {
       const commandId = hash('sha256', JSON.stringify([context.commandId, 'schema', ...names]), 'base64url');
       const deadline = context.deadline.forStep(this.settings.requestTimeoutMs);
       // Each command needs its own identity for retries, so replace or drop the import's idempotency fields.
-      const { plainHash: _, matchesStored: __, ...baseContext } = context;
+      const { matchesStored: _, ...baseContext } = context;
       const commandContext = { ...baseContext, commandId, fingerprint: commandId, deadline };
       const [first, ...others] = cycle;
       if (first && others.length === 0)

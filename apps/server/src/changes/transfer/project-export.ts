@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { pipeline, Readable } from 'node:stream';
-import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -25,7 +24,6 @@ export class ProjectExport {
 
   /** The response keeps streaming after this returns. A later error can only abort it. */
   send(projectId: string, prefix: string, format: FileFormat, response: Response): void {
-    this.consensus.requireSupported(applyChangeset);
     const { appliedIndex } = this.consensus;
     const file = this.#snapshot(projectId, prefix);
     const name = file.project.replace(/[^\w.-]+/g, '-');

@@ -18,7 +18,6 @@ import type { SeriesInput } from '../changeset-api/changeset-series';
 import { itemSizeBytes } from '../changesets/changeset-size';
 import { lastVersionOf } from '../changesets/changeset.rules';
 import type { DryRunResponse } from '../changeset-api/changesets.service';
-import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import { linkedConfigsField } from '../changesets/linked-configs';
 import type { SimulatedItem } from '../changesets/dry-run-item';
 import type { ContextRequest, RequestContext } from '../../common/http/request-context';
@@ -78,7 +77,6 @@ export class ProjectImport {
     request: ContextRequest,
     response: Response,
   ): Promise<ImportResponse> {
-    this.consensus.requireSupported(applyChangeset);
     if (this.#runningImports === maxConcurrentImports)
       reject('overloaded', {
         detail: `This node is already running ${maxConcurrentImports} imports. Try again shortly.`,
@@ -173,7 +171,7 @@ export class ProjectImport {
     const errors = missing.map((name) => ({ pointer: pointerOf(['schemas', name]), message }));
     if (errors.length > 0) reject('schema-not-found', { errors });
     const times = { publishAt: null, until: null, timeZone: null };
-    const confirmation = confirmationOf(this.consensus.state, series);
+    const confirmation = confirmationOf(series);
     const metadata = { title: series.title, note: series.note, ...confirmation, ...times, authors: [], source: null };
     const batches = this.series.toBatches(series, metadata, context);
     // The access guard looks up the request's own command ID before the upload is hashed, and would reject a retry.

@@ -37,7 +37,7 @@ export class TransferController {
   @ReadsStream(['application/json', 'application/yaml'], {
     description: 'The export file, as of the log index in X-Config-Index.',
     headers: { 'Content-Disposition': 'The suggested file name.' },
-    problems: ['project-not-found', 'cluster-upgrading'],
+    problems: ['project-not-found'],
   })
   export(
     @Param('projectId') projectId: string,
@@ -79,7 +79,6 @@ export class TransferController {
       'request-not-ready',
       'key-taken',
       'version-conflict',
-      'cluster-upgrading',
       'outcome-unknown',
       'idempotency-mismatch',
       'risky-change',

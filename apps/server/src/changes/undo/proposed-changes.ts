@@ -5,11 +5,9 @@ import { ResponseBudget } from '../../common/http/pagination/response-budget';
 import { reject } from '../../common/problems/rejected';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { ChangeInput } from '../changesets/change-input';
 import { changesetLimits } from '../changesets/changeset-size';
 import { ChangesetWriter } from '../changesets/changeset-writer';
-import { applyChangeset } from '../changesets/commands/apply-changeset.command';
 import type { DryRunItem } from '../changesets/dry-run-item';
 import { PartialUndos } from './partial-undos';
 import type { ChangeInputs } from '../changesets/series-batches';
@@ -27,7 +25,6 @@ export interface Proposal {
 @Injectable()
 export class ProposedChanges {
   constructor(
-    private readonly consensus: ConsensusService,
     private readonly writer: ChangesetWriter,
     private readonly partialUndos: PartialUndos,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
@@ -35,7 +32,6 @@ export class ProposedChanges {
 
   /** Returns as many items as fit in one changeset and one response, but at least one. */
   async propose(changes: ChangeInputs, context: RequestContext): Promise<Proposal> {
-    this.consensus.requireSupported(applyChangeset);
     const { maxResponseBytes } = this.settings;
     const items: ChangeInput[] = [];
     const preview: DryRunItem[] = [];

@@ -30,7 +30,7 @@ export class RestorationsController {
       'configs would be recreated. Requires the `viewer` role.',
   })
   @Reads(RestorationDto, {
-    problems: ['version-gone', ...bodyProblems, 'project-not-found', 'config-not-found', 'cluster-upgrading'],
+    problems: ['version-gone', ...bodyProblems, 'project-not-found', 'config-not-found'],
   })
   propose(@Param('projectId') projectId: string, @Body() dto: RestoreDto, @Ctx() context: RequestContext) {
     return this.restorations.propose(projectId, dto, context);

@@ -17,7 +17,6 @@ import {
 } from '../../content/write-gate/tables/change-request.table';
 import { TakeoverEntity } from '../../content/write-gate/tables/temporary-values.entity';
 import type { TemporaryValuesEntity } from '../../content/write-gate/tables/temporary-values.entity';
-import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { TimeSlicer } from '../../common/time-slicer';
@@ -210,7 +209,6 @@ export class UndoPlans {
     items: readonly ChangeInput[],
     context: RequestContext,
   ): Promise<Pick<UndoPlan, 'undo' | 'items'>> {
-    this.consensus.requireSupported(valueChanges);
     const plan = await this.plan(await this.load(reference, context), context, items);
     const verified: ChangeInput[] = [];
     tryEach(items, (item) => {

@@ -1,6 +1,5 @@
 import { Controller, HttpCode, Param, Post, type PipeTransform } from '@nestjs/common';
 import { ApiBearerAuth, ApiOperation, ApiTags } from '@nestjs/swagger';
-import { valueChanges } from '../../content/write-gate/temporary-values.rules';
 import { ProposedChanges } from './proposed-changes';
 import { UndoPlans } from './undo-plans';
 import { Reads } from '../../common/http/api-docs';
@@ -10,7 +9,6 @@ import { indexPattern } from '../../common/http/read-query';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
 import { AllowApiTokens, Requires } from '../../storage/consensus/access.decorators';
-import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { anyUser } from '../../access/users/users.permissions';
 import { ProposedUndoDto, ProposeUndoDto } from './undo.dto';
 
@@ -28,7 +26,6 @@ class LogIndexPipe implements PipeTransform<string, number> {
 @Controller('v1/activity')
 export class UndoController {
   constructor(
-    private readonly consensus: ConsensusService,
     private readonly plans: UndoPlans,
     private readonly proposals: ProposedChanges,
   ) {}
@@ -47,7 +44,7 @@ export class UndoController {
       'first page. Requires a role in an affected project.',
   })
   @Reads(ProposedUndoDto, {
-    problems: ['changeset-not-found', 'version-gone', 'version-conflict', 'config-linked', 'cluster-upgrading'],
+    problems: ['changeset-not-found', 'version-gone', 'version-conflict', 'config-linked'],
   })
   async proposeUndo(
     @Param('index', LogIndexPipe) index: number,
@@ -60,11 +57,9 @@ export class UndoController {
     const previousPageEnd = items.findIndex(({ projectId, key }) => `${projectId}/${key}` === after);
     if (after !== undefined && previousPageEnd === -1)
       reject('version-conflict', 'The config named by `after` is not part of the undo now. Preview the undo again.');
-    // Older nodes do not support `reverts`, which marks the submitted items as an undo.
-    const reverts = this.consensus.state.clusterVersion >= valueChanges.since ? index : null;
     return {
       ...(await this.proposals.propose(items.slice(previousPageEnd + 1), context)),
-      reverts,
+      reverts: index,
       leftAlone,
       ...(newOverrides.length > 0 && { newOverrides }),
       ...(change.hasDeletedProject && { hasDeletedProject: true }),

@@ -60,11 +60,10 @@ export class NewOverrideDto extends PickType(LeftAloneDto, ['projectId', 'key'])
 export class ProposedUndoDto extends ProposedChangesDto {
   @ApiProperty({
     type: 'integer',
-    nullable: true,
     example: 42,
-    description: 'Send this as `reverts` with the items. Null during an upgrade, while the cluster does not accept it.',
+    description: 'Send this as `reverts` with the items.',
   })
-  readonly reverts: number | null;
+  readonly reverts: number;
 
   @ApiProperty({ type: [LeftAloneDto], description: 'The parts of the change that stay. At most 20 per config.' })
   readonly leftAlone: readonly LeftAloneDto[];

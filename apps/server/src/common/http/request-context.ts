@@ -33,7 +33,6 @@ export interface RequestContext extends Caller {
   /** Distinguishes this request from others with the same command ID. Set once the body is read. */
   fingerprint: string;
   /** Set only with an Idempotency-Key. */
-  plainHash?: RequestFingerprint['plainHash'];
   matchesStored?: RequestFingerprint['matchesStored'];
   /** Fingerprints the request once its body is read. */
   readonly fingerprinter?: RequestFingerprinter;
@@ -65,6 +64,6 @@ export interface RequestContext extends Caller {
 }
 
 /** The fields that identify a retry of the same request. */
-export type RequestIdentity = Pick<RequestContext, 'commandId' | 'fingerprint' | 'plainHash' | 'matchesStored'>;
+export type RequestIdentity = Pick<RequestContext, 'commandId' | 'fingerprint' | 'matchesStored'>;
 
 export type ContextRequest = Request & { context: RequestContext };

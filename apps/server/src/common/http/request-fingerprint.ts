@@ -3,8 +3,6 @@ import { createHmac, hkdfSync, randomBytes } from 'node:crypto';
 /** Distinguishes requests that use the same Idempotency-Key. */
 export interface RequestFingerprint {
   readonly fingerprint: string;
-  /** The hash of method, path and body. Never stored, because the body may contain a password. */
-  readonly plainHash: string;
   /** Whether a stored fingerprint belongs to this request. */
   readonly matchesStored: (stored: string) => boolean;
 }
@@ -28,11 +26,10 @@ export class RequestFingerprinter {
     });
   }
 
-  /** `plainHash` is the hash of method, path and body. */
+  /** `plainHash` is the hash of method, path and body. It is never stored, because the body may contain a password. */
   of(idempotencyKey: string, plainHash: string): RequestFingerprint {
     return {
       fingerprint: this.#sign(0, idempotencyKey, plainHash),
-      plainHash,
       matchesStored: (stored) => {
         const keyIndex = this.#keys.findIndex(({ id }) => stored.startsWith(`${id}:`));
         // If the stored fingerprint's secret has been rotated out, the fingerprint cannot be verified. The caller and

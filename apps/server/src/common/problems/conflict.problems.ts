@@ -158,8 +158,7 @@ export const conflictProblems = {
     status: 409,
     title: 'Project has environments',
     explanation:
-      'The detail lists them. Delete them first, or pass `include=environments` to delete them with the project. ' +
-      'That option is unavailable during an upgrade from a release that cannot restore them.',
+      'The detail lists them. Delete them first, or pass `include=environments` to delete them with the project.',
   },
   'request-changed': {
     status: 409,

@@ -71,7 +71,6 @@ export class ConfigsController {
   @Writes(ConfigDto, {
     status: 201,
     problems: [
-      'cluster-upgrading',
       ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',
@@ -123,7 +122,6 @@ export class ConfigsController {
   })
   @Writes(ConfigDto, {
     problems: [
-      'cluster-upgrading',
       ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',
@@ -156,14 +154,7 @@ export class ConfigsController {
       'wherever a string is allowed. Requires the `viewer` role.',
   })
   @Reads(VerdictDto, {
-    problems: [
-      ...bodyProblems,
-      'cluster-upgrading',
-      'project-not-found',
-      'config-not-found',
-      'config-linked',
-      'validation-cut-off',
-    ],
+    problems: [...bodyProblems, 'project-not-found', 'config-not-found', 'config-linked', 'validation-cut-off'],
   })
   validate(@Param('projectId') projectId: string, @Param('key') key: string, @Body() dto: ContentDto) {
     return this.configs.validate(projectId, key, dto.content);

@@ -10,7 +10,7 @@ import { etagOf } from '../../common/http/etag';
 import { requirePrecondition, withEtagInRejection } from '../../common/http/precondition';
 import { linearizable } from '../../common/http/request-context';
 import type { RequestContext } from '../../common/http/request-context';
-import { withNote, commandFor } from '../../storage/consensus/command-note';
+import { commandFor } from '../../storage/consensus/command-note';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { preconditionFrom } from '../schemas/expected-version';
 import type { ExpectedVersionQuery } from '../schemas/expected-version';
@@ -153,8 +153,6 @@ export class ConfigsService {
 
   /** `config.rollback` cannot change the schema, so this proposes an update that records `targetVersion`. */
   #rollbackWithSchema(dto: RollbackDto, prepare: () => Promise<RollbackConfig>, context: RequestContext) {
-    // Nodes that do not support this command version would drop `targetVersion`.
-    this.consensus.requireSupported(withNote(updateConfig));
     const prepareUpdate = async () => ({ ...(await prepare()), namesSchema: true });
     return this.#propose(commandFor(updateConfig, dto), prepareUpdate, dto, context);
   }

@@ -5,7 +5,7 @@ import type { ConfigName } from '../../common/config-name';
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf } from '../../access/projects/environment.rules';
-import { hasTemplates, templateSupport } from '../secret-values/secret.rules';
+import { hasTemplates } from '../secret-values/secret.rules';
 import type { SecretVersionsField } from '../secret-values/secret.rules';
 import { hasConstructs, templatesIn } from '../secret-values/templates';
 import { baseVersionOf } from './config-base.rules';
@@ -68,14 +68,7 @@ export async function decideTemplates(
 ): Promise<boolean> {
   const texts = [...new Set(templatesIn(content))];
   if (texts.length === 0) return false;
-  const isActive =
-    write.hasTemplates === undefined ? await inferTemplates(state, history, write, texts) : write.hasTemplates === true;
-  if (isActive && state.clusterVersion < templateSupport.since)
-    reject('cluster-upgrading', {
-      detail: 'Some nodes run an older release that cannot resolve templates. Try again after the upgrade is complete.',
-      retryAfterSeconds: 5,
-    });
-  return isActive;
+  return write.hasTemplates === undefined ? inferTemplates(state, history, write, texts) : write.hasTemplates === true;
 }
 
 async function inferTemplates(

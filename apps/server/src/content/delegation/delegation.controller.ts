@@ -39,7 +39,7 @@ export class DelegationController {
       'Omitted fields are left unchanged. Each environment has its own settings, and inherits nothing. Requires ' +
       'the `admin` role.',
   })
-  @Writes(DelegationDto, { problems: ['project-not-found', 'cluster-upgrading'] })
+  @Writes(DelegationDto, { problems: ['project-not-found'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() { adminsCopyProject, editorsCreateConfigs }: SetDelegationDto,

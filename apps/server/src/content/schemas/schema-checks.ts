@@ -3,7 +3,7 @@ import type { Deadline } from '../../common/deadline';
 import { createHash } from 'node:crypto';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
-import { canonicalText, isExactNumber, findRawNumbers } from '@config-guardian/values';
+import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected, reject } from '../../common/problems/rejected';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -37,9 +37,6 @@ export interface InspectedSchema {
   /** Keywords that have no effect. Their pointers start with /content. */
   readonly warnings: readonly ValidationError[];
 }
-
-/** Nodes below this cluster version round stored numbers to JavaScript doubles. */
-const exactNumbersSince = 2;
 
 /** `$id`s are indexed in the database, which limits their length. */
 const maxUriBytes = 1000;
@@ -144,9 +141,7 @@ export class SchemaChecks {
   }
 
   #toCanonicalText(content: JsonValue, maxBytes: number, setting: string): string {
-    const text = requireWithinSize(canonicalText(content), maxBytes, setting);
-    if (this.consensus.state.clusterVersion < exactNumbersSince) requireDoubleSafeNumbers(text);
-    return text;
+    return requireWithinSize(canonicalText(content), maxBytes, setting);
   }
 }
 
@@ -183,17 +178,6 @@ function requireWithinSize(text: string, maxBytes: number, setting: string): str
     reject('payload-too-large', `The content is ${bytes} bytes as canonical JSON; ${setting} allows ${maxBytes}.`);
   }
   return text;
-}
-
-function requireDoubleSafeNumbers(text: string): void {
-  const rounded = findRawNumbers(text)
-    .map(({ start, end }) => text.slice(start, end))
-    .find((token) => !isExactNumber(token));
-  if (rounded === undefined) return;
-  const detail =
-    `Some nodes run an older release that would round the number ${rounded.slice(0, 60)}. Try again after the ` +
-    'upgrade is complete.';
-  reject('cluster-upgrading', { detail, retryAfterSeconds: 5 });
 }
 
 function requireUsableUri(schemaUri: string | null): void {

@@ -65,12 +65,4 @@ describe('SchemaHolds', () => {
       jest.useRealTimers();
     }
   });
-
-  it('does nothing until all nodes support the command', async () => {
-    const { machine, requester } = twoNodes();
-    const { index } = machine;
-    machine.state.clusterVersion = 1;
-    await requester.hold('base');
-    expect([machine.index, await isPaused(requester, 'base')]).toEqual([index, false]);
-  });
 });

@@ -39,8 +39,6 @@ export class SchemaHolds {
 
   /** Starts a hold. Resolves once this node has applied all writes that reached the log before the hold. */
   async hold(schemaId: string): Promise<void> {
-    // Nodes on an older release do not support the command, so validation must then succeed without a hold.
-    if (this.consensus.state.clusterVersion < (holdSchema.since ?? 1)) return;
     await this.consensus.executeAsSystem(holdSchema, { schemaId, forMs: holdMs });
   }
 

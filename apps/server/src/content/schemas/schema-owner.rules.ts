@@ -2,7 +2,7 @@ import { anyJsonSchemaId } from '@config-guardian/values';
 import type { Caller } from '../../common/caller';
 import { listNames, maxListedNames } from '../../common/problems/list-names';
 import { reject } from '../../common/problems/rejected';
-import type { VersionChain } from '../../storage/consensus/command';
+import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { EnvironmentEntity } from '../../access/projects/environment.entity';
 import { environmentOf } from '../../access/projects/environment.rules';
@@ -16,7 +16,7 @@ import type { SchemaSummary } from './schema.rules';
 import { schemas } from './schemas.table';
 
 /** The cluster version that introduced project-owned schemas. */
-export const ownedSchemas = { since: 3 } as const satisfies VersionChain;
+export const ownedSchemas = { since: 3 } as const satisfies VersionedFeature;
 
 /** Returns the owning project. A schema has no owner while its project is deleted. */
 export const ownerOf = (state: StateView, { projectId }: Pick<SchemaEntity, 'projectId'>): string | null =>

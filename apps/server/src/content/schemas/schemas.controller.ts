@@ -55,7 +55,7 @@ export class SchemasController {
   })
   @Writes(WrittenSchemaDto, {
     status: 201,
-    problems: ['cluster-upgrading', 'name-taken', 'project-not-found', 'schema-id-taken', 'schema-invalid'],
+    problems: ['name-taken', 'project-not-found', 'schema-id-taken', 'schema-invalid'],
   })
   create(@Body() dto: CreateSchemaDto, @Ctx() context: RequestContext) {
     return this.schemas.create(dto, context);
@@ -106,7 +106,7 @@ export class SchemasController {
     summary: 'Validate a value against a schema',
     description: 'Nothing is stored. Available to all users.',
   })
-  @Reads(VerdictDto, { problems: [...bodyProblems, 'cluster-upgrading', 'schema-not-found', 'validation-cut-off'] })
+  @Reads(VerdictDto, { problems: [...bodyProblems, 'schema-not-found', 'validation-cut-off'] })
   validate(@Param('schemaId') schemaId: string, @Body() dto: ContentDto) {
     return this.schemas.validate(schemaId, dto.content);
   }

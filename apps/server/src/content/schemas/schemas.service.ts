@@ -17,7 +17,7 @@ import { type CreateSchemaCycle, createSchemaCycle } from './commands/create-sch
 import { createSchema } from './commands/create-schema.command';
 import { candidatesOf, declaredUri } from './schema-bundle';
 import { candidateOf, SchemaChecks } from './schema-checks';
-import { mayChangeSchema, ownedSchemas, ownerOf, withOwner } from './schema-owner.rules';
+import { mayChangeSchema, ownerOf, withOwner } from './schema-owner.rules';
 import { SchemaVersionEntity } from './schema-version.entity';
 import type { SchemaEntity } from './schema.entity';
 import { requireSchema, summaryOf, type SchemaVersionRef, versionOf } from './schema.rules';
@@ -99,7 +99,6 @@ export class SchemasService {
 
   async create(dto: CreateSchemaDto, context: RequestContext): Promise<WrittenSchema> {
     const { name, description = null, projectId } = dto;
-    if (projectId) this.consensus.requireSupported(ownedSchemas);
     const content = this.checks.schemaText(dto.content);
     const schemaId = randomUUID();
     let warnings: readonly ValidationError[] | undefined;

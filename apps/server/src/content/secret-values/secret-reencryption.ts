@@ -6,7 +6,7 @@ import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { LeaderTask } from '../../storage/consensus/leader-tasks';
 import { LeaderTasks } from '../../storage/consensus/leader-tasks';
 import { Keyring } from '../../storage/encryption/keyring';
-import { reencryptSecrets, reencryptAllSecrets } from './commands/reencrypt-secrets.command';
+import { reencryptAllSecrets } from './commands/reencrypt-secrets.command';
 import type { ReencryptAllSecrets } from './commands/reencrypt-secrets.command';
 import { encryptedSecrets, identityOf } from './encrypted-secrets';
 import { SecretValues } from './secret-values';
@@ -44,9 +44,9 @@ export class SecretReencryption implements LeaderTask, OnModuleInit {
   }
 
   async perform(): Promise<void> {
-    const { now, state } = this.consensus;
+    const { now } = this.consensus;
     const newestKey = this.keyring.rotationTarget;
-    if (state.clusterVersion < (reencryptSecrets.since ?? 1) || now - this.#lastScanAt < scanIntervalMs) return;
+    if (now - this.#lastScanAt < scanIntervalMs) return;
     if (newestKey === undefined) return;
     const { items, missingKeys, count } = this.#scan(newestKey);
     if (items.length < batchSize) this.#lastScanAt = now;

@@ -1,5 +1,4 @@
 import { reject } from '../../common/problems/rejected';
-import type { VersionChain } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import { environmentOf, environmentsOf } from '../../access/projects/environment.rules';
 import { projects } from '../../access/projects/projects.table';
@@ -35,8 +34,6 @@ export const templatesMarker = '$templates';
 
 /** In the candidates of a rotation, this version refers to the pending value of their change request. */
 export const pendingVersion = 0;
-
-export const templateSupport = { since: 4 } as const satisfies VersionChain;
 
 /** Returns whether each `{"$template": "..."}` in this version is a template. Otherwise it is plain data. */
 export const hasTemplates = (row: SecretVersionsField | undefined): boolean =>

@@ -16,7 +16,6 @@ import { WriteWarnings } from '../write-gate/write-warnings';
 import { WarningsQuery } from '../../common/http/warnings.dto';
 
 const rotationProblems = [
-  'cluster-upgrading',
   'secrets-key-missing',
   'project-not-found',
   'version-conflict',
@@ -110,7 +109,7 @@ export class SecretsController {
   })
   @Writes(null, {
     status: 204,
-    problems: ['cluster-upgrading', 'project-not-found', 'secret-not-found', 'secret-in-use', 'version-conflict'],
+    problems: ['project-not-found', 'secret-not-found', 'secret-in-use', 'version-conflict'],
     takesIfMatch: false,
   })
   delete(

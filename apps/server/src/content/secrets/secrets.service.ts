@@ -137,7 +137,6 @@ export class SecretsService {
   }
 
   async undo(secret: SecretName, dto: UndoSecretDto, context: RequestContext): Promise<SecretDto> {
-    this.consensus.requireSupported(undoSecretV3);
     const { expectedVersion } = dto;
     const emergency = this.#toEmergency(secret, dto, context);
     const prepare = async (): Promise<DirectSecretWrite> => {
@@ -146,7 +145,7 @@ export class SecretsService {
       requireVersion(current, expectedVersion ?? null);
       this.#requireNoUnpublishedRotation(current, dto, context);
       const value = this.values.decrypt(keptValueOf(state, secret, now) ?? rejectNotKept(secret.name));
-      // The command's older versions, which run during an upgrade, do not enforce this window.
+      // This rejects the undo before anything reaches the log.
       authorizeDirectWrite(state, { ...secret, emergency, undoWindow: undoHoursOfRotation }, context, now);
       const write = await this.prepareWrite(secret, value, expectedVersion);
       return emergency ? { ...write, emergency } : write;
@@ -214,7 +213,6 @@ export class SecretsService {
   }
 
   async delete(secret: SecretName, expectedVersion: number | undefined, context: RequestContext): Promise<void> {
-    this.consensus.requireSupported(deleteSecret);
     const payload = { ...secret, expectedVersion: expectedVersion ?? null };
     // The command's own rejections, such as a missing role, take precedence.
     if (

@@ -36,7 +36,6 @@ export class CopyKeeper {
   }
 
   async #prepare(link: UnlinkConfig): Promise<KeepCopy> {
-    this.consensus.requireSupported(keepCopy);
     if (findCopy(this.consensus.state, link)?.secrets) await this.keys.recheckIfNoUsableKey();
     const { state, appliedIndex: checkedIndex } = this.consensus;
     const copy = findCopy(state, link);

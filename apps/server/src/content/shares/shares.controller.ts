@@ -27,7 +27,7 @@ export class SharesController {
       "values of its secrets. Requires the `admin` role in the owner's project, and no role in the consumer.",
   })
   @Writes(ShareDto, {
-    problems: ['cluster-upgrading', 'project-not-found', 'config-not-found', 'config-linked', 'link-conflict'],
+    problems: ['project-not-found', 'config-not-found', 'config-linked', 'link-conflict'],
   })
   share(
     @Param('projectId') projectId: string,
@@ -67,7 +67,6 @@ export class SharesController {
   })
   @Writes(LinkDto, {
     problems: [
-      'cluster-upgrading',
       'project-not-found',
       'share-not-found',
       'config-linked',

@@ -1,26 +1,22 @@
 import { ChangeRequestMachine } from '../../../../../test/support/changes/change-request-machine';
 import { StrictValidationPipe } from '../../common/http/validation/strict-validation.pipe';
 import { ConfigDeletionBody, ConfigDeletionQuery } from '../configs/config-deletion.dto';
-import type { StateView } from '../../storage/consensus/state/state';
 import { intentOf, toChangesetFields, toCommandFields } from './change-intent';
 import { optionsOf, optionsToHash } from './change-intent.rules';
 
 const [protectedProject, openProject] = [{ projectId: 'p1' }, { projectId: 'p2' }];
 
-function stateAt(clusterVersion: number): StateView {
-  const { state } = new ChangeRequestMachine({}).machine;
-  return { clusterVersion, of: (table) => state.of(table), withDeleted: (table) => state.withDeleted(table) };
-}
+const { state } = new ChangeRequestMachine({}).machine;
 
 describe('the intent in a command', () => {
   it('adds no fields to a plain write', () => {
     const intent = intentOf({ note: '', confirm: false });
-    expect(toCommandFields(stateAt(4), intent, protectedProject)).toStrictEqual({});
-    expect(toChangesetFields(stateAt(4), intent, [protectedProject])).toStrictEqual({});
+    expect(toCommandFields(state, intent, protectedProject)).toStrictEqual({});
+    expect(toChangesetFields(state, intent, [protectedProject])).toStrictEqual({});
   });
 
   it('includes an emergency only if a project is protected', () => {
-    const [state, intent] = [stateAt(4), { note: 'Why', emergency: 'Down' }];
+    const intent = { note: 'Why', emergency: 'Down' };
     expect(toCommandFields(state, intent, openProject)).toStrictEqual({ note: 'Why' });
     expect(toChangesetFields(state, intent, [openProject])).toStrictEqual({ note: 'Why' });
     expect(toChangesetFields(state, intent, [openProject, protectedProject])).toStrictEqual(intent);
@@ -29,11 +25,8 @@ describe('the intent in a command', () => {
     );
   });
 
-  it.each([
-    [3, {}],
-    [4, { confirm: true }],
-  ])('turns a confirmation at cluster version %i into %j', (clusterVersion, fields) => {
-    const state = stateAt(clusterVersion);
+  it('includes a confirmation', () => {
+    const fields = { confirm: true };
     expect(toCommandFields(state, { confirm: true }, openProject)).toStrictEqual(fields);
     expect(toChangesetFields(state, { confirm: true }, [openProject])).toStrictEqual(fields);
   });

@@ -6,7 +6,6 @@ import { noteOf } from '../../storage/consensus/command-note';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { StateView } from '../../storage/consensus/state/state';
 import { activeRolloutsIn } from './rollout.rules';
-import { stagedRollouts } from './stages.rules';
 import type { ChangeIntent, IntentFields } from './change-intent.rules';
 import { enforceEmergencyLimit } from './change-request.rules';
 import { hasSchedules } from './emergency-writes.rules';
@@ -26,9 +25,7 @@ export const intentOf = (input: IntentInput, query: IntentInput = {}): ChangeInt
   confirm: input.confirm ?? query.confirm,
 });
 
-/** Omits `confirm` until every node knows the field, so that older nodes receive only the payloads of their release. */
-export const confirmationOf = (state: StateView, { confirm }: IntentInput): { readonly confirm?: true } =>
-  confirm && state.clusterVersion >= stagedRollouts.since ? { confirm } : {};
+export const confirmationOf = ({ confirm }: IntentInput): { readonly confirm?: true } => (confirm ? { confirm } : {});
 
 /** Returns the intent's fields for a changeset's payload. Fields that would have no effect are omitted. */
 export function toChangesetFields(state: StateView, intent: IntentInput, targets: readonly Target[]): IntentInput {
@@ -41,7 +38,7 @@ export function toChangesetFields(state: StateView, intent: IntentInput, targets
   return {
     ...noteOf(intent),
     ...(emergency && targets.some(emergencyHasEffect) && { emergency }),
-    ...confirmationOf(state, intent),
+    ...confirmationOf(intent),
   };
 }
 

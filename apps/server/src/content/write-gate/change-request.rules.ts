@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { hasRestrictedToken } from '../../common/caller';
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext, VersionChain } from '../../storage/consensus/command';
+import type { ApplyContext, VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { projects } from '../../access/projects/projects.table';
@@ -139,7 +139,7 @@ export const approvalsNeeded = (state: StateView, requiredRoles: readonly Pick<R
   Math.max(0, ...requiredRoles.map(({ projectId }) => protectionOf(state, projectId)?.approvals ?? 0));
 
 /** From this cluster version on, a change request is reviewed project by project. */
-export const approvalsByProject = { since: 4 } as const satisfies VersionChain;
+export const approvalsByProject = { since: 4 } as const satisfies VersionedFeature;
 
 /**
  * Returns the projects for which the caller may approve or reject. The caller needs the required role either in all

@@ -1,13 +1,13 @@
 // The counts that processes report, in one form for every signal and every release of the clients.
 // Current clients send cumulative counters (`ReportedCounters`). Clients of 0.5.0 send sliding windows (`Signals`),
 // which this file converts.
-import type { VersionChain } from '../../storage/consensus/command';
+import type { VersionedFeature } from '../../storage/consensus/command';
 
 /**
  * The cluster version from which clients are asked for counters. That version rises once all nodes support it (see
  * docs/operate/upgrade.md), and older nodes reject a report that has counters.
  */
-export const rolloutCountersFeature = { since: 6 } as const satisfies VersionChain;
+export const rolloutCountersFeature = { since: 6 } as const satisfies VersionedFeature;
 
 /** docs/reference/halting-rule.md#signals defines what each of these counts, and which events are bad. */
 export const builtInSignals = ['responses', 'stalls', 'calls', 'probes', 'refusals', 'latency'] as const;

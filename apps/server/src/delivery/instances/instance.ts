@@ -1,11 +1,4 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import type { VersionChain } from '../../storage/consensus/command';
-
-/** The cluster version from which clients report `unreadKeys`. Older nodes reject the field. */
-export const pendingRestartsFeature = { since: 8 } as const satisfies VersionChain;
-
-/** The cluster version from which clients can restart in turns. */
-export const restartTurnsFeature = { since: 9 } as const satisfies VersionChain;
 
 /** How an instance of a service identifies itself. */
 export interface InstanceIdentity {

@@ -1,7 +1,6 @@
 import { aMachineWithMembers, aProject, asRoot } from '../../../../../test/support/access/members';
 import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { deleteProject } from '../../access/projects/commands/delete-project.command';
-import { selectCommandVersion } from '../../storage/consensus/command';
 import { createWebhook } from './commands/create-webhook.command';
 import { deleteWebhook } from './commands/delete-webhook.command';
 import { disableWebhook } from './commands/disable-webhook.command';
@@ -143,16 +142,6 @@ describe('the webhook format', () => {
     expect(update({ format: 'standard' })).not.toHaveProperty('format');
     machine.run(createWebhook, { ...hook, webhookId: 'chat', format: 'slack' }, asAdam);
     expect(machine.state.of(webhooks).get('chat')).toMatchObject({ format: 'slack' });
-  });
-
-  it('cannot be slack while an older node is in the cluster', () => {
-    const slackHook = { ...hook, format: 'slack' } as const;
-    expect(() => selectCommandVersion(createWebhook, slackHook, 2)).toThrow(
-      expect.objectContaining({ code: 'cluster-upgrading' }),
-    );
-    const older = { type: 'webhook.create', version: 1, payload: hook };
-    expect(selectCommandVersion(createWebhook, { ...hook, format: 'standard' }, 2)).toEqual(older);
-    expect(selectCommandVersion(createWebhook, slackHook, 3)).toMatchObject({ version: 2, payload: slackHook });
   });
 });
 

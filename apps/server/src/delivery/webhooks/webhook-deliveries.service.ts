@@ -46,7 +46,6 @@ export class WebhookDeliveriesService {
   ) {}
 
   list(projectId: string, webhookId: string, { limit, cursor }: PageQuery): Page<WebhookDeliveryDto> {
-    this.consensus.requireSupported(testWebhook);
     const { state } = this.consensus;
     const { enabled } = viewOf(state, requireWebhook(state, projectId, webhookId));
     const [beforeIndex = Infinity, beforePosition = 0] =
@@ -73,7 +72,6 @@ export class WebhookDeliveriesService {
     deliveryId: string,
     context: RequestContext,
   ): Promise<WebhookMessageDto> {
-    this.consensus.requireSupported(testWebhook);
     const { state } = this.consensus;
     const webhook = requireWebhook(state, projectId, webhookId);
     const message = this.#find(webhookId, deliveryId);
@@ -98,7 +96,6 @@ export class WebhookDeliveriesService {
     deliveryId: string,
     context: RequestContext,
   ): Promise<WebhookDeliveryDto> {
-    this.consensus.requireSupported(redeliverWebhook);
     const { state } = this.consensus;
     const scope = scopeOf(state, requireWebhook(state, projectId, webhookId));
     const message = this.#find(webhookId, deliveryId);

@@ -1,6 +1,6 @@
 import type { Caller } from '../../common/caller';
 import { reject } from '../../common/problems/rejected';
-import type { ApplyContext, VersionChain } from '../../storage/consensus/command';
+import type { ApplyContext, VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { WritableState } from '../../storage/consensus/state/transaction';
 import { environmentsOf } from '../../access/projects/environment.rules';
@@ -16,15 +16,8 @@ export interface V2Settings {
   readonly includeEnvironments?: boolean;
 }
 
-/** An older leader would post the standard format to Microsoft Teams. */
-export const teamsFormat = { since: 6 } as const satisfies VersionChain;
-
-/** Strips these settings for nodes that do not support them. Rejects if a non-default value would be lost. */
-export function withoutV2Settings<Payload extends V2Settings>(input: Payload): object {
-  const { format, includeEnvironments, ...payload } = input;
-  if (format === 'slack' || includeEnvironments) reject('cluster-upgrading', { retryAfterSeconds: 5 });
-  return payload;
-}
+/** The cluster version that added the format for Microsoft Teams. */
+export const teamsFormat = { since: 6 } as const satisfies VersionedFeature;
 
 export function applyV2Settings(
   state: WritableState,

@@ -1,4 +1,4 @@
-import { aConsensus, aContext } from '../../../../../test/support/storage/consensus';
+import { aConsensus } from '../../../../../test/support/storage/consensus';
 import { secretsOf } from '../../../../../test/support/content/secret-services';
 import { aMachineWithMembers } from '../../../../../test/support/access/members';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
@@ -21,9 +21,8 @@ const asAdmin = { actor: 'adam' };
 const chat = { projectId: 'shop', webhookId: 'chat', ifMatch: null };
 
 /** A cluster with a chat webhook and a standard one, both stored in plaintext as in release 0.3.0. */
-function aCluster(clusterVersion = 4) {
+function aCluster() {
   const machine = aMachineWithMembers(webhooksFeature);
-  machine.state.clusterVersion = clusterVersion;
   const { consensus, events } = aConsensus(machine);
   const settings = { projectId: 'shop', url, description: null, secret: 'secret', events: ['config.changed'] };
   machine.run(createWebhook, { ...settings, webhookId: 'chat', format: 'slack' }, asAdmin);
@@ -56,17 +55,6 @@ describe('the URL of a chat webhook', () => {
     machine.run(deleteWebhook, chat, asAdmin);
     await nodeWith(oldKey).urls.perform();
     expect(JSON.stringify([stored(), machine.state.of(deletions).get('chat')])).not.toContain('credential');
-  });
-
-  it('stays in plaintext during a rolling upgrade, when the new event types are rejected too', async () => {
-    const { nodeWith, stored } = aCluster(3);
-    const { urls, service } = nodeWith(oldKey);
-    const context = aContext({ actorId: 'adam' });
-    await urls.perform();
-    const { id } = await service.create('shop', { url, format: 'slack' }, context);
-    expect([stored().url, stored(id).url]).toEqual([url, url]);
-    const subscribed = service.update('shop', id, { events: ['secret.rotated'] }, aContext({ actorId: 'adam' }));
-    await expect(subscribed).rejects.toMatchObject({ code: 'cluster-upgrading' });
   });
 
   it('stays in plaintext while another node lacks the key', async () => {

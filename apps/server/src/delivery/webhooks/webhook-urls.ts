@@ -32,17 +32,12 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
     this.tasks.register(this);
   }
 
-  /** Whether all nodes support encrypted URLs. An older node would mistake an encrypted URL for a plaintext URL. */
-  get #isSupported(): boolean {
-    return this.consensus.state.clusterVersion >= (encryptWebhookUrls.since ?? 1);
-  }
-
   /**
    * Returns the URL to store. It stays in plaintext while there is no key that all nodes have, and the leader encrypts
    * it later.
    */
   encrypt({ id, url }: StoredUrl): string {
-    const encrypted = this.#isSupported ? this.keyring.tryEncrypt(url, purposeOf(id)) : undefined;
+    const encrypted = this.keyring.tryEncrypt(url, purposeOf(id));
     return encrypted === undefined ? url : withFragment(url, encrypted);
   }
 
@@ -62,7 +57,7 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
 
   async perform(): Promise<void> {
     const targetKeyId = this.keyring.rotationTarget;
-    if (targetKeyId === undefined || !this.#isSupported) return;
+    if (targetKeyId === undefined) return;
     const items: EncryptedUrl[] = [];
     for (const webhook of this.consensus.state.withDeleted(webhooks).all()) {
       const ciphertext = ciphertextOf(webhook);

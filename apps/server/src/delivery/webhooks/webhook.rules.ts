@@ -8,18 +8,14 @@ import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
 /** The default subscriptions of the standard format. Receivers that predate change requests know only these events. */
 export const defaultEventTypes = ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'] as const;
-/** Sent only by nodes that support cluster version 4. */
-export const version4EventTypes = [
-  ...(['protection.changed', 'protection.lifted', 'safeguards.changed', 'secret.rotated'] as const),
-  ...(['rollout.started', 'rollout.halted', 'rollout.finished'] as const),
-] as const;
 
 /** The events that a webhook can subscribe to. `webhook.test` is sent only on request. */
 export const eventTypes = [
   ...defaultEventTypes,
   ...(['request.opened', 'request.approved', 'request.rejected', 'request.published'] as const),
   ...(['request.failed', 'request.ended', 'config.emergency'] as const),
-  ...version4EventTypes,
+  ...(['protection.changed', 'protection.lifted', 'safeguards.changed', 'secret.rotated'] as const),
+  ...(['rollout.started', 'rollout.halted', 'rollout.finished'] as const),
   'api-key.changed',
   'health.worsened',
   'health.recovered',

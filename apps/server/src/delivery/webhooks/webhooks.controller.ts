@@ -30,7 +30,7 @@ import {
 } from './webhooks.dto';
 import { WebhooksService } from './webhooks.service';
 
-const projectProblems = ['project-not-found', 'cluster-upgrading'] as const satisfies readonly ProblemCode[];
+const projectProblems = ['project-not-found'] as const satisfies readonly ProblemCode[];
 const webhookProblems = [...projectProblems, 'webhook-not-found'] as const satisfies readonly ProblemCode[];
 
 @ApiTags('Webhooks')

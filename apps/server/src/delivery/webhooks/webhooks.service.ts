@@ -10,11 +10,7 @@ import type { RequestContext } from '../../common/http/request-context';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import {
-  toDeletionView,
-  findDeleted,
-  projectedRestoreDeadline,
-} from '../../storage/consensus/deletions/deletion.rules';
+import { toDeletionView, findDeleted, restoreDeadlineFrom } from '../../storage/consensus/deletions/deletion.rules';
 import { projectNamesOf } from '../../access/projects/project.rules';
 import { actorName } from '../../access/roles/actor-name.rules';
 import { createWebhook, createWebhookV3 } from './commands/create-webhook.command';
@@ -28,7 +24,7 @@ import { WebhookTargets } from './webhook-targets';
 import { WebhookUrls } from './webhook-urls';
 import type { WebhookEntity } from './webhook.entity';
 import type { WebhookRow, WebhookView } from './webhook.rules';
-import { requireWebhook, version4EventTypes, defaultEventTypes, viewOf, webhookEtag } from './webhook.rules';
+import { requireWebhook, defaultEventTypes, viewOf, webhookEtag } from './webhook.rules';
 import type {
   CreatedWebhookDto,
   CreateWebhookDto,
@@ -49,7 +45,6 @@ export class WebhooksService {
   ) {}
 
   list(projectId: string, query: ListWebhooksQuery, context: RequestContext): Page<WebhookView> {
-    this.consensus.requireSupported(createWebhook);
     const { state } = this.consensus;
     const { limit, cursor, deleted = false } = query;
     const after = cursor === undefined ? undefined : decodeCursor(cursor, 1)[0];
@@ -67,17 +62,14 @@ export class WebhooksService {
   }
 
   get(projectId: string, webhookId: string): WebhookView {
-    this.consensus.requireSupported(createWebhook);
     const { state } = this.consensus;
     return this.#view(requireWebhook(state, projectId, webhookId));
   }
 
   async create(projectId: string, dto: CreateWebhookDto, context: RequestContext): Promise<CreatedWebhookDto> {
-    this.consensus.requireSupported(createWebhook);
     const { description = null, format, includeEnvironments } = dto;
-    const events = dto.events ?? this.#defaultEventsOf(format);
+    const events = dto.events ?? (isChatFormat(format) ? chatEventTypes : defaultEventTypes);
     const url = await this.#validateUrl(dto.url, context);
-    this.#requireSupportedEvents(events);
     const [webhookId, secret] = [randomUUID(), generateSecret()];
     const payload = {
       projectId,
@@ -100,9 +92,7 @@ export class WebhooksService {
     dto: UpdateWebhookDto,
     context: RequestContext,
   ): Promise<WebhookView> {
-    this.consensus.requireSupported(updateWebhook);
     const { events, description, enabled, format, includeEnvironments } = dto;
-    this.#requireSupportedEvents(events);
     const url = await this.#prepareUpdatedUrl(projectId, webhookId, dto, context);
     const ifMatch = ifMatchOf(context, this.#etag(webhookId));
     const payload = { projectId, webhookId, url, events, description, enabled, ifMatch, format, includeEnvironments };
@@ -117,7 +107,7 @@ export class WebhooksService {
   previewDeletion(projectId: string, webhookId: string): DeletionPreviewDto {
     const { state } = this.consensus;
     const url = this.urls.toDisplayUrl(requireWebhook(state, projectId, webhookId));
-    const restorableUntil = projectedRestoreDeadline(state, deleteWebhook, this.consensus.now);
+    const restorableUntil = restoreDeadlineFrom(this.consensus.now);
     return { ...unusedPreview(url, restorableUntil), ...projectNamesOf(state, projectId) };
   }
 
@@ -142,21 +132,6 @@ export class WebhooksService {
 
   #view(webhook: WebhookRow): WebhookView {
     return { ...viewOf(this.consensus.state, webhook), url: this.urls.toDisplayUrl(webhook) };
-  }
-
-  /**
-   * Rejects security event types until all nodes support them, because a leader on an older release would skip these
-   * events permanently.
-   */
-  #requireSupportedEvents(events: readonly string[] = []): void {
-    if (version4EventTypes.some((type) => events.includes(type))) this.consensus.requireSupported({ since: 4 });
-  }
-
-  /** A request without events must also work while an upgrade from before version 4 is under way. */
-  #defaultEventsOf(format: CreateWebhookDto['format']): readonly string[] {
-    if (!isChatFormat(format)) return defaultEventTypes;
-    const unsupported: readonly string[] = this.consensus.state.clusterVersion < 4 ? version4EventTypes : [];
-    return chatEventTypes.filter((type) => !unsupported.includes(type));
   }
 
   /** Validates an updated URL and returns it in its stored form. */

@@ -64,7 +64,7 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
     this.#timer.unref();
   }
 
-  /** Returns how far the peer's clock is ahead. Older releases do not support this request. */
+  /** Returns how far the peer's clock is ahead. */
   async #measureOffset(nodeId: string): Promise<number | undefined> {
     const sentAt = Date.now();
     try {

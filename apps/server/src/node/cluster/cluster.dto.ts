@@ -60,7 +60,7 @@ export class MemberEncryptionDto {
     enum: keyStates,
     description:
       "`mismatch`: the node's `SECRETS_KEYS` differ from those of other nodes. `cannot-decrypt`: it lacks the " +
-      'key for stored values. `unknown`: it is unreachable, or runs a release before 0.4.0.',
+      'key for stored values. `unknown`: it is unreachable.',
   })
   readonly status: KeyStatus['status'];
 

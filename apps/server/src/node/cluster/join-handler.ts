@@ -31,7 +31,6 @@ export class JoinHandler implements OnModuleInit {
   async #join(request: JoinRequest, from: PeerIdentity): Promise<JoinResponse> {
     const { nodeId, incarnation, raftAddress, apiAddress, role } = request;
     const isValid = nodeId === from.nodeId && incarnation && isAddress(raftAddress) && typeof apiAddress === 'string';
-    // Older builds do not send a role.
     if (!isValid || ![undefined, 'voter', 'learner'].includes(role))
       throw new PeerError('malformed', 'the join request does not identify the joining node');
     if (this.readiness.reason !== null) throw new PeerError('not-ready', this.readiness.reason);

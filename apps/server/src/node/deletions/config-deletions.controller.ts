@@ -37,7 +37,6 @@ export class ConfigDeletionsController {
   @Writes(null, {
     status: 204,
     problems: [
-      'cluster-upgrading',
       ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',

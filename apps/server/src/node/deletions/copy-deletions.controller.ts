@@ -11,13 +11,7 @@ import { UnlinkQuery, UnshareQuery } from '../../content/shares/shares.dto';
 import { Executes } from '../../storage/consensus/access.decorators';
 import { CopyDeletions } from './copy-deletions';
 
-const problems = [
-  'cluster-upgrading',
-  'project-not-found',
-  'share-not-found',
-  'approval-required',
-  'config-in-use',
-] as const;
+const problems = ['project-not-found', 'share-not-found', 'approval-required', 'config-in-use'] as const;
 
 @ApiTags('Shared configs')
 @ApiBearerAuth()

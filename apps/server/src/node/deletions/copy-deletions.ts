@@ -62,7 +62,6 @@ export class CopyDeletions {
     { dryRun, confirm }: UnshareQuery,
     context: RequestContext,
   ): Promise<DeletionPreviewDto | undefined> {
-    this.consensus.requireSupported(command);
     const outcome = this.consensus.dryRun(command, payload, context);
     if (dryRun) {
       if (outcome.status === 'rejected') throw new Rejected(outcome.code, outcome.detail);

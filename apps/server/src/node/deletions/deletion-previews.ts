@@ -2,21 +2,17 @@ import { Injectable } from '@nestjs/common';
 import type { AffectedEnvironmentDto, DeletionPreviewDto } from '../../common/http/deletion-preview';
 import { restorableForever, unusedPreview } from '../../common/http/deletion-preview';
 import { TimeSlicer } from '../../common/time-slicer';
-import { listNames } from '../../common/problems/list-names';
-import { reject } from '../../common/problems/rejected';
 import { requireConfig } from '../../content/configs/config.rules';
 import { requireNoCopies, requireNoLinkedSources, requireNotCopy } from '../../content/configs/copies/copy.rules';
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
-import { projectedRestoreDeadline } from '../../storage/consensus/deletions/deletion.rules';
+import { restoreDeadlineFrom } from '../../storage/consensus/deletions/deletion.rules';
 import { InstancesService } from '../../delivery/instances/instances.service';
-import { deleteProject } from '../../access/projects/commands/delete-project.command';
 import { environmentsOf, parseProjectName } from '../../access/projects/environment.rules';
 import { projectNamesOf, qualifiedNameOf, requireProject } from '../../access/projects/project.rules';
 import { isOnlyAdmin } from '../../access/roles/members.rules';
 import { projectsWithRole } from '../../access/roles/roles.permissions';
 import { tokens } from '../../access/tokens/tokens.table';
-import { deleteUser } from '../../access/users/commands/delete-user.command';
 import { requireAnotherAdmin, requireUser } from '../../access/users/user.rules';
 import type { ConfigName } from '../../common/config-name';
 import type { RequestContext } from '../../common/http/request-context';
@@ -41,12 +37,7 @@ export class DeletionPreviews {
     const { name, parentId } = parseProjectName(requireProject(state, projectId));
     requireNoLinkedSources(state, projectId);
     const environments = [...environmentsOf(state, projectId)];
-    const restorableUntil = projectedRestoreDeadline(state, deleteProject, this.consensus.now);
-    if (restorableUntil === null && environments.length > 0)
-      reject(
-        'project-has-environments',
-        `The project has these environments: ${listNames(environments.map((environment) => environment.name))}.`,
-      );
+    const restorableUntil = restoreDeadlineFrom(this.consensus.now);
     const counts = new Map<string, number>();
     const slicer = new TimeSlicer();
     for (const id of [projectId, ...environments.map((environment) => environment.projectId)]) {
@@ -113,7 +104,7 @@ export class DeletionPreviews {
     const leftovers = await this.leftovers.ofUser(userId, context);
     const hasLeftovers = leftovers.apiKeys.length + leftovers.webhooks.length + leftovers.approverLists.length > 0;
     return {
-      ...unusedPreview(user.email, projectedRestoreDeadline(state, deleteUser, now)),
+      ...unusedPreview(user.email, restoreDeadlineFrom(now)),
       ...(validTokens.length > 0 && { tokens: validTokens }),
       ...(soleAdminOf.length > 0 && { soleAdminOf }),
       ...(hasLeftovers && { leftovers }),

@@ -78,7 +78,7 @@ export class ProjectDeletionsController {
   })
   @ApiOptionalBody(RestoreProjectDto)
   @Writes(ProjectDto, {
-    problems: ['cluster-upgrading', 'project-not-found', 'name-taken', 'too-many-environments'],
+    problems: ['project-not-found', 'name-taken', 'too-many-environments'],
   })
   restore(
     @Param('projectId') projectId: string,

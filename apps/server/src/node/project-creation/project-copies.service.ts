@@ -35,7 +35,6 @@ export class ProjectCopiesService {
 
   async copyProject(sourceId: string, dto: CreateProjectDto, context: RequestContext): Promise<CreatedProjectDto> {
     const { state } = this.consensus;
-    this.consensus.requireSupported(createProjectLike);
     precheckPermission(this.consensus, createProjectLike, { projectId: sourceId }, context);
     const environmentIds = Array.from(environmentsOf(state, sourceId), ({ projectId }) => projectId);
     const apiKeys: ApiKeys = new Map();

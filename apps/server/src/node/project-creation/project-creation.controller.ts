@@ -45,7 +45,7 @@ export class ProjectCreationController {
   })
   @Writes(CreatedProjectDto, {
     status: 201,
-    problems: ['name-taken', 'project-not-found', 'version-conflict', 'cluster-upgrading'],
+    problems: ['name-taken', 'project-not-found', 'version-conflict'],
     takesIfMatch: false,
   })
   createProject(@Body() dto: CreateProjectDto, @Ctx() context: RequestContext) {
@@ -71,7 +71,7 @@ export class ProjectCreationController {
   })
   @Writes(CreatedProjectDto, {
     status: 201,
-    problems: ['cluster-upgrading', 'project-not-found', 'name-taken', 'nested-environment', 'too-many-environments'],
+    problems: ['project-not-found', 'name-taken', 'nested-environment', 'too-many-environments'],
   })
   createEnvironment(
     @Param('projectId') projectId: string,

@@ -64,10 +64,9 @@ export interface Predecessor<Payload, Result extends CommandResult> {
   payload(payload: Payload): object;
 }
 
-/** A command and its fallbacks for older cluster versions. */
-export interface VersionChain {
-  readonly since?: number;
-  readonly before?: { readonly command: VersionChain };
+/** The cluster version that introduced a feature, for its commands and for rules that `apply` reaches. */
+export interface VersionedFeature {
+  readonly since: number;
 }
 
 export interface CommandDefinition<Payload extends object = object, Result extends CommandResult = CommandResult> {
@@ -137,9 +136,5 @@ export function selectCommandVersion<Payload extends object, Result extends Comm
     clusterVersion,
   );
 }
-
-/** Returns the lowest cluster version at which the command, or one of its fallbacks, may be proposed. */
-export const minClusterVersion = ({ since = 1, before }: VersionChain): number =>
-  before ? minClusterVersion(before.command) : since;
 
 export const commandName = (type: string, version: number): string => `${type}@${version}`;

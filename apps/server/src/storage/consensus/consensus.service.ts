@@ -8,13 +8,12 @@ import { Deadline, beforeDeadline } from '../../common/deadline';
 import type { ReadConsistency, RequestContext, RequestIdentity } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
 import { inSpan, tracing } from '../../common/tracing';
-import { selectCommandVersion, minClusterVersion } from './command';
-import type { CommandDefinition, CommandResult, Permission, PermissionSubject, VersionChain } from './command';
+import { selectCommandVersion } from './command';
+import type { CommandDefinition, CommandResult, Permission, PermissionSubject } from './command';
 import { belowFloorReason, ConsensusNode } from './consensus-node';
 import { serializeEnvelope } from './envelope';
 import type { Envelope } from './envelope';
 import { observeBarrier } from './observation/observed-barrier';
-import { keyedFingerprintsSince } from './outcome-window';
 import type { StoredOutcome, Outcome } from './outcome-window';
 import { requireStorable } from './persister/storable';
 import type { AppliedEntry } from './state-machine';
@@ -152,11 +151,6 @@ export class ConsensusService {
     return stored;
   }
 
-  /** Rejects with `cluster-upgrading` until every member of the cluster supports the command. */
-  requireSupported(command: VersionChain): void {
-    if (this.state.clusterVersion < minClusterVersion(command)) reject('cluster-upgrading', { retryAfterSeconds: 5 });
-  }
-
   /** Returns the outcome that the command would have now, and changes nothing. Throws if it is not admitted. */
   dryRun<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
@@ -183,10 +177,7 @@ export class ConsensusService {
     if (earlierResult) return earlierResult;
     this.#requireFloor(command);
     command.admit?.(this.state, payload);
-    const { commandId: id, actorId: actor, token, requestId, trace, plainHash } = context;
-    // Nodes on an older release can recognize a retried request only by its unkeyed hash.
-    const fingerprint =
-      this.state.clusterVersion < keyedFingerprintsSince ? (plainHash ?? context.fingerprint) : context.fingerprint;
+    const { commandId: id, actorId: actor, token, requestId, trace, fingerprint } = context;
     const envelope: Envelope = {
       ...selectCommandVersion(command, payload, this.state.clusterVersion),
       id,

@@ -22,9 +22,6 @@ export interface StoredOutcome {
 /** For how many log indexes a retried command gets its original outcome. Must be the same on every node. */
 export const windowLength = 65_536;
 
-/** From this cluster version on, fingerprints are keyed hashes that only the nodes can compute. */
-export const keyedFingerprintsSince = 3;
-
 /**
  * Returns true for an unkeyed fingerprint (a base64url SHA-256), as older releases store. Keyed fingerprints contain a
  * colon.

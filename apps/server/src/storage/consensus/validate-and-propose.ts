@@ -2,7 +2,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { linearizable } from '../../common/http/request-context';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject, Rejected } from '../../common/problems/rejected';
-import { minClusterVersion } from './command';
 import type { CommandDefinition, CommandResult } from './command';
 import type { ConsensusService, Executed } from './consensus.service';
 import { recordRejection } from './record-rejection.command';
@@ -31,7 +30,7 @@ export type CommandChoice<Payload extends object, Result extends CommandResult> 
  * yet.
  */
 export async function validateAndPropose<Payload extends object, Result extends CommandResult>(
-  consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated' | 'state'>,
+  consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated'>,
   command: CommandDefinition<Payload, Result> | CommandChoice<Payload, Result>,
   prepare: () => Promise<Payload>,
   context: RequestContext,
@@ -65,13 +64,13 @@ export async function validateAndPropose<Payload extends object, Result extends 
  * Validation errors stay out of the log, because they can quote content.
  */
 function settleRejection<Result extends CommandResult>(
-  consensus: Pick<ConsensusService, 'execute' | 'state'>,
+  consensus: Pick<ConsensusService, 'execute'>,
   rejection: Rejected,
   context: RequestContext,
 ): Promise<Executed<Result>> {
   const { code, detail } = rejection;
   if (code !== 'config-not-found' || context.idempotencyKey === null) throw rejection;
   const hasValidationErrors = detail.errors?.some(({ pointer = '' }) => !/^\/items\/\d+$/.test(pointer));
-  if (hasValidationErrors || consensus.state.clusterVersion < minClusterVersion(recordRejection)) throw rejection;
+  if (hasValidationErrors) throw rejection;
   return consensus.execute(recordRejection, { code, detail }, context);
 }

@@ -25,8 +25,6 @@ export interface ClusterKeys {
   readonly members: readonly { readonly nodeId: string; readonly role: 'voter' | 'learner' }[];
   /** The last reports of the replicas that recently left a shared database, and may be restarting. */
   readonly departed: ReadonlyMap<string, KeyReport>;
-  /** Whether some nodes may still run a release that does not report its keys. */
-  readonly isUpgrading: boolean;
 }
 
 /** The key to encrypt with, or the reason (`refusal`) why no key is usable. */
@@ -112,9 +110,7 @@ export function chooseKey(cluster: ClusterKeys, ownReport: KeyReport): KeyChoice
     if (hasKey(ownReport.inUse, key)) return servingWithoutKey.every(({ undecryptable }) => undecryptable.length === 0);
     if (ownReport.inUse.length > 0 || servingWithoutKey.length > 0) return false;
     const holders = nodesWhere(cluster, ({ keys }) => hasKey(keys, key));
-    // Older releases cannot confirm a key, and the first secret must not have to wait for the end of an upgrade.
-    const assumedHolders = cluster.isUpgrading && ownReport.undecryptable.length === 0 ? unresponsive : [];
-    return isMajority(cluster, [...holders, ...assumedHolders]);
+    return isMajority(cluster, holders);
   };
   const key = ownReport.keys.find(isSafe);
   if (key) return { key };
@@ -129,7 +125,7 @@ const departedWithout = (cluster: ClusterKeys, key: KeyId): readonly string[] =>
   nodesWhere({ ...cluster, reports: cluster.departed }, ({ keys }) => !hasKey(keys, key));
 
 export const describeUnconfirmed = (cluster: ClusterKeys, key: KeyId): string =>
-  `Key "${key.kid}" is not confirmed by ${listNames([...unresponsiveNodes(cluster), ...departedWithout(cluster, key)])} (unreachable, or not upgraded yet).`;
+  `Key "${key.kid}" is not confirmed by ${listNames([...unresponsiveNodes(cluster), ...departedWithout(cluster, key)])} (unreachable).`;
 
 function describeDifference(cluster: ClusterKeys, key: KeyId): string | undefined {
   const different = nodesWhere(cluster, (other) => hasConflictingKey(other, key));

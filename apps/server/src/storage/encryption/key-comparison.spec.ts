@@ -20,7 +20,7 @@ const [a, b] = [key('a'), key('b')];
 /** The default data directory may hold a key that `npm start` has generated. */
 const variables = { CLUSTER_SECRET: 'a cluster secret of the test', DATA_DIR: '/nonexistent' };
 
-/** A node's SECRETS_KEYS. The special values `down` and `old` (release 0.3.0) mean that the node does not respond. */
+/** A node's SECRETS_KEYS. The special value `down` means that the node does not respond. */
 type MemberKeys = string;
 
 /** Creates nodes n1, n2, ... that share one state and an in-memory network. */
@@ -77,11 +77,8 @@ function aCluster(voters = 3) {
     /** Restarts all nodes and returns a lookup by node number. */
     async start(...keysByNode: readonly MemberKeys[]) {
       handlers.clear();
-      machine.state.clusterVersion = keysByNode.includes('old') ? 3 : 4;
       const members = keysByNode.map((_, n) => ({ nodeId: `n${n + 1}`, role: n < voters ? 'voter' : 'learner' }));
-      const nodes = keysByNode.map((keys, n) =>
-        keys === 'down' || keys === 'old' ? undefined : startNode(`n${n + 1}`, keys, members),
-      );
+      const nodes = keysByNode.map((keys, n) => (keys === 'down' ? undefined : startNode(`n${n + 1}`, keys, members)));
       for (const node of nodes) await node?.comparison.compare();
       return (n: number) => nodes[n - 1]!;
     },
@@ -225,21 +222,6 @@ it('keeps all nodes ready and writable when all have lost a key', async () => {
   const node = await cluster.start(a, a, a);
   expect(node(1).comparison.ownStatus).toMatchObject({ status: 'cannot-decrypt', isExcluded: false });
   expect(node(1).kid()).toBe('a');
-});
-
-describe('during a rolling upgrade from a release that does not report its keys', () => {
-  it('stores the first secret', async () => {
-    expect((await aCluster().start(a, 'old', 'old'))(1).kid()).toBe('a');
-  });
-
-  it('keeps using the current key and rejects a new or mistyped one', async () => {
-    const cluster = aCluster();
-    cluster.store(a);
-    expect((await cluster.start(`${b},${a}`, 'old', 'old'))(1).kid()).toBe('a');
-    const mistyped = (await cluster.start(typo('a'), 'old', 'old'))(1);
-    expect(mistyped.kid).toThrow(keyMissingError('No key is safe'));
-    expect(mistyped.comparison.ownStatus.status).toBe('cannot-decrypt');
-  });
 });
 
 describe('SSO refresh tokens', () => {

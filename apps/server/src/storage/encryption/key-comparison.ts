@@ -26,8 +26,6 @@ const transferTimeoutMs = 5_000;
 const reportTtlMs = 10_000;
 /** A replica leaves a shared database whenever it stops. This is long enough for it to restart. */
 const departedReportTtlMs = 5 * 60_000;
-/** The first cluster version in which every node reports its keys. */
-const minReportingClusterVersion = 4;
 
 export const keyStates = ['ok', 'mismatch', 'cannot-decrypt', 'unknown'] as const;
 
@@ -165,7 +163,6 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
       reports: new Map(peers.filter(([nodeId]) => others.includes(nodeId))).set(ownId, ownReport),
       departed: new Map(peers.filter(([nodeId]) => !others.includes(nodeId))),
       members,
-      isUpgrading: this.node.machine.state.clusterVersion < minReportingClusterVersion,
     };
     this.keyring.choice = chooseKey(this.#cluster, ownReport);
     this.#logStatus(describeMismatch(this.#cluster, ownReport));

@@ -24,7 +24,7 @@ export class ActivityController {
       'Returns config changes and changesets, newest first, from the projects and environments where you have a ' +
       'role. Each entry includes the author, approvers, time, note, and the old and new values.',
   })
-  @Reads(PageOfActivityDto, { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
+  @Reads(PageOfActivityDto, { list: true, problems: ['project-not-found'] })
   list(@Query() query: ActivityQuery, @Ctx() context: RequestContext) {
     return this.activity.list(query, context);
   }

@@ -4,7 +4,6 @@ import { previewChanges } from '../../content/configs/diff/text-diff';
 import { configsOwnedBy } from '../../content/write-gate/temporary-values.rules';
 import type { AppliedItem } from '../../changes/changesets/changeset-payload';
 import { lastVersionOf } from '../../changes/changesets/changeset.rules';
-import { applyChangeset } from '../../changes/changesets/commands/apply-changeset.command';
 import { projectsVisibleTo } from '../../changes/changesets/visible-projects';
 import type { VisibleProjects } from '../../changes/changesets/visible-projects';
 import { inBatches } from '../../common/batches';
@@ -67,7 +66,6 @@ export class ActivityService {
 
   /** Changes made after the first page was fetched do not appear on later pages. */
   async list(query: ActivityQuery, context: RequestContext): Promise<Page<ActivityDto>> {
-    this.consensus.requireSupported(applyChangeset);
     const { limit, cursor, since, until, actorId, key } = query;
     const beforeIndex = cursor === undefined ? Infinity : parseCursorIndex(cursor);
     const visibleProjects = projectsVisibleTo(this.consensus.state, context);

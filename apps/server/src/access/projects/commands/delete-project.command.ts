@@ -14,7 +14,6 @@ import { requireProject } from '../project.rules';
 import { environments, projects } from '../projects.table';
 import { requireUnprotected } from '../protection.rules';
 import type { DeleteProject } from './hard-delete-project.command';
-import { hardDeleteProject } from './hard-delete-project.command';
 
 export interface ProjectDeletion {
   /** Set for an environment, whose audit record belongs to the base project. */
@@ -42,7 +41,6 @@ export const deleteProject = defineCommand<DeleteWholeProject, Result>({
   type: 'project.delete',
   version: 2,
   since: 3,
-  before: { command: hardDeleteProject, payload: ({ projectId, ifMatch }) => ({ projectId, ifMatch }) },
   requires: systemAdminOfProject,
   allowsApiTokens: true,
   apply(state, { projectId, ifMatch, refusesEnvironments }, context) {

@@ -19,7 +19,7 @@ export interface DeleteProject {
 type EnvironmentDeletion = Readonly<{ parentId: string; environment: string }>;
 
 /**
- * Deletes a project immediately. Used until all nodes support restorable deletions. Configs, roles and keys are deleted
+ * Deletes a project immediately. Only logs of older releases contain it. Configs, roles and keys are deleted
  * by cascade; audit records and revisions are kept.
  */
 export const hardDeleteProject = defineCommand<DeleteProject, EnvironmentDeletion | null>({

@@ -57,7 +57,6 @@ export const updateProjectV2 = defineCommand<UpdateProject, UpdatedProject>({
   ...updateProject,
   version: 2,
   since: 9,
-  before: { command: updateProject, payload: (payload) => payload },
   apply(state, payload, context) {
     const { name: formerName } = parseProjectName(requireProject(state, payload.projectId));
     if (payload.name === undefined || payload.name === formerName) return updateProject.apply(state, payload, context);

@@ -4,7 +4,6 @@ import { revokeSessions } from '../../users/session.rules';
 import { users } from '../../users/users.table';
 import { loginGrants } from '../../cli-login/login-grants.table';
 import { providerSessions } from '../provider-sessions.table';
-import { refuseAccount } from './refuse-account.command';
 
 export interface SuspendAccount {
   readonly userId: string;
@@ -25,8 +24,6 @@ export const suspendAccount = defineCommand<SuspendAccount, null>({
   type: 'account.suspend',
   version: 1,
   since: 4,
-  // During a rolling upgrade, only the sessions can be ended.
-  before: { command: refuseAccount, payload: ({ userId, askedAt }) => ({ userId, askedAt, withTokens: false }) },
   requires: theSystem,
   apply(state, { userId, askedAt, reason }, context) {
     const user = state.of(users).get(userId);

@@ -8,7 +8,6 @@ import { pruneAndCheckLimits } from './create-token.command';
 
 export type CreateBackupToken = Omit<CreateToken, 'projectId' | 'role'>;
 
-/** Has no fallback for older cluster versions, because `token.create` would create an unrestricted token. */
 export const createBackupToken = defineCommand<CreateBackupToken, TokenView>({
   type: 'token.create-backup',
   version: 1,

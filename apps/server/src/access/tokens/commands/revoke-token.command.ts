@@ -31,7 +31,6 @@ export const revokeToken = defineCommand<RevokeToken, { readonly name: string }>
   ...revokeTokenV1,
   version: 2,
   since: 4,
-  before: { command: revokeTokenV1, payload: (payload) => payload },
   apply(state, { userId, tokenId }) {
     const token = state.withDeleted(tokens).get(tokenId);
     if (token?.userId !== userId) return reject('token-not-found');

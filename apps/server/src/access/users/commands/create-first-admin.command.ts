@@ -34,6 +34,5 @@ export const createErasableFirstAdmin = defineCommand<CreateFirstAdmin, { readon
   ...createFirstAdmin,
   version: 2,
   since: 5,
-  before: { command: createFirstAdmin, payload: (payload) => payload },
   audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'create the first administrator' }),
 });

@@ -37,7 +37,6 @@ export const createErasableUser = defineCommand<CreateUser, PublicUser>({
   ...createUser,
   version: 2,
   since: 5,
-  before: { command: createUser, payload: (payload) => payload },
   audit: ({ userId, isAdmin }) => ({
     subject: { type: 'user', id: userId },
     summary: `create ${isAdmin ? 'system administrator' : 'user'}`,

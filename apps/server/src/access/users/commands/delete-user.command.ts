@@ -15,7 +15,6 @@ export const deleteUser = defineCommand<DeleteUser, null>({
   ...hardDeleteUser,
   version: 2,
   since: 3,
-  before: { command: hardDeleteUser, payload: (payload) => payload },
   apply(state, { userId, ifMatch }, context) {
     const user = requireUser(state, userId);
     checkIfMatch(user, ifMatch);

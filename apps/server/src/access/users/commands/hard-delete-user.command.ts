@@ -12,7 +12,7 @@ export interface DeleteUser {
 }
 
 /**
- * Deletes a user permanently. Used only until all nodes support restoring users. Roles, sessions and tokens are deleted
+ * Deletes a user permanently. Only logs of older releases contain it. Roles, sessions and tokens are deleted
  * by cascade.
  */
 export const hardDeleteUser = defineCommand<DeleteUser, null>({

@@ -24,7 +24,6 @@ export const removeUserKeepingName = defineCommand<{ readonly userId: string }, 
   ...removeUser,
   version: 2,
   since: 4,
-  before: { command: removeUser, payload: (payload) => payload },
   apply(state, { userId }, { at, index: modIndex }) {
     const { name: email } = requireRestoreWindowPassed(state, users, userId, { at, missing: 'user-not-found' });
     purgeRow(state, users, userId);

@@ -5,7 +5,6 @@ import { userUpdated } from '../user.events';
 import type { PublicUser } from '../user.rules';
 import { publicUser, requireUser } from '../user.rules';
 import { users } from '../users.table';
-import { updateUser } from './update-user.command';
 
 export interface ResetPassword {
   readonly userId: string;
@@ -22,8 +21,6 @@ export const resetPassword = defineCommand<ResetPassword, PublicUser>({
   type: 'user.reset-password',
   version: 1,
   since: 2,
-  // The older command requires an actor, so the service passes the affected user.
-  before: { command: updateUser, payload: ({ userId, passwordHash }) => ({ userId, passwordHash, ifMatch: null }) },
   requires: theSystem,
   apply(state, { userId, passwordHash }, context) {
     const user = requireUser(state, userId);

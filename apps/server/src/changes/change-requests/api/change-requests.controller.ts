@@ -61,7 +61,6 @@ class ClosedChangeRequestInterceptor implements NestInterceptor {
 }
 
 const changeRequestProblems: readonly ProblemCode[] = [
-  'cluster-upgrading',
   'request-not-found',
   'request-changed',
   'request-closed',
@@ -69,7 +68,6 @@ const changeRequestProblems: readonly ProblemCode[] = [
 ];
 /** The problems of routes that validate or write configs. */
 const writeProblems: readonly ProblemCode[] = [
-  'cluster-upgrading',
   'request-not-ready',
   ...writePolicyProblems,
   'too-many-requests',
@@ -115,7 +113,7 @@ export class ChangeRequestsController {
     summary: 'List change requests',
     description: 'Returns change requests that affect projects you can access, newest first.',
   })
-  @Reads(PageOf(RequestDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
+  @Reads(PageOf(RequestDto), { list: true, problems: ['project-not-found'] })
   list(@Query() query: ListRequestsQuery, @Ctx() context: RequestContext) {
     return this.changeRequestList.list(query, context);
   }
@@ -151,7 +149,7 @@ export class ChangeRequestsController {
       'Returns the change request with the diff of each item, its history, and the reason why it cannot be ' +
       'published yet, if any.',
   })
-  @Reads(RequestWithChangesDto, { problems: ['request-not-found', 'cluster-upgrading'] })
+  @Reads(RequestWithChangesDto, { problems: ['request-not-found'] })
   get(@Param('requestId') id: string, @Ctx() context: RequestContext) {
     return this.reader.get(id, context);
   }

@@ -32,13 +32,7 @@ import { ChangeRequestReader, type ChangeRequestResponse } from '../reading/chan
 import { ChangeRequestRebaser } from '../publishing/change-request-rebaser';
 import { approveChangeRequest } from '../commands/approve-change-request.command';
 import { editChangeRequestV5 } from '../commands/edit-change-request.command';
-import {
-  openChangeRequest,
-  openChangeRequestV2,
-  openChangeRequestV5,
-  type Reopening,
-} from '../commands/open-change-request.command';
-import { openRotation } from '../commands/open-rotation.command';
+import { openChangeRequestV5, type Reopening } from '../commands/open-change-request.command';
 import { withdrawChangeRequest } from '../commands/withdraw-change-request.command';
 import { intentOf } from '../../../content/write-gate/change-intent';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
@@ -87,7 +81,6 @@ export class ChangeRequestsService {
   ) {}
 
   async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openChangeRequest);
     if (this.consensus.findRepeated(context)) return this.#toResponse((await this.#resume(context)).ids, context);
     const metadata = parseMetadata(this.consensus.state, dto);
     if (dto.items) {
@@ -134,7 +127,6 @@ export class ChangeRequestsService {
     dto: CreateRotationDto,
     context: RequestContext,
   ): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openRotation);
     if (this.consensus.findRepeated(context)) return this.#toResponse((await this.#resume(context)).ids, context);
     const id = await this.rotations.open(secret, dto, context);
     await this.#publishOrWithdraw(id, deriveContext(context, 'publish 1'));
@@ -210,7 +202,6 @@ export class ChangeRequestsService {
   }
 
   async edit(id: string, dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openChangeRequest);
     if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
     const changeRequest = requireChangeRequest(this.consensus.state, context, id);
     requireMayEdit(this.consensus.state, context, changeRequest);
@@ -231,7 +222,6 @@ export class ChangeRequestsService {
   }
 
   async rebase(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openChangeRequest);
     if (this.consensus.findRepeated(context)) return this.reader.get(id, context);
     const changeRequest = requireChangeRequest(this.consensus.state, context, id);
     requireMayEdit(this.consensus.state, context, changeRequest);
@@ -248,7 +238,6 @@ export class ChangeRequestsService {
 
   /** Replaces a change request that its author can no longer publish with an unapproved copy that the caller owns. */
   async reopen(id: string, dto: DecideRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openChangeRequestV2);
     const repeated = this.consensus.findRepeated<ChangeRequestResult>(context);
     if (repeated) return this.reader.get(repeated.result.id, context);
     const original = requireReopenable(this.consensus.state, context, id, dto.hash);
@@ -312,7 +301,6 @@ export class ChangeRequestsService {
 
   async withdraw(id: string, dto: Partial<DecideRequestDto>, context: RequestContext): Promise<ChangeRequestResponse> {
     const { state } = this.consensus;
-    this.consensus.requireSupported(openChangeRequest);
     if (!this.consensus.findRepeated(context))
       requireTokenMayWithdraw(state, context, requireChangeRequest(state, context, id));
     return this.review(withdrawChangeRequest, id, dto, context);

@@ -39,7 +39,6 @@ export class RotationsController {
     status: 201,
     takesIfMatch: false,
     problems: [
-      'cluster-upgrading',
       'secrets-key-missing',
       'project-not-found',
       'secret-not-found',

@@ -52,7 +52,6 @@ export const acknowledgeEmergencyV2 = defineCommand<Acknowledgement, ChangeReque
   ...acknowledgeEmergency,
   version: 2,
   since: acknowledgementsByProject.since,
-  before: { command: acknowledgeEmergency, payload: (payload) => payload },
   apply(state, { requestId, note }, context) {
     const changeRequest = requireEmergencyOfOtherUser(state, context, requestId);
     const projects = acknowledgeableProjectsOf(state, context, changeRequest);

@@ -22,7 +22,6 @@ export const deleteProjectV3: typeof deleteProject = defineCommand({
   ...deleteProject,
   version: 3,
   since: 4,
-  before: { command: deleteProject, payload: (payload) => payload },
   admit(state, { projectId }) {
     let events = 0;
     for (const changeRequest of affectedChangeRequests(state, projectId)) {

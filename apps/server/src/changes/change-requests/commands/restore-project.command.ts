@@ -8,7 +8,6 @@ export const restoreProjectV2: typeof restoreProject = defineCommand({
   ...restoreProject,
   version: 2,
   since: 4,
-  before: { command: restoreProject, payload: (payload) => payload },
   apply(state, payload, context) {
     const result = restoreProject.apply(state, payload, context);
     const environmentIds = Array.from(environmentsOf(state, payload.projectId), ({ projectId }) => projectId);

@@ -48,8 +48,6 @@ export const setProtectionV2 = defineCommand<SetProtectionV2, ProtectionEntity>(
   ...setProtection,
   version: 2,
   since: extendedProtection.since,
-  // Until every node is upgraded, the cluster runs version 1 instead.
-  before: { command: setProtection, payload: toVersion1 },
   apply(state, { secrets, approvers, ...settings }, context) {
     // An omitted setting gets no field, so it keeps its value. A cleared one is stored as null.
     const changed: { secrets?: true | null; approvers?: string | null } = {};
@@ -68,14 +66,6 @@ export const setProtectionV2 = defineCommand<SetProtectionV2, ProtectionEntity>(
     return { ...record, summary: parts.join(', ') };
   },
 });
-
-function toVersion1({ secrets, approvers = [], ...settings }: SetProtectionV2): SetProtection {
-  if (!secrets && approvers.length === 0) return settings;
-  return reject('cluster-upgrading', {
-    detail: 'A protection can cover secrets and list approvers once every node runs release 0.6.0 or later.',
-    retryAfterSeconds: 5,
-  });
-}
 
 function saveProtection(
   state: WritableState,

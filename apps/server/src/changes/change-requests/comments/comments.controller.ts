@@ -43,7 +43,7 @@ export class CommentsController {
   })
   @Writes(CommentDto, {
     takesIfMatch: false,
-    problems: ['cluster-upgrading', 'request-not-found', 'too-many-comments'],
+    problems: ['request-not-found', 'too-many-comments'],
   })
   add(@Param('requestId') requestId: string, @Body() { text }: AddCommentDto, @Ctx() context: RequestContext) {
     return this.comments.add(requestId, text, context);
@@ -62,7 +62,7 @@ export class CommentsController {
   @Writes(null, {
     status: 204,
     takesIfMatch: false,
-    problems: ['cluster-upgrading', 'request-not-found', 'comment-not-found'],
+    problems: ['request-not-found', 'comment-not-found'],
   })
   delete(
     @Param('requestId') requestId: string,

@@ -49,7 +49,6 @@ export class CommentsService {
   }
 
   async add(requestId: string, text: string, context: RequestContext): Promise<CommentDto> {
-    this.consensus.requireSupported(addComment);
     const actorId = requireActor(this.consensus.state, context).id;
     const { projectIds, rows } = await this.#find(requestId, { actorId }, context, { select: { index: true } });
     // A retry of a comment that was already added must still succeed.
@@ -68,7 +67,6 @@ export class CommentsService {
     { erase }: { readonly erase: boolean },
     context: RequestContext,
   ): Promise<void> {
-    this.consensus.requireSupported(deleteComment);
     const commentIndex = /^\d+$/.test(commentId) ? Number(commentId) : NaN;
     if (!Number.isSafeInteger(commentIndex)) reject('comment-not-found');
     const { rows } = await this.#find(requestId, { index: commentIndex }, context);

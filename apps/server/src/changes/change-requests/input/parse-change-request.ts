@@ -4,7 +4,7 @@ import { parseRfc3339 } from '../../../storage/audit/rfc3339';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { PromoteDto } from '../../environments/promotions.dto';
 import type { PromotionScope } from '../../environments/promotions.service';
-import { parseRequireWork, serializeChecks, serializeIgnore, serializeStages } from './stages.dto';
+import { serializeChecks, serializeIgnore, serializeStages } from './stages.dto';
 import { users } from '../../../access/users/users.table';
 import type { CreateRequestDto } from './change-request-input.dto';
 import { confirmationOf } from '../../../content/write-gate/change-intent';
@@ -24,7 +24,7 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
   if (timeZone !== null && !isTimeZone(timeZone))
     rejectField('/timeZone', 'must be an IANA time zone such as Europe/Berlin');
   const [publishAt, until] = [parseTimestamp(dto, 'publishAt'), parseTimestamp(dto, 'until')];
-  const options = parseRolloutOptions(state, dto);
+  const options = parseRolloutOptions(dto);
   if (options.stages && until) rejectField('/until', 'cannot be combined with stages');
   // Co-authors are recorded so that they cannot approve. An address without an account cannot anyway, so it is ignored.
   const authorIds = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
@@ -38,19 +38,18 @@ export function parseMetadata(state: StateView, dto: CreateRequestDto): ChangeRe
     authors: authorIds,
     ...options,
     ...(dto.isRollback && { isRollback: true }),
-    ...confirmationOf(state, dto),
+    ...confirmationOf(dto),
   };
 }
 
 export function parseRolloutOptions(
-  state: StateView,
   dto: Pick<CreateRequestDto, 'stages' | 'checks' | 'ignore' | 'requireWork' | 'publishOnApproval'>,
 ): RequestOptions {
   const [stages, checks] = [serializeStages(dto.stages), serializeChecks(dto.checks)];
   if (checks && !stages) rejectField('/checks', 'requires stages');
-  const ignore = serializeIgnore(state, dto.ignore);
+  const ignore = serializeIgnore(dto.ignore);
   if (ignore && !stages) rejectField('/ignore', 'requires stages');
-  const requireWork = parseRequireWork(state, dto.requireWork);
+  const requireWork = dto.requireWork ?? false;
   if (requireWork && !stages) rejectField('/requireWork', 'requires stages');
   return optionsOf({ publishOnApproval: dto.publishOnApproval, stages, checks, ignore, requireWork });
 }

@@ -16,7 +16,6 @@ export function precheckAccess<Payload extends object, Result extends CommandRes
   payload: Payload,
   context: RequestContext,
 ): void {
-  consensus.requireSupported(command);
   if (consensus.findRepeated(context)) return;
   const outcome = consensus.dryRun(command, payload, context);
   if (outcome.status === 'rejected' && accessErrorCodes.has(outcome.code))

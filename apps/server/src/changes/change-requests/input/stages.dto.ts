@@ -3,9 +3,7 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { ApiPropertyOptions } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsBoolean, IsInt, IsNumber, IsOptional, Max, Min } from 'class-validator';
 import { IsName, nameSchema } from '../../../common/http/validation/is-name';
-import { reject } from '../../../common/problems/rejected';
-import type { StateView } from '../../../storage/consensus/state/state';
-import { ignorableSignals, ignoringSignals, requiringWork } from '../../../content/write-gate/stages.rules';
+import { ignorableSignals } from '../../../content/write-gate/stages.rules';
 import type { Check, Stage } from '../../../content/write-gate/stages.rules';
 import { IsNonEmptyStringUpTo } from '../../../common/http/validation/bounds';
 import { parseField, rejectField } from '../../changesets/body-fields';
@@ -144,7 +142,7 @@ export function serializeChecks(input: readonly unknown[] | null | undefined): s
 }
 
 /** Like `serializeStages`, for `ignore`. The order and any duplicates do not affect the result. */
-export function serializeIgnore(state: StateView, input: readonly unknown[] | null | undefined): string | null {
+export function serializeIgnore(input: readonly unknown[] | null | undefined): string | null {
   if (!input || input.length === 0) return null;
   for (const [position, name] of input.entries()) {
     const pointer = `/ignore/${position}`;
@@ -152,20 +150,5 @@ export function serializeIgnore(state: StateView, input: readonly unknown[] | nu
     if (!ignorableSignals.some((signal) => signal === name))
       rejectField(pointer, `must be one of ${ignorableSignals.join(', ')}`);
   }
-  if (state.clusterVersion < ignoringSignals.since)
-    reject('cluster-upgrading', {
-      detail: 'Signals can be ignored once every node runs release 0.6.0 or later. Finish the upgrade, or ignore none.',
-      retryAfterSeconds: 5,
-    });
   return JSON.stringify(ignorableSignals.filter((signal) => input.includes(signal)));
-}
-
-export function parseRequireWork(state: StateView, input: boolean | null | undefined): boolean {
-  if (input && state.clusterVersion < requiringWork.since)
-    reject('cluster-upgrading', {
-      detail:
-        'Work can be required once every node runs release 0.8.0 or later. Finish the upgrade, or do not require it.',
-      retryAfterSeconds: 5,
-    });
-  return input ?? false;
 }

@@ -6,11 +6,9 @@ import {
   teamIdOf,
   userIdOf,
 } from '../../../access/projects/protection.rules';
-import { teamSupport } from '../../../access/roles/team.rules';
 import { teams } from '../../../access/roles/teams.table';
 import { users } from '../../../access/users/users.table';
 import { visibleCharacter } from '../../../common/http/validation/is-name';
-import { reject } from '../../../common/problems/rejected';
 import type { StateView } from '../../../storage/consensus/state/state';
 import { rejectField } from '../../changesets/body-fields';
 
@@ -46,7 +44,6 @@ function parseApprover(state: StateView, entry: string, pointer: string): string
 }
 
 function parseTeam(state: StateView, idOrName: string, pointer: string): string {
-  if (state.clusterVersion < teamSupport.since) reject('cluster-upgrading', { retryAfterSeconds: 5 });
   const team = state.of(teams).get(idOrName) ?? state.of(teams).find('name', idOrName);
   if (team) return `team:${team.id}`;
   return rejectField(pointer, `${JSON.stringify(shorten(idOrName, 100))} is not a team. Give its exact name or its ID`);

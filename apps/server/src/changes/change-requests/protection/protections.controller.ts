@@ -69,7 +69,7 @@ export class ProtectionsController {
       'Requires an approved change request for changes of configs and secrets. Project admins can add or tighten ' +
       'protection. Only system administrators can weaken it.',
   })
-  @Writes(ProtectionDto, { problems: ['project-not-found', 'source-less-protected', 'cluster-upgrading'] })
+  @Writes(ProtectionDto, { problems: ['project-not-found', 'source-less-protected'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() dto: SetProtectionDto,
@@ -92,7 +92,7 @@ export class ProtectionsController {
     summary: 'Remove the protection of a project',
     description: 'Allows config changes without approval again. Available only to system administrators.',
   })
-  @Writes(null, { status: 204, problems: ['project-not-found', 'source-less-protected', 'cluster-upgrading'] })
+  @Writes(null, { status: 204, problems: ['project-not-found', 'source-less-protected'] })
   async remove(@Param('projectId') projectId: string, @Ctx() context: RequestContext): Promise<void> {
     precheckAccess(this.consensus, removeProtection, { projectId }, context);
     await this.consensus.execute(removeProtection, { projectId }, context);

@@ -9,7 +9,6 @@ import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { ChangeRequestContents, toChangeInput } from '../reading/change-request-contents';
 import { ChangeRequestReader, type ChangeRequestResponse } from '../reading/change-request-reader';
-import { openChangeRequest } from '../commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import { RotationWriter } from './rotation-writer';
@@ -43,7 +42,6 @@ export class ChangeRequestPublisher {
 
   /** Publishes on behalf of the caller. The command rejects a change request with stages, which needs a rollout. */
   async publish(id: string, hash: string, context: RequestContext): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openChangeRequest);
     const isAlreadyApplied = this.consensus.findRepeated(context) !== undefined;
     if (!isAlreadyApplied) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, id);

@@ -37,7 +37,7 @@ export class RotationWriter {
   /** Returns the ID of the new change request. */
   async open(secret: SecretName, dto: CreateRotationDto, context: RequestContext): Promise<string> {
     const requestId = randomUUID();
-    const options = parseRolloutOptions(this.consensus.state, dto);
+    const options = parseRolloutOptions(dto);
     const buildPayload = async (): Promise<OpenRotation> => {
       const replacedRolloutId = this.#findReplacedRolloutId(secret, context);
       const warnings = findRotationWarnings(this.consensus.state, secret.projectId, secret.name);

@@ -26,7 +26,7 @@ import type { ChangeRequestEntity } from '../../../content/write-gate/tables/cha
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import { temporaryChanges, temporaryValues } from '../../../content/write-gate/tables/change-request.table';
 import type { TemporaryValuesEntity } from '../../../content/write-gate/tables/temporary-values.entity';
-import { configsOwnedBy, valueChanges } from '../../../content/write-gate/temporary-values.rules';
+import { configsOwnedBy } from '../../../content/write-gate/temporary-values.rules';
 
 const timeoutMs = 30_000;
 const maxTitleLength = 200;
@@ -117,7 +117,6 @@ export class TemporaryChangeExpiry {
 
   /** Expires a change early. It counts as an undo by the caller, so it needs the same roles and approvals as one. */
   async expireNow(id: string, dto: ExpireRequestDto, context: RequestContext): Promise<void> {
-    this.consensus.requireSupported(valueChanges);
     if (this.consensus.findRepeated(context)) return;
     const changeRequest = requireChangeRequest(this.consensus.state, context, id);
     if (changeRequest.until === null)

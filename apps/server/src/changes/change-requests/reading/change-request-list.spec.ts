@@ -32,7 +32,7 @@ function createPageFetcher({ isDatabaseUp = true } = {}) {
     at: (_index: number, _deadline: unknown, query: (manager: EntityManager) => Promise<unknown>) =>
       isDatabaseUp ? query(transaction as unknown as EntityManager) : Promise.reject(new Error('unavailable')),
   };
-  const overrides = { requireSupported: { value: () => undefined }, now: { value: Date.now() } };
+  const overrides = { now: { value: Date.now() } };
   const consensus = Object.create(consensusOf(world.machine), overrides) as ConsensusService;
   const hasInvalidItems = jest.fn(() => Promise.resolve(false));
   const list = new ChangeRequestList(

@@ -13,7 +13,6 @@ import type { ListRequestsQuery } from '../input/change-request-input.dto';
 import { toClosedView, toActiveView, mayNeedActionFrom, needsActionFrom } from './change-request-view';
 import type { ViewContext } from './change-request-view';
 import type { RequestDto } from '../input/change-request.dto';
-import { openChangeRequest } from '../commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { changeRequestsOf } from '../../../content/write-gate/change-request.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
@@ -83,7 +82,6 @@ export class ChangeRequestList {
   ) {}
 
   async list(query: ListRequestsQuery, context: RequestContext): Promise<Page<RequestDto>> {
-    this.consensus.requireSupported(openChangeRequest);
     const { projectId, cursor, limit } = query;
     const { state, appliedIndex } = this.consensus;
     if (query.key !== undefined && projectId === undefined)

@@ -32,7 +32,6 @@ import { schemas } from '../../../content/schemas/schemas.table';
 import { toChangeInput, ChangeRequestContents } from './change-request-contents';
 import { toClosedView, toActiveView } from './change-request-view';
 import type { RequestWithChangesDto, OwnedValuesDto, RequestItemDto, RotationDto } from '../input/change-request.dto';
-import { openChangeRequest } from '../commands/open-change-request.command';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { requireChangeRequest } from '../../../content/write-gate/change-request.rules';
 import {
@@ -95,7 +94,6 @@ export class ChangeRequestReader {
   ) {}
 
   async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
-    this.consensus.requireSupported(openChangeRequest);
     const { appliedIndex } = this.consensus;
     const active = this.consensus.state.of(changeRequests).get(id);
     if (active) requireChangeRequest(this.consensus.state, context, id); // Checks that the caller can see it.

@@ -2,11 +2,11 @@ import type { Caller } from '../../../common/caller';
 import { isAcknowledgedIn, mayReviewAll, requiredRolesOf } from '../../../content/write-gate/change-request.rules';
 import type { RequiredRole } from '../../../content/write-gate/change-request.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
-import type { VersionChain } from '../../../storage/consensus/command';
+import type { VersionedFeature } from '../../../storage/consensus/command';
 import type { StateView } from '../../../storage/consensus/state/state';
 
 /** From this cluster version on, an emergency change is acknowledged project by project. */
-export const acknowledgementsByProject = { since: 7 } as const satisfies VersionChain;
+export const acknowledgementsByProject = { since: 7 } as const satisfies VersionedFeature;
 
 export const unacknowledgedProjectsOf = (state: StateView, emergency: ChangeRequestEntity): readonly RequiredRole[] =>
   requiredRolesOf(state, emergency).filter(({ projectId }) => !isAcknowledgedIn(emergency, projectId));

@@ -81,7 +81,6 @@ export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>(
   ...applyChangesetV1,
   version: 2,
   since: 3,
-  before: { command: applyChangesetV1, payload: (payload) => payload },
   apply(state, payload, context) {
     const authorization = authorizeChangeset(state, payload, context, { ownership: 'wholeConfigs' });
     const applied = applyAll(state, payload, authorization.context, applyUnlessNoOp);
@@ -97,18 +96,11 @@ export const applyChangesetV2 = defineCommand<ApplyChangeset, AppliedChangeset>(
   },
 });
 
-/** Nodes below cluster version 4 would ignore the undo fields, so their state would diverge from newer nodes. */
-const withoutUndoFields = <Payload extends ApplyChangeset>({ undo: _undo, items, ...payload }: Payload) => ({
-  ...payload,
-  items: items.map(({ isExactUndo: _isExact, releases: _releases, ...item }) => item),
-});
-
 /** Like version 2, but with patches and undos, and a temporary change expires value by value, not as whole configs. */
 export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   ...applyChangesetV2,
   version: 4,
   since: valueChanges.since,
-  before: { command: applyChangesetV2, payload: withoutUndoFields },
   apply(state, payload, context) {
     const authorization = authorizeChangeset(state, payload, context, { ownership: 'values' });
     // An environment's item may refer to the version that another item is about to create in the base project.
@@ -158,7 +150,6 @@ export const expireChanges = defineCommand<ExpireValues, AppliedChangeset>({
   ...applyChangesetV1,
   version: 5,
   since: valueChanges.since,
-  before: { command: expireChangesV3, payload: withoutUndoFields },
   requires: theSystem,
   apply(state, payload, context) {
     const changeRequest = requireExpired(state, payload.ends, context);

@@ -17,7 +17,6 @@ export const deleteSchema = defineCommand<DeleteSchema, SchemaDeletion>({
   ...hardDeleteSchema,
   version: 3,
   since: 3,
-  before: { command: hardDeleteSchema, payload: (payload) => payload },
   requires: schemaAdmin,
   apply(state, payload, context) {
     const schema = requireSchema(state, payload.schemaId);

@@ -21,7 +21,7 @@ export interface SchemaDeletion {
 }
 
 /**
- * Deletes a schema immediately. Used until all nodes support restorable deletions. The schema's versions stay in the
+ * Deletes a schema immediately. Only logs of older releases contain it. The schema's versions stay in the
  * history.
  */
 export const hardDeleteSchema = defineCommand<DeleteSchema, SchemaDeletion>({

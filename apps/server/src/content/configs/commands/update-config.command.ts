@@ -22,7 +22,7 @@ export interface UpdateConfig extends ValidatedContent, Precondition {
   readonly key: string;
   /** True if the caller specified the schema. Otherwise `schemaId` is the config's schema at validation time. */
   readonly namesSchema: boolean;
-  /** The version whose content and schema this update restores. Only sent once all nodes support it. */
+  /** The version whose content and schema this update restores. */
   readonly targetVersion?: number;
 }
 

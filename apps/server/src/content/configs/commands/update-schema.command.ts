@@ -33,7 +33,7 @@ export interface UpdateSchema extends Precondition, OptionalNote {
   readonly closure: readonly SchemaVersionRef[];
   /** The log index at which the affected configs were validated. */
   readonly checkedIndex: number;
-  /** The new owning project. Unchanged if omitted. Only sent once all nodes support `ownedSchemas`. */
+  /** The new owning project. Unchanged if omitted. */
   readonly projectId?: string | null;
 }
 

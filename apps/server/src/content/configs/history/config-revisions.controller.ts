@@ -96,7 +96,6 @@ export class ConfigRevisionsController {
   })
   @Writes(ConfigDto, {
     problems: [
-      'cluster-upgrading',
       ...writePolicyProblems,
       'too-many-emergencies',
       'project-not-found',

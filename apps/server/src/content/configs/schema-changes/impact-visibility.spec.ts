@@ -88,16 +88,3 @@ it('validates a config with secrets only for admins of its project', async () =>
   const hiddenFrom = (actorId: string) => impactVisibilityFor(machine.state, { actorId }, [id], () => false).hidden;
   expect(['root', 'admin', 'editor', 'viewer'].map(hiddenFrom)).toEqual([0, 1, 2, 2]);
 });
-
-it('rejects a project-owned schema until all nodes support ownership', async () => {
-  const { schemas, changes } = createServices(aConfigMachine());
-  const upgrading = { code: 'cluster-upgrading' };
-  await expect(schemas.create({ name: 's', content: true, projectId: 'p1' }, aContext())).rejects.toMatchObject(
-    upgrading,
-  );
-  const { id } = await schemas.create({ name: 's', content: true }, aContext());
-  const change = (projectId: string | null) =>
-    changes.update(id, { content: true, projectId }, {}, aContext('root', { ifMatch: '*' }));
-  await expect(change('p1')).rejects.toMatchObject(upgrading);
-  expect(await change(null)).toMatchObject({ version: 2, projectId: null });
-});

@@ -38,7 +38,6 @@ export class SchemaChangesController {
   })
   @Writes(WrittenSchemaDto, {
     problems: [
-      'cluster-upgrading',
       'schema-not-found',
       'project-not-found',
       'version-required',
@@ -73,7 +72,7 @@ export class SchemaChangesController {
   @ApiDeletionPreview()
   @Writes(null, {
     status: 204,
-    problems: ['cluster-upgrading', 'schema-not-found', 'version-conflict', 'schema-in-use'],
+    problems: ['schema-not-found', 'version-conflict', 'schema-in-use'],
   })
   delete(
     @Param('schemaId') schemaId: string,
@@ -99,7 +98,7 @@ export class SchemaChangesController {
   })
   @ApiOptionalBody(RestoreSchemaDto)
   @Writes(SchemaDto, {
-    problems: ['cluster-upgrading', 'schema-not-found', 'name-taken', 'schema-id-taken', 'schema-invalid'],
+    problems: ['schema-not-found', 'name-taken', 'schema-id-taken', 'schema-invalid'],
   })
   restore(
     @Param('schemaId') schemaId: string,
@@ -122,7 +121,6 @@ export class SchemaChangesController {
   @Reads(ImpactDto, {
     problems: [
       ...bodyProblems,
-      'cluster-upgrading',
       'forbidden',
       'schema-not-found',
       'schema-id-taken',

@@ -9,7 +9,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { reject } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { noteOf, commandFor } from '../../../storage/consensus/command-note';
-import { requireRestorable, projectedRestoreDeadline } from '../../../storage/consensus/deletions/deletion.rules';
+import { requireRestorable, restoreDeadlineFrom } from '../../../storage/consensus/deletions/deletion.rules';
 import { History } from '../../../storage/consensus/history';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
 import { preconditionFrom } from '../../schemas/expected-version';
@@ -26,7 +26,7 @@ import {
   schemaEtag,
   summaryOf,
 } from '../../schemas/schema.rules';
-import { ownedSchemas, ownerOf, requireNewOwner, withOwner } from '../../schemas/schema-owner.rules';
+import { ownerOf, requireNewOwner, withOwner } from '../../schemas/schema-owner.rules';
 import type { SchemaResponse, WrittenSchema } from '../../schemas/schemas.service';
 import type { SchemaEntity } from '../../schemas/schema.entity';
 import { schemas } from '../../schemas/schemas.table';
@@ -132,7 +132,6 @@ export class SchemaChangesService {
   #newOwner(schemaId: string, projectId: string | null | undefined, context: RequestContext) {
     const { state } = this.consensus;
     if (projectId === undefined || projectId === ownerOf(state, requireSchema(state, schemaId))) return {};
-    this.consensus.requireSupported(ownedSchemas);
     requireNewOwner(state, context, projectId);
     return { projectId };
   }
@@ -143,7 +142,7 @@ export class SchemaChangesService {
     const { name } = requireSchema(state, schemaId);
     requireUnused(state, schemaId, context);
     requireUnreferenced(state, schemaId);
-    const preview = unusedPreview(name, projectedRestoreDeadline(state, deleteSchema, this.consensus.now));
+    const preview = unusedPreview(name, restoreDeadlineFrom(this.consensus.now));
     const count = await this.#countOpenRequests(schemaId, context);
     return count === 0 ? preview : { ...preview, changeRequests: count };
   }
@@ -176,7 +175,6 @@ export class SchemaChangesService {
 
   /** Validates the schema as if it were new, because its references may have changed or been deleted. */
   async restore(schemaId: string, name: string | undefined, context: RequestContext): Promise<SchemaResponse> {
-    this.consensus.requireSupported(restoreSchema);
     const prepare = async () => {
       const { state, now } = this.consensus;
       const at = new Date(now).toISOString();

@@ -25,7 +25,6 @@ export interface CreateSchema extends OptionalNote {
   readonly references: readonly string[];
   /** The versions of all schemas that the content references, transitively. */
   readonly closure: readonly SchemaVersionRef[];
-  /** Only sent once all nodes support `ownedSchemas`. */
   readonly projectId?: string;
 }
 

@@ -41,7 +41,6 @@ export const reencryptSecretsAndKept = defineCommand<ReencryptSecrets, { readonl
   ...reencryptSecrets,
   version: 2,
   since: 5,
-  before: { command: reencryptSecrets, payload: (payload) => payload },
   apply(state, { items }, context) {
     let { count } = reencryptSecrets.apply(state, { items }, context);
     for (const { projectId, name, version, sealed } of items) {
@@ -63,7 +62,6 @@ export const reencryptAllSecrets = defineCommand<ReencryptAllSecrets, { readonly
   type: 'secret.reseal',
   version: 3,
   ...extendedProtection,
-  before: { command: reencryptSecretsAndKept, payload: (payload) => payload },
   requires: theSystem,
   apply(state, { items }, context) {
     const versions = items.filter((item) => 'version' in item);

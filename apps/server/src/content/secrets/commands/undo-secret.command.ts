@@ -35,8 +35,6 @@ export const undoSecretInEmergency: typeof putSecret = defineCommand({
   ...undoSecret,
   version: 2,
   ...extendedProtection,
-  // No secret is protected below this cluster version, so no payload has `emergency`.
-  before: { command: undoSecret, payload: (payload) => payload },
 });
 
 /** Like version 2, but a rotation from before the protection has no undo window. */
@@ -44,7 +42,6 @@ export const undoSecretV3: typeof putSecret = defineCommand({
   ...undoSecret,
   version: 3,
   since: recordedUndoWindows.since,
-  before: { command: undoSecretInEmergency, payload: (payload) => payload },
   apply: applyUndoWithin(undoHoursOfRotation),
 });
 

@@ -7,7 +7,6 @@ import { closeWindow } from '../rule/window.rules';
 import type { HealthWindow } from '../rule/window.rules';
 import type { HealthWindowEntity } from './health.entity';
 import { healthWindows } from './health.table';
-import { recordWindow } from './record-window.command';
 import { windowOf } from './stored-window.rules';
 
 /** Reads the windows in the replicated state. */
@@ -19,7 +18,7 @@ export class LoggedWindows {
   ) {}
 
   get isEnabled(): boolean {
-    return this.settings.changeHealth && this.consensus.state.clusterVersion >= (recordWindow.since ?? 1);
+    return this.settings.changeHealth;
   }
 
   /** Returns the window that is not yet in the history. An interrupted one is closed, even before the leader logs that. */

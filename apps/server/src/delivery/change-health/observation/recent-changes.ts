@@ -60,7 +60,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
 
   onModuleInit(): void {
     onConfigChanges(this.events, (projectId, { index, changes }, at) => {
-      // Change health can be turned off in the settings, and is off until all nodes support it.
+      // Change health can be turned off in the settings.
       if (this.windows.isEnabled)
         this.#note(projectId, { index, at: Date.parse(at), keys: changes.map(({ key }) => key) });
     });

@@ -10,7 +10,6 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { projects } from '../../../access/projects/projects.table';
-import { pendingRestartsFeature } from '../../instances/instance';
 import { ProcessRegistry } from '../../instances/process-registry';
 import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
@@ -85,9 +84,8 @@ export class RestartSurvey implements OnModuleInit {
    */
   async findProjects(): Promise<readonly string[]> {
     const { state } = this.consensus;
-    const isSupported = this.windows.isEnabled && state.clusterVersion >= pendingRestartsFeature.since;
     const isDue = this.#surveyedAt === undefined || this.registry.now - this.#surveyedAt >= reportMs;
-    if (!isSupported || !isDue) return [];
+    if (!this.windows.isEnabled || !isDue) return [];
     this.#surveyedAt = this.registry.now;
     const { responses } = await this.rolloutSurvey.askPeers<readonly ProjectStarts[]>(startsMethod, {});
     const views = [...this.#localStarts(), ...responses.flatMap(([, response]) => response)];

@@ -15,7 +15,6 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { pendingRestartsFeature, restartTurnsFeature } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
@@ -68,12 +67,6 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   readonly #audiences = new Map<string, Audience>();
   /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
-  /**
-   * The `health` event also tells clients which features the cluster accepts. These streams connected before it
-   * accepted all of them, and need another event after an upgrade. The value is the cluster version at their last
-   * event.
-   */
-  readonly #awaitingUpgrade = new Map<HealthStream, number>();
   /** Until the first refresh, the limits are those of a single node without rollouts. */
   #limits = placeLimitsOf(1, 0);
   #leaderClockOffsetMs = 0;
@@ -110,19 +103,6 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.#leaderClockOffsetMs = now - this.consensus.now;
   }
 
-  get #acceptsUnreadKeys(): boolean {
-    return this.consensus.state.clusterVersion >= pendingRestartsFeature.since;
-  }
-
-  get #acceptsTurns(): boolean {
-    return this.consensus.state.clusterVersion >= restartTurnsFeature.since;
-  }
-
-  /** Even if change health is turned off, clients need the event to learn that they may report pending configs. */
-  get #sendsEvents(): boolean {
-    return this.windows.isEnabled || this.#acceptsUnreadKeys;
-  }
-
   /** Returns the milliseconds since a time on the leader's clock. */
   #ageOf(at: number): number {
     return Math.max(0, Math.round(this.consensus.now + this.#leaderClockOffsetMs - at));
@@ -152,18 +132,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     audience.offer ??= this.#buildOffer(grant.projectId);
     this.processes.attach(stream);
     const { offer } = audience;
-    if (this.#sendsEvents) {
-      const hasPlace = offer !== undefined && this.#hasRoomFor(stream, offer);
-      this.#send(stream, hasPlace ? offer : undefined);
-    } else {
-      this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
-    }
+    const hasPlace = offer !== undefined && this.#hasRoomFor(stream, offer);
+    // Every stream gets an event, even if change health is turned off, because it carries the `accepts*` flags.
+    this.#send(stream, hasPlace ? offer : undefined);
     return () => {
       audience.streams.delete(stream);
       audience.selected = undefined;
       if (audience.streams.size === 0) this.#audiences.delete(grant.projectId);
       this.#reporters.delete(stream);
-      this.#awaitingUpgrade.delete(stream);
     };
   }
 
@@ -181,16 +157,14 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
 
   #refresh(): void {
     this.#earlyRefresh = undefined;
-    if (this.#audiences.size === 0 || !this.#sendsEvents) return;
+    if (this.#audiences.size === 0) return;
     this.#updateLimits();
     const selections = Array.from(this.#audiences, ([projectId, audience]) => this.#select(projectId, audience));
     // Interleaving gives each project a fair share if there are too few places.
     const withPlace = new Set(interleave(selections).slice(0, this.#limits.total));
-    for (const stream of new Set([...withPlace, ...this.#reporters.keys(), ...this.#awaitingUpgrade.keys()])) {
+    for (const stream of new Set([...withPlace, ...this.#reporters.keys()])) {
       const offer = withPlace.has(stream) ? this.#audiences.get(stream.grant.projectId)?.offer : undefined;
-      const knownVersion = this.#awaitingUpgrade.get(stream);
-      const isUpgraded = knownVersion !== undefined && this.consensus.state.clusterVersion > knownVersion;
-      if (isUpgraded || needsEvent(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
+      if (needsEvent(offer, this.#reporters.get(stream), stream)) this.#send(stream, offer);
       // The new offer has nothing new for this stream. It is recorded as known, so that it is not examined again.
       else if (offer) this.#reporters.set(stream, offer);
     }
@@ -240,9 +214,6 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #send(stream: HealthStream, offer: Offer | undefined): void {
     if (offer) this.#reporters.set(stream, offer);
     else this.#reporters.delete(stream);
-    // Turns are the newest feature that the event announces.
-    if (this.#acceptsTurns) this.#awaitingUpgrade.delete(stream);
-    else this.#awaitingUpgrade.set(stream, this.consensus.state.clusterVersion);
     // A reporter keeps the time at which it first got its place.
     stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
     const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
@@ -250,10 +221,8 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   }
 
   #toEvent({ follower }: HealthStream, offer: Offer | undefined): HealthEventDto {
-    const features = {
-      ...(this.#acceptsUnreadKeys && { acceptsUnreadKeys: true }),
-      ...(this.#acceptsTurns && { acceptsTurns: true }),
-    };
+    // Clients of release 0.9.0 report `unreadKeys` and ask for turns only if they see these flags.
+    const features = { acceptsUnreadKeys: true, acceptsTurns: true } as const;
     if (!offer) return { window: null, ...features };
     return {
       window: {

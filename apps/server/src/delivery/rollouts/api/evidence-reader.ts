@@ -90,7 +90,7 @@ export class EvidenceReader {
   #isWatched({ requestId }: Rollout): boolean {
     const { state, now } = this.consensus;
     const current = state.of(rollouts).get(requestId);
-    return current !== undefined && isInRecoveryWindow(state, current, now);
+    return current !== undefined && isInRecoveryWindow(current, now);
   }
 }
 

@@ -9,7 +9,7 @@ import { AllowApiTokens, Requires } from '../../../storage/consensus/access.deco
 import { PreviewRolloutDto, RolloutPreviewDto } from './rollouts.dto';
 import { RolloutsService } from './rollouts.service';
 
-const startProblems = ['cluster-upgrading', 'stages-required', 'no-participants', 'rollout-not-ready'] as const;
+const startProblems = ['stages-required', 'no-participants', 'rollout-not-ready'] as const;
 
 @ApiTags('Rollouts')
 @ApiBearerAuth()

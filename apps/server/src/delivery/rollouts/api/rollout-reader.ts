@@ -12,7 +12,7 @@ import { SETTINGS } from '../../../common/settings/settings';
 import type { Settings } from '../../../common/settings/settings';
 import { hasRequiredRoles } from '../../../content/write-gate/change-request.rules';
 import { activeRolloutOf, isActive, publicStateOf } from '../../../content/write-gate/rollout.rules';
-import { checksOf, ignoreOf, stagedRollouts, stagesOf } from '../../../content/write-gate/stages.rules';
+import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import { RolloutEventEntity } from '../../../content/write-gate/tables/rollout.entity';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
@@ -77,7 +77,6 @@ export class RolloutReader {
     { projectId, environments, shared, only, limit, cursor }: ListRolloutsQuery,
     context: RequestContext,
   ): Promise<Page<RolloutSummaryDto>> {
-    this.consensus.requireSupported(stagedRollouts);
     const { state, appliedIndex } = this.consensus;
     const family =
       projectId !== undefined && environments === 'true' ? requireVisibleFamily(state, context, projectId) : undefined;
@@ -124,7 +123,6 @@ export class RolloutReader {
   }
 
   async get(requestId: string, context: RequestContext, { withSeries = false } = {}): Promise<RolloutDto> {
-    this.consensus.requireSupported(stagedRollouts);
     const { state, appliedIndex } = this.consensus;
     const current = state.of(rollouts).get(requestId);
     const { last, eventRows } = await this.history.at(appliedIndex, context.deadline, async (transaction) => ({

@@ -23,10 +23,10 @@ import {
 } from './rollouts.dto';
 import { RolloutsService } from './rollouts.service';
 
-const controlProblems: readonly ProblemCode[] = ['cluster-upgrading', 'rollout-not-found', 'rollout-not-ready'];
+const controlProblems: readonly ProblemCode[] = ['rollout-not-found', 'rollout-not-ready'];
 const startProblems: readonly ProblemCode[] = [
   ...writePolicyProblems,
-  ...(['cluster-upgrading', 'request-not-found', 'request-changed', 'request-closed', 'request-not-ready'] as const),
+  ...(['request-not-found', 'request-changed', 'request-closed', 'request-not-ready'] as const),
   ...(['rollout-not-ready', 'no-participants', 'version-conflict', 'config-not-found', 'schema-not-found'] as const),
   ...(['content-invalid', 'validation-cut-off', 'secrets-key-missing', 'too-many-secrets'] as const),
 ];
@@ -48,7 +48,7 @@ export class RolloutsController {
     summary: 'List rollouts',
     description: 'Returns the latest rollout of each change request in the projects that you can access, newest first.',
   })
-  @Reads(PageOf(RolloutSummaryDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
+  @Reads(PageOf(RolloutSummaryDto), { list: true, problems: ['project-not-found'] })
   list(@Query() query: ListRolloutsQuery, @Ctx() context: RequestContext) {
     return this.reader.list(query, context);
   }
@@ -78,7 +78,7 @@ export class RolloutsController {
     summary: 'Get a rollout',
     description: 'Returns the stage, what it waits for, the instances, the evidence and the results of the checks.',
   })
-  @Reads(RolloutDto, { problems: ['rollout-not-found', 'cluster-upgrading'] })
+  @Reads(RolloutDto, { problems: ['rollout-not-found'] })
   get(@Param('requestId') id: string, @Query() query: GetRolloutQuery, @Ctx() context: RequestContext) {
     return this.reader.get(id, context, { withSeries: query.series === 'true' });
   }

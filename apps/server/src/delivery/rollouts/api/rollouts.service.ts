@@ -1,12 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
-import {
-  parseRequireWork,
-  serializeChecks,
-  serializeIgnore,
-  serializeStages,
-} from '../../../changes/change-requests/input/stages.dto';
+import { serializeChecks, serializeIgnore, serializeStages } from '../../../changes/change-requests/input/stages.dto';
 import { ChangeRequestPublisher } from '../../../changes/change-requests/publishing/change-request-publisher';
 import { RotationWriter } from '../../../changes/change-requests/publishing/rotation-writer';
 import {
@@ -42,7 +37,7 @@ import { RolloutChecks } from '../conductor/rollout-checks';
 import { RolloutConductor } from '../conductor/rollout-conductor';
 import { qualifyName } from '../conductor/rollout-parts';
 import { RolloutSurvey } from '../conductor/rollout-survey';
-import { comparingRollouts, stageOf } from '../rule/progress.rules';
+import { stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { cutStage } from '../rule/stage-picks.rules';
 import { DueChanges } from './due-changes';
@@ -84,7 +79,6 @@ export class RolloutsService implements OnModuleInit {
   }
 
   async start({ requestId, hash, unstaged = false }: StartRolloutDto, context: RequestContext): Promise<RolloutDto> {
-    this.consensus.requireSupported(startRollout);
     if (!this.consensus.findRepeated(context)) {
       const changeRequest = requireChangeRequest(this.consensus.state, context, requestId);
       if (changeRequest.hash !== hash) reject('request-changed');
@@ -99,12 +93,11 @@ export class RolloutsService implements OnModuleInit {
     { keys, unstaged = false, ...dto }: PreviewRolloutDto,
     { deadline }: RequestContext,
   ): Promise<RolloutPreviewDto> {
-    this.consensus.requireSupported(startRollout);
     const safeguards = safeguardsOf(this.consensus.state, projectId);
     const stages = serializeStages(dto.stages) ?? safeguards?.stages ?? JSON.stringify(defaultStages);
     if (safeguards && !allowsStages(safeguards, stages)) throw stagesRequiredError(safeguards);
-    const ignore = serializeIgnore(this.consensus.state, dto.ignore);
-    const requireWork = parseRequireWork(this.consensus.state, dto.requireWork);
+    const ignore = serializeIgnore(dto.ignore);
+    const requireWork = dto.requireWork ?? false;
     const rejection = findIgnoredReadsRejection(this.consensus.state, { projectId, ignore, requireWork });
     if (rejection) throw rejection;
     const changeRequest = { id: randomUUID(), projectId, stages, checks: serializeChecks(dto.checks), ignore };
@@ -123,7 +116,6 @@ export class RolloutsService implements OnModuleInit {
     dto: FinishRolloutDto,
     context: RequestContext,
   ): Promise<RolloutDto> {
-    this.consensus.requireSupported(controlRollout);
     const emergency = dto.emergency === undefined ? {} : { emergency: { id: randomUUID(), reason: dto.emergency } };
     const payload = { requestId, action, note: dto.note || null, ...emergency };
     try {
@@ -240,9 +232,6 @@ export class RolloutsService implements OnModuleInit {
       participants.map(({ instance }) => instance),
     );
     const { percent } = stageOf({ stages: changeRequest.stages ?? '', stage: 1 });
-    const apps = cutStage([], { ...audience, rolloutId, percent, now: this.consensus.now, consumers });
-    if (this.consensus.state.clusterVersion >= comparingRollouts.since) return apps;
-    // A leader of release 0.4.0 records no reads, so the result would list every app that has a size as unread.
-    return apps.map(({ size: _size, ...app }) => app);
+    return cutStage([], { ...audience, rolloutId, percent, now: this.consensus.now, consumers });
   }
 }

@@ -18,7 +18,6 @@ import type { Safeguards } from '../../../content/write-gate/safeguards.rules';
 import {
   PrometheusCheckDto,
   ChecksProperty,
-  parseRequireWork,
   serializeChecks,
   serializeStages,
   StageDto,
@@ -123,7 +122,7 @@ export class SafeguardsController {
       'Omitted fields are turned off, except `requireWork`. Project admins can add or tighten safeguards. Only system administrators can ' +
       'weaken them. Each environment has its own.',
   })
-  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'source-less-protected', 'cluster-upgrading'] })
+  @Writes(UpdatedSafeguardsDto, { problems: ['project-not-found', 'source-less-protected'] })
   async set(
     @Param('projectId') projectId: string,
     @Body() dto: SetSafeguardsDto,
@@ -132,7 +131,7 @@ export class SafeguardsController {
     const { state } = this.consensus;
     const wasWorkRequired = safeguardsOf(state, projectId)?.requireWork ?? false;
     // Older clients do not know the field, and must not turn it off by changing something else.
-    const requireWork = parseRequireWork(state, dto.requireWork ?? wasWorkRequired);
+    const requireWork = dto.requireWork ?? wasWorkRequired;
     const isAboutWork = requireWork || wasWorkRequired;
     const command = isAboutWork ? setSafeguardsV2 : setSafeguards;
     const payload = {

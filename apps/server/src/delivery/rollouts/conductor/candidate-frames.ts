@@ -117,7 +117,7 @@ export class CandidateFrames {
   #load(projectId: string): ProjectFrames {
     const { state, now } = this.consensus;
     // The project's active rollouts, and those that have just halted and still need reports of a recovery.
-    const parts = listParts(state, projectId).filter(({ rollout }) => expectsReports(state, rollout, now));
+    const parts = listParts(state, projectId).filter(({ rollout }) => expectsReports(rollout, now));
     const offers = parts.map(({ rollout: row, progress, keys, selection, roleOf }): Offer => {
       // The candidates keep the owner's project, so a consumer gets the owner's secrets.
       const rows = [...state.of(candidates).list('byRequest', [row.requestId])].filter(({ key }) => keys.includes(key));

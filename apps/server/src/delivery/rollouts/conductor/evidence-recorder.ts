@@ -8,7 +8,6 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
-import { rolloutCountersFeature } from '../../instances/counters.rules';
 import { InstancesService } from '../../instances/instances.service';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { storeEvidence } from '../commands/store-evidence.command';
@@ -122,11 +121,6 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     return this.consensus.status().role === 'leader';
   }
 
-  /** Stored evidence was introduced in the same cluster version as the clients' counters. */
-  get #clusterSupportsEvidence(): boolean {
-    return this.consensus.state.clusterVersion >= rolloutCountersFeature.since;
-  }
-
   #localSummary({ attempt }: AttemptId): EvidenceSummary {
     const open = this.#openAttempts.get(attempt);
     return open ? summarize(open.recording) : (this.#closedAttempts.get(attempt)?.summary ?? noEvidence);
@@ -163,8 +157,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
   #openHaltedAttempts(now: number): void {
     const { state } = this.consensus;
     for (const rollout of state.of(rollouts).all()) {
-      if (isInRecoveryWindow(state, rollout, now) && !this.#closedAttempts.has(rollout.attempt))
-        this.#getOrOpen(rollout);
+      if (isInRecoveryWindow(rollout, now) && !this.#closedAttempts.has(rollout.attempt)) this.#getOrOpen(rollout);
     }
   }
 
@@ -175,17 +168,16 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     // The rollout has finished, or was withdrawn, edited or started again.
     if (rollout?.attempt !== open.attempt) return this.#close(open);
     if (isActive(rollout)) return;
-    if (!isInRecoveryWindow(state, rollout, now)) return this.#close(open);
+    if (!isInRecoveryWindow(rollout, now)) return this.#close(open);
     // Just after the halt, the former holders have not been asked to report yet.
-    if (expectsReports(state, rollout, now)) await this.#surveyRecovery(open, rollout);
+    if (expectsReports(rollout, now)) await this.#surveyRecovery(open, rollout);
   }
 
   async #surveyRecovery(open: OpenAttempt, rollout: Rollout): Promise<void> {
-    const { state } = this.consensus;
     const survey = await this.surveyor.survey(rollout);
     // A survey at the end of the window is discarded: a node may already have stopped tracking its instances, which
     // would then count as never having reconnected.
-    const isWindowEnding = !isInRecoveryWindow(state, rollout, this.consensus.now + clockSkewMs);
+    const isWindowEnding = !isInRecoveryWindow(rollout, this.consensus.now + clockSkewMs);
     const hasChangedDuringSurvey = this.consensus.state.of(rollouts).get(open.requestId) !== rollout;
     if (isWindowEnding || hasChangedDuringSurvey) return;
     const progress = progressOf(rollout);
@@ -196,7 +188,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 
   async #close({ requestId, attempt, recording }: OpenAttempt): Promise<void> {
     const summary = finalize(summarize(recording));
-    if (this.#clusterSupportsEvidence && isWorthStoring(summary))
+    if (isWorthStoring(summary))
       await this.consensus.executeAsSystem(storeEvidence, { requestId, attempt, summary: serializeSummary(summary) });
     this.#openAttempts.delete(attempt);
     this.#closedAttempts.set(attempt, { summary, closedAt: this.consensus.now });
@@ -208,7 +200,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
     // After the last attempt has closed, one empty handover clears the other nodes' copies.
     const hasNews = count > 0 || this.#lastHandover.count > 0;
     const isDue = at - this.#lastHandover.at >= handoverIntervalMs;
-    if (!this.#clusterSupportsEvidence || !hasNews || !isDue) return;
+    if (!hasNews || !isDue) return;
     this.#lastHandover = { at, count };
     // The samples behind the plots are too large to copy, so a new leader keeps the totals but starts the plots again.
     const copies = Array.from(this.#openAttempts.values(), (open) => ({

@@ -281,13 +281,13 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     const { state, now } = this.consensus;
     const parts = listParts(state, projectId).toSorted((a, b) => b.rollout.attempt - a.rollout.attempt);
     const rows = parts.map(({ rollout }) => rollout);
-    this.#scheduleRefresh(projectId, nextRecoveryChangeMs(state, rows, now));
+    this.#scheduleRefresh(projectId, nextRecoveryChangeMs(rows, now));
     const previous = this.#recordsByProject.get(projectId) ?? [];
     this.#noteHalts(previous, rows);
 
     const current: ProcessRecords[] = [];
     let hasNewRoles = false;
-    for (const part of parts.filter(({ rollout }) => expectsReports(state, rollout, now))) {
+    for (const part of parts.filter(({ rollout }) => expectsReports(rollout, now))) {
       const records = previous.find((known) => canContinue(known, part)) ?? this.#openRecords(projectId, part);
       if (records.updateRoles(part)) hasNewRoles = true;
       current.push(records);

@@ -36,7 +36,6 @@ import { findWarnings } from '../evidence/warnings.rules';
 import type { RolloutWarning } from '../evidence/warnings.rules';
 import { consumersOf } from '../rule/consumers.rules';
 import type { Evidence, StageTurns } from '../rule/evidence.rules';
-import { comparingRollouts } from '../rule/progress.rules';
 import type { Audience } from '../rule/stage-picks.rules';
 import { toStageTurns, withPendingServices } from '../rule/turns.rules';
 import { HolderTracker } from './holder-tracker';
@@ -46,12 +45,11 @@ import type { CheckHistory } from './rollout-checks';
 import { RolloutLedgers } from './rollout-ledgers';
 import { qualifyName } from './rollout-parts';
 import { UnreachableNodes } from './unreachable-nodes';
-import { fromVersion4Holder, fromVersion4Participant, toVersion4Holder, version4Methods } from './version-4-survey';
 
 interface ConfigsQuery {
   readonly projectId: string;
   readonly keys: readonly string[];
-  /** The projects that link these configs. Older nodes omit it. */
+  /** The projects that link these configs. */
   readonly consumers?: readonly Consumer[];
 }
 
@@ -74,8 +72,7 @@ interface NodeHolders extends NodeStatus {
     /** For how long it has been the leader. */
     readonly sinceMs: number;
     readonly checks: readonly CheckHistory[];
-    /** A leader of 0.5.0 or earlier has none. */
-    readonly scorecards?: readonly Scorecard[];
+    readonly scorecards: readonly Scorecard[];
   };
 }
 
@@ -138,8 +135,6 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     });
     this.network.on(holdersMethod, (body) => this.#localHolders(body as HoldersQuery));
     this.network.on(followersMethod, (body) => this.#localFollowers(body as ConfigsQuery));
-    this.network.on(version4Methods.holders, (body) => this.#version4Holders(body as HoldersQuery));
-    this.network.on(version4Methods.followers, (body) => this.#version4Followers(body as ConfigsQuery));
     this.network.on(pingMethod, () => ({}));
     this.#timer = setInterval(() => void this.#ping(), pingIntervalMs).unref();
   }
@@ -167,7 +162,9 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
    */
   async audienceOf(query: ConfigsQuery, { withPolling = false } = {}): Promise<SurveyedAudience> {
     const { now } = this.consensus;
-    const { nodes, unreachable, starting } = await this.#askForFollowers(query);
+    const { nodes, unreachable, starting } = await this.askAll(followersMethod, query, () =>
+      this.#localFollowers(query),
+    );
     const views = nodes.flatMap(({ clock, processes }) => processes.map((process) => shift(process, now - clock)));
     // `ended` has the young processes that have recently exited. They show how often an app crashes without the change.
     const { running, ended } = splitByEnd(mergeViews(views, mergeProcess));
@@ -194,7 +191,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const query = { requestId, attempt, ...configsOf(rollout) };
     // The time is taken before the request, so that its delay makes reports look older than they are, never newer.
     const { now } = this.consensus;
-    const { nodes, unreachable, starting } = await this.#askForHolders(query);
+    const { nodes, unreachable, starting } = await this.askAll(holdersMethod, query, () => this.#localHolders(query));
     const leader = nodes.find((node) => node.leader)?.leader;
     const rolloutAgeMs = now - Date.parse(startedAt);
     const hasTakenOver = leader !== undefined && leader.sinceMs < rolloutAgeMs - takeoverToleranceMs;
@@ -225,16 +222,11 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return byApp;
   }
 
-  /** False while some node may still run release 0.4.0, whose format is called version 4. See version-4-survey.ts. */
-  get #usesCurrentFormat(): boolean {
-    return this.consensus.state.clusterVersion >= comparingRollouts.since;
-  }
-
   /** Keeps track of outages between rollouts too, so that a node that has long been down does not delay a start. */
   async #ping(): Promise<void> {
     this.#detectOwnOutage();
-    // A node that is not ready may be the one that is cut off. Nodes of 0.4.0 do not know the ping.
-    if (this.readiness.reason === null && this.#usesCurrentFormat) await this.askPeers(pingMethod, {});
+    // A node that is not ready may be the one that is cut off.
+    if (this.readiness.reason === null) await this.askPeers(pingMethod, {});
   }
 
   /** After this node was frozen or cut off, its instances look silent through no fault of theirs. */
@@ -253,7 +245,6 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
   /** Asks the other nodes. `unreachable` leaves out those that have been down for too long to still have clients. */
   async askPeers<Response>(method: string, query: object) {
     const { responses, unreachable } = await this.instances.requestFromPeers<Response>(method, query);
-    if (!this.#usesCurrentFormat) return { responses, unreachable };
     return { responses, unreachable: this.#unreachable.update(unreachable, performance.now()) };
   }
 
@@ -267,38 +258,6 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
       .map(([nodeId]) => nodeId)
       .sort();
     return { nodes: all.map(([, response]) => response), unreachable, starting };
-  }
-
-  async #askForFollowers(query: ConfigsQuery) {
-    if (this.#usesCurrentFormat) return this.askAll(followersMethod, query, () => this.#localFollowers(query));
-    const all = await this.askAll(version4Methods.followers, query, () => this.#version4Followers(query));
-    const nodes = all.nodes.map(({ participants, ...node }) => ({
-      ...node,
-      // That format has no times to convert.
-      clock: 0,
-      processes: participants.map(fromVersion4Participant),
-    }));
-    return { ...all, nodes };
-  }
-
-  async #askForHolders(query: HoldersQuery) {
-    if (this.#usesCurrentFormat) return this.askAll(holdersMethod, query, () => this.#localHolders(query));
-    const all = await this.askAll(version4Methods.holders, query, () => this.#version4Holders(query));
-    return { ...all, nodes: all.nodes.map((node) => ({ ...node, processes: node.processes.map(fromVersion4Holder) })) };
-  }
-
-  #version4Followers(query: ConfigsQuery) {
-    const { processes, ...node } = this.#localFollowers(query);
-    return { ...node, participants: processes.filter(({ isConnected }) => isConnected) };
-  }
-
-  #version4Holders(query: HoldersQuery) {
-    const { processes, ...node } = this.#localHolders(query);
-    return {
-      ...node,
-      processes: processes.filter(({ role }) => role === 'holder').map(toVersion4Holder),
-      connectedApps: [...new Set(this.#version4Followers(query).participants.map(({ app }) => app))],
-    };
   }
 
   #localFollowers(query: ConfigsQuery): Followers & NodeStatus {

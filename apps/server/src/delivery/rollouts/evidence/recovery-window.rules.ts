@@ -4,8 +4,6 @@
 // `now` is in epoch milliseconds on the cluster's clock (`consensus.now`), as is the time of the halt.
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import type { StateView } from '../../../storage/consensus/state/state';
-import { rolloutCountersFeature } from '../../instances/counters.rules';
 import type { InstanceName } from '../../judging/process.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
 import type { Progress } from '../rule/progress.rules';
@@ -16,20 +14,17 @@ const reportingDelayMs = 500;
 
 const timeSinceHaltMs = ({ stateChangedAt }: Rollout, now: number): number => now - Date.parse(stateChangedAt);
 
-/** Only a cluster that accepts counts of work in reports can measure a recovery. */
-export const isInRecoveryWindow = (state: StateView, rollout: Rollout, now: number): boolean =>
-  rollout.state === 'halted' &&
-  timeSinceHaltMs(rollout, now) < recoveryMs &&
-  state.clusterVersion >= rolloutCountersFeature.since;
+export const isInRecoveryWindow = (rollout: Rollout, now: number): boolean =>
+  rollout.state === 'halted' && timeSinceHaltMs(rollout, now) < recoveryMs;
 
 /** Returns whether instances are asked to report: until the rollout halts or finishes, and during a recovery. */
-export const expectsReports = (state: StateView, rollout: Rollout, now: number): boolean =>
-  isActive(rollout) || (isInRecoveryWindow(state, rollout, now) && timeSinceHaltMs(rollout, now) >= reportingDelayMs);
+export const expectsReports = (rollout: Rollout, now: number): boolean =>
+  isActive(rollout) || (isInRecoveryWindow(rollout, now) && timeSinceHaltMs(rollout, now) >= reportingDelayMs);
 
 /** Returns the time until reporting begins or ends for one of the halted rollouts, or undefined if it never will. */
-export function nextRecoveryChangeMs(state: StateView, rollouts: readonly Rollout[], now: number): number | undefined {
+export function nextRecoveryChangeMs(rollouts: readonly Rollout[], now: number): number | undefined {
   const delays = rollouts
-    .filter((rollout) => isInRecoveryWindow(state, rollout, now))
+    .filter((rollout) => isInRecoveryWindow(rollout, now))
     .map((rollout) => timeSinceHaltMs(rollout, now))
     .map((elapsedMs) => (elapsedMs < reportingDelayMs ? reportingDelayMs - elapsedMs : recoveryMs - elapsedMs));
   return delays.length > 0 ? Math.min(...delays) : undefined;

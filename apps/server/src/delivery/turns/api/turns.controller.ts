@@ -21,7 +21,6 @@ const problems = [
   'request-timeout',
   'rate-limited',
   'internal-error',
-  'cluster-upgrading',
   'no-leader',
   'not-ready',
   'overloaded',

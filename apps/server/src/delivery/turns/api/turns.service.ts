@@ -1,11 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { Rejected, reject } from '../../../common/problems/rejected';
+import { Rejected } from '../../../common/problems/rejected';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
-import { restartTurnsFeature } from '../../instances/instance';
 import { InstancesService } from '../../instances/instances.service';
 import type { AppliedReport } from '../../instances/instances.service';
 import { Watchers } from '../../read/watch/watchers';
@@ -54,7 +53,6 @@ export class TurnsService implements OnModuleInit {
 
   /** Resolves when the instance has a turn, its values are outdated or it has disconnected, or after `maxWaitMs`. */
   async ask(dto: TurnAskDto, grant: ApiKeyGrant, disconnected: AbortSignal): Promise<TurnDto> {
-    this.#requireSupport();
     const name = { projectId: grant.projectId, app: dto.app };
     const toAsk = await this.#prepareAsk(dto, grant);
     if (disconnected.aborted) return { status: 'waiting' };
@@ -82,7 +80,6 @@ export class TurnsService implements OnModuleInit {
   }
 
   report(dto: TurnResultDto, { projectId }: ApiKeyGrant): Promise<void> {
-    this.#requireSupport();
     const result = toResult(dto, this.consensus.now);
     const queue = this.#queueOf({ projectId, app: dto.app });
     return queue.addResult((app, values, now) => recordResult(app, result, values, now));
@@ -94,11 +91,6 @@ export class TurnsService implements OnModuleInit {
     if (recordGoodbye(logged, report) === logged) return;
     const queue = this.#queueOf({ projectId: report.projectId, app: report.app });
     queue.addResult((app) => recordGoodbye(app, report)).catch(() => undefined);
-  }
-
-  #requireSupport(): void {
-    if (this.consensus.state.clusterVersion < restartTurnsFeature.since)
-      reject('cluster-upgrading', { retryAfterSeconds: 5 });
   }
 
   async #prepareAsk(dto: TurnAskDto, { projectId, permitted }: ApiKeyGrant): Promise<() => Ask> {

@@ -4,7 +4,7 @@ import { projectRole } from '../../../access/roles/roles.permissions';
 import type { WebhookRow } from '../webhook.rules';
 import { hostOf, requireBelowWebhookLimit, webhookSubject } from '../webhook.rules';
 import type { V2Settings } from '../webhook-settings.rules';
-import { applyV2Settings, withoutV2Settings, teamsFormat } from '../webhook-settings.rules';
+import { applyV2Settings, teamsFormat } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
 export interface CreateWebhookV1 {
@@ -44,10 +44,9 @@ export const createWebhook = defineCommand<CreateWebhook, WebhookRow>({
   ...createWebhookV1,
   version: 2,
   since: 3,
-  before: { command: createWebhookV1, payload: withoutV2Settings },
   apply: (state, payload, context) =>
     applyV2Settings(state, createWebhookV1.apply(state, payload, context), payload, context),
 });
 
 /** Like version 2, but `format` may be `teams`. */
-export const createWebhookV3 = defineCommand({ ...createWebhook, version: 3, ...teamsFormat, before: undefined });
+export const createWebhookV3 = defineCommand({ ...createWebhook, version: 3, ...teamsFormat });

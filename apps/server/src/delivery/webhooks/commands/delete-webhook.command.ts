@@ -14,7 +14,6 @@ export const deleteWebhook = defineCommand<DeleteWebhook, null>({
   ...hardDeleteWebhook,
   version: 2,
   since: 3,
-  before: { command: hardDeleteWebhook, payload: (payload) => payload },
   apply(state, { projectId, webhookId, ifMatch }, context) {
     const webhook = requireWebhook(state, projectId, webhookId);
     checkIfMatch(webhook, ifMatch);

@@ -11,7 +11,7 @@ export interface DeleteWebhook {
   readonly ifMatch: Precondition['ifMatch'];
 }
 
-/** Deletes a webhook permanently. Used only until all nodes support restoring webhooks. */
+/** Deletes a webhook permanently. Only logs of older releases contain it. */
 export const hardDeleteWebhook = defineCommand<DeleteWebhook, null>({
   type: 'webhook.delete',
   version: 1,

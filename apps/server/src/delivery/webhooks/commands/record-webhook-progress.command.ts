@@ -48,15 +48,6 @@ export const recordWebhookProgress = defineCommand<RecordWebhookProgress, null>(
   ...recordWebhookProgressV1,
   version: 2,
   since: 3,
-  before: {
-    command: recordWebhookProgressV1,
-    payload: ({ webhooks }) => ({
-      webhooks: webhooks.map(({ pausedUntil: _pausedUntil, deliveries, ...progress }) => ({
-        ...progress,
-        deliveries: deliveries.map(({ lastDurationMs: _lastDurationMs, ...delivery }) => delivery),
-      })),
-    }),
-  },
   apply(state, payload, context) {
     recordWebhookProgressV1.apply(state, payload, context);
     const senders = state.of(webhookSenders);

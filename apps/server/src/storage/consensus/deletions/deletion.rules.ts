@@ -1,6 +1,6 @@
 import type { ProblemCode } from '../../../common/problems/problems';
 import { reject } from '../../../common/problems/rejected';
-import type { ApplyContext, VersionChain } from '../command';
+import type { ApplyContext } from '../command';
 import type { StateView } from '../state/state';
 import type { TableDefinition, VersionedRow } from '../state/table-definition';
 import type { WritableState } from '../state/transaction';
@@ -11,16 +11,6 @@ import { deletions } from './deletions.table';
 const restoreWindowMs = 24 * 3_600_000;
 
 export const restoreDeadlineFrom = (atMs: number): string => new Date(atMs + restoreWindowMs).toISOString();
-
-/**
- * Returns the time until which a row would be restorable if the command deleted it now. Returns null if the cluster
- * version only supports permanent deletion.
- */
-export const projectedRestoreDeadline = (
-  { clusterVersion }: StateView,
-  { since = 1 }: VersionChain,
-  nowMs: number,
-): string | null => (clusterVersion >= since ? restoreDeadlineFrom(nowMs) : null);
 
 /** The placeholder stored in the unique columns of a deleted row. No user can choose this name. */
 export const nameWhileDeleted = (id: string): string => ` ${id}`;
