@@ -89,7 +89,15 @@ async function loadEmergencyItems(
   events: readonly RequestEventEntity[],
 ): Promise<readonly RequestItemEntity[]> {
   const projectIds = [...new Set(events.map((event) => event.projectId))];
-  const revisions = await transaction.findBy(ConfigRevisionEntity, { projectId: In(projectIds), modIndex: index });
+  const revisions = await transaction.find(ConfigRevisionEntity, {
+    where: { projectId: In(projectIds), modIndex: index },
+    order: { projectId: 'ASC', key: 'ASC' },
+  });
+  const submitted = await transaction.findBy(ChangesetItemEntity, { index });
+  const places = new Map(submitted.map(({ projectId, key, place }) => [`${projectId}/${key}`, place]));
+  const submittedPlaceOf = ({ projectId, key }: ConfigRevisionEntity): number =>
+    places.get(`${projectId}/${key}`) ?? submitted.length;
+  revisions.sort((a, b) => submittedPlaceOf(a) - submittedPlaceOf(b));
   return revisions.map((revision, place) => {
     const { projectId, key, operation, content, schemaId, targetVersion } = revision;
     const { version, baseVersion = null, hasTemplates = null } = revision;
