@@ -10839,7 +10839,7 @@ info:
     Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](./problems)).
     A write that is probably a mistake returns 409 `risky-change` with its `warnings`, unless `accept=CODE,CODE` lists its risks.
     To generate a client, use [openapi.json](./openapi.json).
-  version: 0.9.0
+  version: 0.10.0
   contact: {}
   license:
     name: Apache-2.0

@@ -21,7 +21,7 @@
     <dependency>
       <groupId>invalid.configguardian</groupId>
       <artifactId>config-guardian</artifactId>
-      <version>0.9.0</version> <!-- x-release-please-version -->
+      <version>0.10.0</version> <!-- x-release-please-version -->
     </dependency>
   </dependencies>
   <build>

@@ -32,7 +32,7 @@ spec:
               type: RuntimeDefault
           initContainers:
             - name: configs
-              image: config-guardian:0.9.0 # x-release-please-version
+              image: config-guardian:0.10.0 # x-release-please-version
               command: [cg, agent, --once]
               args:
                 # Without a quorum the first Service has no endpoints. The second still reaches the running nodes.

@@ -24,7 +24,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: cg
-          image: config-guardian-agent:0.9.0 # x-release-please-version
+          image: config-guardian-agent:0.10.0 # x-release-please-version
           command: [cp, -R, /cg/., /copy]
           securityContext:
             allowPrivilegeEscalation: false

@@ -25,7 +25,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: configs
-          image: config-guardian:0.9.0 # x-release-please-version
+          image: config-guardian:0.10.0 # x-release-please-version
           # Makes this init container a sidecar.
           restartPolicy: Always
           command: [cg, agent]

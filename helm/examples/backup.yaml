@@ -36,7 +36,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: backup
-              image: config-guardian:0.9.0 # x-release-please-version
+              image: config-guardian:0.10.0 # x-release-please-version
               command: [sh, -ec]
               args:
                 - |

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
 spec:
   podSelector:
     matchLabels:
@@ -49,9 +49,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
 spec:
   # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
@@ -70,9 +70,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
 automountServiceAccountToken: false
 ---
 # Source: config-guardian/templates/configmap.yaml
@@ -84,9 +84,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
 data:
   AUTH_RULES: "strict"
   LOG_LEVEL: "info"
@@ -103,9 +103,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
     grafana_dashboard: "1"
 data:
   operators.json: |-
@@ -2974,9 +2974,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -2999,9 +2999,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -3028,12 +3028,12 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "99f8de3a1e595236642656db55f51a43de2951d93da1ae252f93e7d3046ddd52"
+    checksum/pods: "d7f53b6b618579f3c714b1639862ad08d837b36769456541398eca45be40b848"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
@@ -3055,7 +3055,7 @@ spec:
         app.kubernetes.io/instance: config-guardian
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: config-guardian
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
       annotations:
         checksum/config: 5f7076372653b83312351bef734cb6cdbb00da29e647ce7c5f33c4d3b9be875f
     spec:
@@ -3296,9 +3296,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
   annotations:
     nginx.ingress.kubernetes.io/ssl-redirect: "false"
 spec:
@@ -3335,9 +3335,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
 spec:
   # A cluster is identified by its namespace and service labels. The chart wraps these rules in a PrometheusRule, and
   # docker-compose.yml mounts them directly. npm test -- test/alert-rules tests them with promtool.
@@ -3461,9 +3461,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
 spec:
   # A cluster is identified by its namespace and service labels. Each alert has a section in docs/runbook.md.
   # Critical alerts should page; warnings can wait for working hours.
@@ -3940,9 +3940,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: "config-guardian-0.9.0"
+    helm.sh/chart: "config-guardian-0.10.0"
 spec:
   # The rules expect the job name config-guardian.
   jobLabel: app.kubernetes.io/name

@@ -25,7 +25,7 @@ import (
 )
 
 // Version is the release of this SDK.
-const Version = "0.9.0" // x-release-please-version
+const Version = "0.10.0" // x-release-please-version
 
 // Test for these errors with [errors.Is].
 var (

@@ -5,7 +5,7 @@
 
   <groupId>invalid.configguardian</groupId>
   <artifactId>config-guardian</artifactId>
-  <version>0.9.0</version> <!-- x-release-please-version -->
+  <version>0.10.0</version> <!-- x-release-please-version -->
 
   <name>Config Guardian</name>
   <description>The Java SDK and Spring Boot starter of Config Guardian</description>

@@ -85,9 +85,8 @@ class OperationBreaks {
       ...[...now].flatMap(([name, { required }]) =>
         required && !before.get(name)?.required ? [`${name} is newly required`] : [],
       ),
-      ...[...before].flatMap(([name, parameter]) => {
+      ...[...before].flatMap(([name, { schema = {} }]) => {
         const match = now.get(name);
-        const schema = correctedSchemaOf(parameter);
         return match ? this.#schemas(schema, match.schema ?? {}, name, 'request') : [`${name} was removed`];
       }),
     ];
@@ -120,9 +119,7 @@ class OperationBreaks {
   #contents(released: Content, current: Content | undefined, at: string, direction: Direction): readonly string[] {
     return Object.entries(released).flatMap(([type, { schema = {} }]) => {
       const now = current?.[type];
-      // Up to 0.6.0, the JSON object of an import was described as bytes.
-      const before = type === 'application/json' && schema.format === 'binary' ? { type: 'object' } : schema;
-      return now ? this.#schemas(before, now.schema ?? {}, at, direction) : [`${at}: ${type} was removed`];
+      return now ? this.#schemas(schema, now.schema ?? {}, at, direction) : [`${at}: ${type} was removed`];
     });
   }
 
@@ -193,10 +190,6 @@ class OperationBreaks {
       : [];
   }
 }
-
-/** Up to 0.6.0, versions and log indexes in paths were described as numbers, although nodes rejected fractions. */
-const correctedSchemaOf = ({ in: location, schema = {} }: Parameter): Schema =>
-  location === 'path' && schema.type === 'number' ? { ...schema, type: 'integer' } : schema;
 
 const jsonTypes = ['object', 'array', 'string', 'number', 'boolean', 'null'];
 

@@ -59,7 +59,7 @@ export function* requestsFor(scenario: Scenario, until: string): Generator<Recor
     if (as === 'admin') for (const request of requestsForAdmin(scenario, until)) yield { ...request, as };
   }
   for (const token of scenario.tokens)
-    for (const request of requestsForApiTokens(scenario))
+    for (const request of requestsForApiTokens(scenario, until))
       yield { ...request, headers: { ...request.headers, authorization: `Bearer ${token}` } };
   for (const apiKey of scenario.apiKeys) yield* requestsForApiKey(apiKey);
   const headers = { authorization: `Basic ${btoa(`orders:${scenario.springApiKey}`)}` };
@@ -74,7 +74,7 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
   };
   yield* get('/v1/auth', ['/me', '/sessions?limit=200']);
   yield* get('/v1/users?limit=200', ['', '&q=example.com', '&q=%C3%9Cmit']);
-  for (const id of users) yield* get(`/v1/users/${id}`, ['', '/roles', '/tokens', '/teams']);
+  for (const id of users) yield* get(`/v1/users/${id}`, ['', '/roles', '/tokens', '/teams', '/leftovers']);
   yield* get('/v1/teams', ['', '?name=bakers', ...scenario.teams.map((id) => `/${id}`)]);
   yield* get('/v1/projects?limit=200', [
     '',
@@ -88,7 +88,7 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
     const project = `/v1/projects/${id}`;
     yield* get(project, ['', '/permissions', '/roles', '/environments', '/instances', '/webhooks']);
     yield* get(project, ['/protection', '/secrets', '/group-roles', '/retention', '/safeguards', '/api-keys']);
-    yield* get(project, ['/team-roles', '/delegation', '/shares', '/links']);
+    yield* get(project, ['/team-roles', '/delegation', '/shares', '/links', `/roles/${users[0]}/leftovers`]);
     yield* get(`${project}/values`, ['?limit=200', '/revision']);
     yield* get(`${project}/configs`, ['', '?include=content&limit=200']);
     yield* get(`${project}/configs`, ['?prefix=a.&limit=1', '?q=%D0%9A%D0%B0', '?q=443']);
@@ -119,6 +119,7 @@ function* requestsForEveryUser(scenario: Scenario, until: string): Generator<Rec
     yield { path: `/v1/schemas/${id}/validate`, body: { content: { host: 'a.example', port: 0, leaves: 'none' } } };
   }
   yield* get(`/v1/audit?until=${until}`, ['&limit=200', '&command=config.rollback', `&actorId=${users[0]}&limit=3`]);
+  yield* get('/v1', ['/access-review?limit=200', `/audit?until=${until}&production=true`]);
   yield* get('/v1', ['/audit/verify', '/cluster', '/cluster/mirror']);
 }
 
@@ -150,10 +151,13 @@ function* requestsForAdmin(
   yield* repeats;
 }
 
-function* requestsForApiTokens({ projects, tokenProjects, schemas, changesets }: Scenario): Generator<RecordedRequest> {
+function* requestsForApiTokens(
+  { projects, tokenProjects, schemas, changesets }: Scenario,
+  until: string,
+): Generator<RecordedRequest> {
   const globalPaths = ['/auth/me', '/projects?include=environments&limit=200', '/schemas?limit=200', '/changesets'];
-  for (const path of [...globalPaths, '/configs?q=443', '/users', '/teams', '/cluster', '/audit'])
-    yield { path: `/v1${path}` };
+  for (const path of [...globalPaths, '/configs?q=443', '/users', '/teams', '/cluster']) yield { path: `/v1${path}` };
+  for (const path of [`/audit?until=${until}`, '/access-review?production=true']) yield { path: `/v1${path}` };
   // The permissions show what a token may do in each project. A few projects show that the routes enforce them.
   for (const { id } of projects) yield { path: `/v1/projects/${id}/permissions` };
   for (const id of tokenProjects)

@@ -1,10 +1,47 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { load } from 'js-yaml';
+import { settingDefinitions } from '../../apps/server/src/common/settings/settings';
+import type { Setting } from '../../apps/server/src/common/settings/setting';
+import { readSetting } from '../../apps/server/src/common/settings/setting';
 import { releasedBuilds } from '../cluster/builds/released-build';
-import { itIsCompatibleWith } from './compatibility';
+import { exactDocument, openApiDocument } from '../support/http/openapi-document';
+import type { CommandSignatures } from './compare-commands';
+import { findCommandBreaks } from './compare-commands';
+import type { ApiDocument } from './compare-documents';
+import { findApiBreaks } from './compare-documents';
+import { currentCommands } from './current-commands';
 import { newestRelease, releaseNames } from './release-names';
 
-describe(`compatibility with release ${newestRelease}`, () => itIsCompatibleWith(newestRelease));
+// Jest cannot load this ES module. It only adds `cg completion`, which is not recorded.
+jest.mock('@bomb.sh/tab/commander', () => jest.fn());
+
+const textOf = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8');
+
+describe(`compatibility with release ${newestRelease}`, () => {
+  it('has no breaking API changes', () => {
+    const released = JSON.parse(exactDocument(load(textOf(__dirname, newestRelease, 'openapi.yaml')))) as ApiDocument;
+    expect(findApiBreaks(released, JSON.parse(openApiDocument()) as ApiDocument)).toEqual([]);
+  });
+
+  it('still accepts every environment variable with its example value', () => {
+    const settingsByName = new Map<string, Setting<unknown>>(
+      Object.values(settingDefinitions).map((setting) => [setting.name, setting]),
+    );
+    const examples = [...textOf(__dirname, newestRelease, 'env.example').matchAll(/^# ([A-Z_0-9]+)=(.*)$/gm)];
+    expect(examples.length).toBeGreaterThan(40);
+    for (const [, name = '', value] of examples) {
+      const setting = settingsByName.get(name);
+      expect([name, setting?.name]).toEqual([name, name]);
+      if (setting) expect(() => readSetting(setting, { [name]: value }, () => undefined)).not.toThrow();
+    }
+  });
+
+  it('still accepts every command with its options', () => {
+    const released = JSON.parse(textOf(__dirname, newestRelease, 'commands.json')) as CommandSignatures;
+    expect(findCommandBreaks(released, currentCommands())).toEqual([]);
+  });
+});
 
 it('the package still has the released programs and npm scripts', () => {
   const manifest = readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8');

@@ -18,6 +18,7 @@ import type { RepeatableRequest } from './scenario/idempotent-requests';
 import { seedIdempotentRequests } from './scenario/idempotent-requests';
 import { seedNamedKeys } from './scenario/named-keys';
 import { seedPartialPromotions } from './scenario/partial-promotions';
+import { seedRestartTurns } from './scenario/restart-turns';
 import { seedRestores } from './scenario/restores';
 import { seedRetention } from './scenario/retention';
 import { seedRolloutEvidence, untilRecoveriesEnd } from './scenario/rollout-evidence';
@@ -105,6 +106,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
     await restoreOwnBackup(earlySeeder.admin);
     await earlySeeder.admin.logIn();
     await untilNewestVersion(earlySeeder.admin);
+    const turns = await seedRestartTurns(earlySeeder, receivers);
     const health = await seedChangeHealth(earlySeeder, receivers);
     const expired = await seedOneDayToken(earlySeeder);
     const failingWebhook = await seedFailingWebhook(earlySeeder, receivers);
@@ -115,7 +117,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
 
     const seeder = await seederAt(0);
     const basics = await seedBasics(seeder);
-    await seeder.grant(health.projectId, basics.olga, 'viewer');
+    for (const { projectId } of [turns, health]) await seeder.grant(projectId, basics.olga, 'viewer');
     const changesets = await seedChangesets(seeder, basics);
     const tea = await seedEnvironments(seeder, basics);
     const garden = await seedImports(seeder);
@@ -144,6 +146,7 @@ export async function runScenario(nodeAt: StartNode): Promise<Scenario> {
       await seedChatWebhook(seeder, rotations.projectId, receivers, 'teams'),
       await seedThrottledWebhook(seeder, garden.project, receivers),
       health.webhook,
+      turns.webhook,
     ];
 
     const activity = await seeder.admin.call<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=30');

@@ -7,8 +7,8 @@ import type { CreatedProject, Seeder } from './seeder';
 import { patch } from './value-changes';
 
 /**
- * Seeds a config with a secret that is shared with three projects: one links it, one has unlinked it, and one lost its
- * share. The owner requires work, and has a finished, a halted and a running rollout.
+ * Seeds a config with a secret that is shared with four projects: one links it, one has unlinked it, one has kept its
+ * copy, and one lost its share. The owner requires work, and has a finished, a halted and a running rollout.
  */
 export async function seedSharedConfigs(seeder: Seeder, { olga, anything }: SeededBasics) {
   const { admin } = seeder;
@@ -16,9 +16,10 @@ export async function seedSharedConfigs(seeder: Seeder, { olga, anything }: Seed
   const linked = await seeder.project('laundry');
   const unlinked = await seeder.project('fountain');
   const unshared = await seeder.project('car wash');
-  const consumers = [linked, unlinked, unshared];
+  const keeper = await seeder.project('ice rink');
+  const consumers = [linked, unlinked, unshared, keeper];
   const project = `/v1/projects/${owner.id}`;
-  await seeder.grant(linked.id, olga, 'viewer');
+  for (const { id } of [linked, keeper]) await seeder.grant(id, olga, 'viewer');
 
   await seeder.change('PUT', `${project}/secrets/valve`, { value: 'the first shared password' });
   await seeder.create(owner.id, 'mains', anything, { pressure: 1, password: 'in plain text' });
@@ -32,6 +33,7 @@ export async function seedSharedConfigs(seeder: Seeder, { olga, anything }: Seed
   await admin.call('POST', `${project}/configs/mains/erasures`, { versions: [1] });
   for (const { id } of [unlinked, unshared]) await seeder.recordCurrentVersions(id);
   await admin.call('DELETE', `/v1/projects/${unlinked.id}/links/mains?confirm=true`);
+  await admin.call('DELETE', `/v1/projects/${keeper.id}/links/mains?keep=true`);
   await admin.call('DELETE', `${sharePath(unshared)}?confirm=true`);
 
   const stages = [{ percent: 100, seconds: 2 }];
@@ -64,6 +66,6 @@ export async function seedSharedConfigs(seeder: Seeder, { olga, anything }: Seed
   return {
     projects: [owner, ...consumers].map(({ id }) => id),
     rollouts: [finished, halted, running],
-    apiKeys: [owner, linked, unlinked].map(({ apiKey }) => ({ apiKey, configs: ['mains'] })),
+    apiKeys: [owner, linked, unlinked, keeper].map(({ apiKey }) => ({ apiKey, configs: ['mains'] })),
   };
 }

@@ -35,7 +35,7 @@ export async function seedOneDayToken({ admin }: Seeder): Promise<string> {
   return token;
 }
 
-/** Seeds API tokens for two users: restricted, unrestricted, revoked and for backups. Returns the token values. */
+/** Seeds API tokens for two users: restricted, unrestricted, revoked, for backups and for audits. Returns their values. */
 export async function seedTokens(
   seeder: Seeder,
   { admin: adminId, olga: olgaId }: SeededBasics,
@@ -52,6 +52,7 @@ export async function seedTokens(
   const reader = await createToken(admin, adminId, { name: 'читатель 📖', role: 'viewer' });
   const revoked = await createToken(admin, adminId, { name: 'revoked' });
   const backups = await createToken(admin, adminId, { name: 'backups', scope: 'backup' });
+  const audits = await createToken(admin, adminId, { name: 'audits', scope: 'audit' });
   const olga = await logInAs(url, 'olga');
   const olgasToken = await createToken(olga, olgaId, { name: 'a script of Olga', expiresInDays: 365 });
 
@@ -61,10 +62,11 @@ export async function seedTokens(
   const { version } = await admin.call<{ version: number }>('GET', `/v1/projects/${teaHouse}/configs/menu`);
   seeder.recordVersions([{ projectId: teaHouse, key: 'menu', version }]);
   for (const { token } of [reader, revoked, olgasToken]) await sendWithToken(url, token, 'GET', '/v1/projects');
-  await untilUsesAreRecorded(admin, adminId, 4);
+  await sendWithToken(url, audits.token, 'GET', '/v1/access-review');
+  await untilUsesAreRecorded(admin, adminId, 5);
   await untilUsesAreRecorded(admin, olgaId, 1);
   await seeder.change('DELETE', `/v1/users/${adminId}/tokens/${revoked.id}`);
-  return [pipeline, reader, revoked, backups, olgasToken].map(({ token }) => token);
+  return [pipeline, reader, revoked, backups, audits, olgasToken].map(({ token }) => token);
 }
 
 /** The node records a token's last-used date after a short delay. */

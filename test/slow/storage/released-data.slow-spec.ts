@@ -1,9 +1,8 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Webhook } from 'standardwebhooks';
-import { itIsCompatibleWith } from '../../released/compatibility';
 import { logInAs } from '../../released/recorded-users';
 import { Release, variablesAt } from '../../released/release';
-import { olderReleases, releaseNames } from '../../released/release-names';
+import { releaseNames } from '../../released/release-names';
 import { restoreOwnBackup } from '../../released/scenario';
 import { expectStoredDataServed } from '../../released/stored-data';
 import type { ApiClient } from '../../support/http/api-client';
@@ -18,8 +17,6 @@ import { WebhookReceiver } from '../../support/delivery/webhook-receiver';
 
 // Replaying thousands of requests takes minutes on a busy machine.
 jest.setTimeout(600_000);
-
-describe.each(olderReleases)('compatibility with release %s', (name) => itIsCompatibleWith(name));
 
 // Starting a node is expensive, so the tests of each block share one, and run in order.
 describe.each(releaseNames)('release %s', (name) => {
@@ -57,11 +54,19 @@ describe.each(releaseNames)('release %s', (name) => {
     it('can be pruned', () => expectPrunable(admin));
   }
 
+  function itEnforcesItsRules(): void {
+    if (protectionsOf(release).length > 0)
+      it('requires approval for configs, and for secrets only where it did', () => expectProtected(release, admin));
+    if (safeguardedProjectsOf(release).length > 0)
+      it('requires the stages of its safeguards', () => expectStagesRequired(release, admin));
+  }
+
   describe('its data directory', () => {
     beforeAll(() => openDataDirectory('data', release.variables));
     afterAll(() => node.kill());
 
     it("loads completely, and clients' ETags and indexes stay valid", () => expectStoredDataServed(release, node.url));
+    itEnforcesItsRules();
     if (dueAt === undefined) itKeepsWorking();
   });
 
@@ -79,6 +84,7 @@ describe.each(releaseNames)('release %s', (name) => {
       for (const { requestId } of release.activeRollouts)
         expect(await admin.call('GET', `/v1/rollouts/${requestId}`)).toMatchObject({ state: 'halted' });
     });
+    itEnforcesItsRules();
     it('can be pruned', () => expectPrunable(admin));
   });
 
@@ -134,6 +140,51 @@ describe.each(releaseNames)('release %s', (name) => {
     }
   });
 });
+
+/** Returns the path of each project with the release's response for this setting. */
+function recordedSettings<Setting>({ answers }: Release, name: string): readonly (Setting & { project: string })[] {
+  return answers
+    .filter(({ as, path, status }) => as === 'admin' && status === 200 && path.endsWith(`/${name}`))
+    .map(({ path, text }) => ({ ...(JSON.parse(text) as Setting), project: dirname(path) }));
+}
+
+const protectionsOf = (release: Release) =>
+  recordedSettings<{ approvals: number; secrets?: boolean }>(release, 'protection').filter(
+    ({ approvals }) => approvals > 0,
+  );
+
+const safeguardedProjectsOf = (release: Release): readonly string[] =>
+  recordedSettings<{ stages: unknown }>(release, 'safeguards').flatMap(({ project, stages }) =>
+    stages ? project : [],
+  );
+
+/** A new protection covers secrets by default, but a stored one must keep its meaning. */
+async function expectProtected(release: Release, admin: ApiClient): Promise<void> {
+  const { id: schemaId } = await admin.call('POST', '/v1/schemas', { name: 'unreviewed', content: {} });
+  const outcomeOf = async (method: string, path: string, fields: object): Promise<unknown> => {
+    const { status, body } = await admin.send(method, path, fields);
+    return status < 300 ? 'written' : body['code'];
+  };
+  for (const { project, secrets = false } of protectionsOf(release)) {
+    const config = await outcomeOf('POST', `${project}/configs`, { key: 'unreviewed', schemaId, content: 1 });
+    await admin.call('PUT', `${project}/secrets/unreviewed`, { value: 'first' });
+    const secret = await outcomeOf('PUT', `${project}/secrets/unreviewed`, { value: 'rotated' });
+    expect({ project, config, secret }).toEqual({
+      project,
+      config: 'approval-required',
+      secret: secrets ? 'approval-required' : 'written',
+    });
+  }
+}
+
+async function expectStagesRequired(release: Release, admin: ApiClient): Promise<void> {
+  const { id: schemaId } = await admin.call('POST', '/v1/schemas', { name: 'unstaged', content: {} });
+  for (const project of safeguardedProjectsOf(release)) {
+    await admin.call('POST', `${project}/configs`, { key: 'unstaged', schemaId, content: 1, emergency: 'A test' });
+    const { body } = await admin.send('PUT', `${project}/configs/unstaged`, { content: 2, expectedVersion: 1 });
+    expect({ project, code: body['code'] }).toEqual({ project, code: 'stages-required' });
+  }
+}
 
 async function expectChangesMade({ pendingChanges }: Release, admin: ApiClient): Promise<void> {
   for (const { requestId, projectId, key, state, content } of pendingChanges) {

@@ -14,7 +14,7 @@ interface Snippet {
 /** pip ignores a remote node without TLS unless its host is trusted. */
 const pipFlags = nodeUrl.startsWith('http:') ? ` --trusted-host '${new URL(nodeUrl).host}'` : '';
 
-const javaSdkVersion = '0.9.0'; // x-release-please-version
+const javaSdkVersion = '0.10.0'; // x-release-please-version
 
 /** `key` is a shell word: the API key itself, or a variable. */
 const snippetsFor = (key: string): readonly Snippet[] => [

@@ -1,5 +1,5 @@
 /** Must match the version in package.json; a test checks this. */
-export const release = '0.9.0'; // x-release-please-version
+export const release = '0.10.0'; // x-release-please-version
 
 /**
  * The highest cluster version that this build supports. A cluster runs at a version that all its nodes support: it

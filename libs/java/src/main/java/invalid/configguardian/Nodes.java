@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** Sends requests to the cluster. A client stays with one node until that node fails. */
 final class Nodes {
-  private static final String VERSION = "0.9.0"; // x-release-please-version
+  private static final String VERSION = "0.10.0"; // x-release-please-version
   private static final String USER_AGENT =
       "config-guardian-client/" + VERSION + " java/" + System.getProperty("java.version");
   private static final long REPORT_TIMEOUT_MS = 2000;

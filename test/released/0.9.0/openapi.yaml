@@ -539,7 +539,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`.
       operationId: watchByHeader
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -611,7 +611,7 @@ paths:
 
         The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node with Last-Event-ID.
 
-        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change.
+        A `candidates` event has no `id`, and lists the values that rollouts are trying. Only instances that take part, with `X-Config-Rollouts: 1`, receive it. With `X-Config-Health: 1`, they also receive `health` events, which ask for counts after a published change. An instance that restarts in turns sends `X-Config-Turns: 1`.
       operationId: watchByPath
       parameters:
         - $ref: "#/components/parameters/apiKey"
@@ -824,7 +824,7 @@ paths:
       tags:
         - Configs
     post:
-      description: The content is validated against the schema. A recreated key continues its version numbering. Requires the `admin` role.
+      description: The content is validated against the schema. A recreated key continues its version numbering. Requires the `admin` role, or `editor` with `editorsCreateConfigs` and a schema that no other project owns.
       operationId: createConfig
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -895,7 +895,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -1104,7 +1104,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict."
           content:
             application/problem+json:
               schema:
@@ -1174,6 +1174,12 @@ paths:
           $ref: "#/components/responses/project-not-found-9135e"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-linked`: Config is linked."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -2941,7 +2947,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-in-use`: Version is in use."
+          description: "`version-in-use`: Version is in use. `too-many-copies`: Too many copies of shared configs."
           content:
             application/problem+json:
               schema:
@@ -2967,7 +2973,7 @@ paths:
         - Retention
   /v1/watch/counters:
     post:
-      description: Records how an instance fares after a published change. SDKs call this while a `health` event asks for it. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      description: Records how an instance fares after a published change. SDKs call this while a `health` event asks for it. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportCounters
       parameters: []
       requestBody:
@@ -3019,7 +3025,7 @@ paths:
         - Read
   /v1/watch/health:
     post:
-      description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one or serve as a control. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one or serve as a control. The body can have 16 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportHealth
       parameters: []
       requestBody:
@@ -3172,6 +3178,15 @@ paths:
           schema:
             type: string
         - $ref: "#/components/parameters/environments"
+        - name: shared
+          required: false
+          in: query
+          description: If true, the list includes the rollouts of the shared configs that the projects link. Defaults to `false`.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
         - name: only
           required: false
           in: query
@@ -3264,7 +3279,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `rollout-not-ready`: Rollout cannot take this step. `no-participants`: No instance can take part in the rollout. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -3624,7 +3639,7 @@ paths:
       tags:
         - Rollouts
     put:
-      description: Omitted fields are turned off. Project admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own.
+      description: Omitted fields are turned off, except `requireWork`. Project admins can add or tighten safeguards. Only system administrators can weaken them. Each environment has its own.
       operationId: setSafeguards
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -3672,6 +3687,8 @@ paths:
           $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/source-less-protected"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -3691,6 +3708,122 @@ paths:
       summary: Replace the safeguards of a project
       tags:
         - Rollouts
+  /v1/watch/turns:
+    post:
+      description: Waits until the instance may restart its service, for at most 25 seconds. The instances of one app share their turns, and asking again is harmless. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      operationId: askForTurn
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TurnAskDto"
+            examples:
+              A quarter at a time:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  command: 5e1d7c0a9b3f2e48
+                  index: 1234567890
+                  keys:
+                    - checkout
+                  maxUnavailable: 25%
+      responses:
+        "200":
+          description: Whether the instance has a turn
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TurnDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/invalid-api-key"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable-7af60"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/cluster-upgrading"
+      security:
+        - apiKey: []
+      summary: Ask for a turn to restart
+      tags:
+        - Read
+  /v1/watch/turns/results:
+    post:
+      description: Ends a turn, or stops the restarts of the app. An instance that takes turns reports every start, with the values that its service started with. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      operationId: reportRestart
+      parameters: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TurnResultDto"
+            examples:
+              Healthy:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  command: 5e1d7c0a9b3f2e48
+                  index: 1234567890
+                  result: healthy
+                  serviceUptimeMs: 8000
+              Crashed:
+                description: In `client`, enter the stream's X-Config-Client header. In `index`, enter the log index of a change.
+                value:
+                  app: shop
+                  instance: shop-1
+                  client: CLIENT_ID
+                  command: 5e1d7c0a9b3f2e48
+                  index: 1234567890
+                  result: failed
+                  failure:
+                    kind: exit
+                    exitCode: 1
+                  serviceUptimeMs: 900
+      responses:
+        "204":
+          description: Recorded
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/invalid-api-key"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable-7af60"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/cluster-upgrading"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - apiKey: []
+      summary: Report the result of a restart
+      tags:
+        - Read
   /v1/projects/{projectId}/protection:
     get:
       description: "`approvals` is 0 if the project is not protected. Requires the `viewer` role."
@@ -3780,6 +3913,8 @@ paths:
           $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/source-less-protected"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -3821,6 +3956,8 @@ paths:
           $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/source-less-protected"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -4053,7 +4190,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step. `risky-change`: Risky change."
+          description: "`request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `no-participants`: No instance can take part in the rollout. `rollout-not-ready`: Rollout cannot take this step. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4122,7 +4259,7 @@ paths:
       tags:
         - Requests
     put:
-      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times.
+      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages.
       operationId: editRequest
       parameters:
         - $ref: "#/components/parameters/requestId"
@@ -4171,7 +4308,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request. `risky-change`: Risky change."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4426,7 +4563,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-edits`: Too many edits to the change request."
           content:
             application/problem+json:
               schema:
@@ -4495,7 +4632,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached."
           content:
             application/problem+json:
               schema:
@@ -4566,7 +4703,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -4633,7 +4770,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
+          description: "`request-changed`: Change request was edited. `request-closed`: Change request is closed. `request-not-ready`: Change request cannot be published. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-requests`: Too many open change requests. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `too-many-emergencies`: Too many unacknowledged emergency changes."
           content:
             application/problem+json:
               schema:
@@ -5124,6 +5261,11 @@ paths:
               Minimal:
                 value:
                   name: production
+              Like another environment:
+                description: In `like`, enter an environment's `id`.
+                value:
+                  name: production-eu
+                  like: ENVIRONMENT_ID
       responses:
         "201":
           description: Created
@@ -5230,7 +5372,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+          description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `not-an-environment`: Not an environment. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -5473,7 +5615,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-5bdd5"
+          $ref: "#/components/responses/stages-required-3a01f"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -5595,7 +5737,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          $ref: "#/components/responses/stages-required-5bdd5"
+          $ref: "#/components/responses/stages-required-3a01f"
         "410":
           $ref: "#/components/responses/version-gone"
         "413":
@@ -5619,6 +5761,434 @@ paths:
       summary: Revert a changeset
       tags:
         - Changesets
+  /v1/projects/{projectId}/shares/{key}/{consumerId}:
+    put:
+      description: Lets the project or environment `consumerId` link the config. Its admins can then read the config and the values of its secrets. Requires the `admin` role in the owner's project, and no role in the consumer.
+      operationId: shareConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/consumerId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ShareDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found-9135e"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-linked`: Config is linked. `link-conflict`: Config cannot be shared or linked."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Share a config with another project
+      tags:
+        - Shared configs
+    delete:
+      description: Deletes the consumer's copy, if it has one. A protected consumer must unlink the config first. Its services may still know the config's secrets, so rotate them. Requires the `admin` role in the owner's project.
+      operationId: unshareConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/consumerId"
+        - $ref: "#/components/parameters/confirm-57170"
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "With `dryRun`: a preview of the deletion."
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletionPreviewDto"
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden-ed677"
+        "404":
+          $ref: "#/components/responses/project-not-found-5f917"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-in-use`: Config in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Stop sharing a config with a project
+      tags:
+        - Shared configs
+  /v1/projects/{projectId}/shares:
+    get:
+      description: Returns one item for each config and consumer, sorted by key. Requires the `viewer` role.
+      operationId: listShares
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/key-fff17"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfShareDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List the consumers of shared configs
+      tags:
+        - Shared configs
+  /v1/projects/{projectId}/links/{key}:
+    put:
+      description: Creates a read-only copy that follows the shared config. If the project already has the key, services must get the same bytes from both. The owner must be protected at least as strictly as this project. In a protected project, the user who shared the config cannot link it. Requires the `admin` role.
+      operationId: linkConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LinkConfigDto"
+            examples:
+              Minimal:
+                description: In `sourceProjectId`, enter the `id` of the project that shared the config.
+                value:
+                  sourceProjectId: OWNER_ID
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden-ed677"
+        "404":
+          $ref: "#/components/responses/project-not-found-5f917"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-linked`: Config is linked. `link-conflict`: Config cannot be shared or linked. `source-less-protected`: Shared config is less protected than its consumer. `rollout-running`: Config is in a rollout. `too-many-copies`: Too many copies of shared configs."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-01822"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Link a shared config
+      tags:
+        - Shared configs
+    delete:
+      description: Deletes the copy, or with `keep` turns it into a config of this project, with the schema `any-json`. The config stays shared, so it can be linked again. In a protected project, this needs `emergency`. Requires the `admin` role.
+      operationId: unlinkConfig
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/confirm-57170"
+        - $ref: "#/components/parameters/emergency"
+        - name: keep
+          required: false
+          in: query
+          description: If true, the copy becomes the project's own config, with its secrets. Services get the same bytes. Defaults to `false`.
+          schema:
+            type: boolean
+        - $ref: "#/components/parameters/Idempotency-Key"
+        - $ref: "#/components/parameters/dryRun"
+      responses:
+        "200":
+          description: "With `dryRun`: a preview of the deletion."
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeletionPreviewDto"
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden-ed677"
+        "404":
+          $ref: "#/components/responses/project-not-found-5f917"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`config-in-use`: Config in use. `too-many-emergencies`: Too many unacknowledged emergency changes. `link-conflict`: Config cannot be shared or linked. `too-many-secrets`: Secret limit reached."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-01822"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Unlink a shared config
+      tags:
+        - Shared configs
+  /v1/projects/{projectId}/links:
+    get:
+      description: Returns the configs that the project has linked or may link, by owner. Requires the `viewer` role.
+      operationId: listLinks
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/key-fff17"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfLinkDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List the configs that are shared with a project
+      tags:
+        - Shared configs
+  /v1/projects/{projectId}/delegation:
+    get:
+      description: Both settings are off by default. Requires the `viewer` role.
+      operationId: getDelegation
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DelegationDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: Get the delegation settings of a project
+      tags:
+        - Projects
+    put:
+      description: Omitted fields are left unchanged. Each environment has its own settings, and inherits nothing. Requires the `admin` role.
+      operationId: setDelegation
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SetDelegationDto"
+            examples:
+              Editors create configs:
+                value:
+                  editorsCreateConfigs: true
+              Admins copy the project:
+                value:
+                  adminsCopyProject: true
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DelegationDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Let editors create configs, or admins copy the project
+      tags:
+        - Projects
   /v1/projects/{projectId}/secrets:
     get:
       description: Returns the name and version of each secret, and the configs that reference it. Values are never returned. Requires the `viewer` role.
@@ -6312,6 +6882,14 @@ paths:
                 value:
                   name: nightly backup
                   scope: backup
+              For an auditor:
+                value:
+                  name: annual audit
+                  scope: audit
+              For managing projects:
+                value:
+                  name: provisioning
+                  scope: manage
       responses:
         "201":
           description: Created
@@ -6414,6 +6992,540 @@ paths:
       summary: Revoke an API token
       tags:
         - API tokens
+  /v1/teams:
+    get:
+      description: Returns your teams, or all teams for a system administrator. With `name`, you also find the teams of your projects, and the admin of any project finds every team.
+      operationId: listTeams
+      parameters:
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - $ref: "#/components/parameters/q"
+        - $ref: "#/components/parameters/sort"
+        - name: name
+          required: false
+          in: query
+          description: Return only the team with exactly this name.
+          schema:
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfTeamDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List teams
+      tags:
+        - Teams
+    post:
+      description: A team is unrelated to an SSO group with the same name. System administrators only.
+      operationId: createTeam
+      parameters:
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateTeamDto"
+            examples:
+              Minimal:
+                value:
+                  name: payments
+      responses:
+        "201":
+          description: Created
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            Location:
+              $ref: "#/components/headers/Location"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`name-taken`: Name already in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Create a team
+      tags:
+        - Teams
+  /v1/teams/{teamId}:
+    get:
+      description: Available to its members, to the members of its projects, and to system administrators.
+      operationId: getTeam
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamDetailDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: Get a team with its members and roles
+      tags:
+        - Teams
+    delete:
+      description: The team must have no role and be no approver. It cannot be restored. System administrators only.
+      operationId: deleteTeam
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`team-in-use`: Team in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Delete a team
+      tags:
+        - Teams
+  /v1/teams/{teamId}/members/{userId}:
+    put:
+      description: Also succeeds if the user is a member already. System administrators only.
+      operationId: addTeamMember
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found-6ea15"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Add a user to a team
+      tags:
+        - Teams
+    delete:
+      description: Takes effect immediately, and approvals that depended on the team lapse. Also succeeds if the user is not a member. System administrators only.
+      operationId: removeTeamMember
+      parameters:
+        - $ref: "#/components/parameters/teamId"
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/team-not-found-6ea15"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Remove a user from a team
+      tags:
+        - Teams
+  /v1/users/{userId}/teams:
+    get:
+      description: Not paginated. Available to that user and to system administrators.
+      operationId: listTeamsOfUser
+      parameters:
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfTeamWithRolesDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/user-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List the teams of a user, with their roles
+      tags:
+        - Teams
+  /v1/projects/{projectId}/team-roles:
+    get:
+      description: Not paginated. A user's effective role is the highest of their own role and the roles of their teams and SSO groups. Requires the `viewer` role.
+      operationId: listTeamRoles
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfTeamRoleDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List the team roles of a project
+      tags:
+        - Roles
+    post:
+      description: Requires the `admin` role.
+      operationId: grantTeamRole
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/GrantTeamRoleDto"
+            examples:
+              Minimal:
+                description: In `teamId`, enter a team's `id`.
+                value:
+                  teamId: TEAM_ID
+                  role: editor
+              In the project and all its environments:
+                description: In `teamId`, enter a team's `id`.
+                value:
+                  teamId: TEAM_ID
+                  role: editor
+                  allEnvironments: true
+      responses:
+        "201":
+          description: Created
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            Location:
+              $ref: "#/components/headers/Location"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamRoleDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          description: "`project-not-found`: Project not found. `team-not-found`: Team not found."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          $ref: "#/components/responses/role-exists"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Grant a role to a team
+      tags:
+        - Roles
+    patch:
+      description: Requires the `admin` role.
+      operationId: changeTeamRole
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/teamId-85830"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ChangeRoleDto"
+            examples:
+              Minimal:
+                value:
+                  role: viewer
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TeamRoleDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found-70f78"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Change the role of a team
+      tags:
+        - Roles
+    delete:
+      description: Takes effect immediately, including in the project's environments. Requires the `admin` role.
+      operationId: revokeTeamRole
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/teamId-85830"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "204":
+          description: Done
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found-70f78"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Revoke the role of a team
+      tags:
+        - Roles
   /v1/projects/{projectId}/group-roles:
     get:
       description: Not paginated. A user's effective role is the highest of their own role and the roles of their groups. Requires the `viewer` role.
@@ -6644,6 +7756,12 @@ paths:
           description: Lists only the deleted projects and environments that you can restore. Defaults to `false`.
           schema:
             type: boolean
+        - name: copyable
+          required: false
+          in: query
+          description: Lists only the projects that you can name in `like` when you create a project. Defaults to `false`.
+          schema:
+            type: boolean
       responses:
         "200":
           description: OK
@@ -6674,7 +7792,7 @@ paths:
       tags:
         - Projects
     post:
-      description: The response includes the project's API key, which is returned only once. Available only to system administrators.
+      description: The response includes the project's API key, which is returned only once. Requires a logged-in system administrator. With `like`, the source's admins can also create a project if it has `adminsCopyProject`, and so can a manage token whose user may.
       operationId: createProject
       parameters:
         - $ref: "#/components/parameters/Idempotency-Key"
@@ -6688,6 +7806,11 @@ paths:
               Minimal:
                 value:
                   name: shop
+              Like another project:
+                description: In `like`, enter a project's `id`.
+                value:
+                  name: checkout
+                  like: PROJECT_ID
       responses:
         "201":
           description: Created
@@ -6708,14 +7831,12 @@ paths:
           $ref: "#/components/responses/unauthenticated"
         "403":
           $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`name-taken`: Name already in use."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
+          $ref: "#/components/responses/name-taken-128d3"
         "413":
           $ref: "#/components/responses/payload-too-large"
         "415":
@@ -6727,7 +7848,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-e9c6f"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6786,7 +7907,7 @@ paths:
       tags:
         - Projects
     patch:
-      description: Omitted fields are left unchanged. Requires the `admin` role.
+      description: Omitted fields are left unchanged. Requires the `admin` role. An API token can update only an environment, and cannot rename a protected one.
       operationId: updateProject
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -6828,11 +7949,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`name-taken`: Name already in use. `version-conflict`: Version conflict."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
+          $ref: "#/components/responses/name-taken-128d3"
         "412":
           $ref: "#/components/responses/version-conflict"
         "413":
@@ -6893,7 +8010,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`version-conflict`: Version conflict. `project-has-environments`: Project has environments. `too-many-requests`: Too many open change requests."
+          description: "`version-conflict`: Version conflict. `project-has-environments`: Project has environments. `config-linked`: Config is linked. `too-many-requests`: Too many open change requests."
           content:
             application/problem+json:
               schema:
@@ -8420,7 +9537,7 @@ paths:
         "408":
           $ref: "#/components/responses/request-timeout"
         "409":
-          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict. `risky-change`: Risky change."
+          description: "`import-differs`: Import conflicts with existing data. `stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `schema-id-taken`: Schema $id already in use. `too-many-secrets`: Secret limit reached. `request-not-ready`: Change request cannot be published. `key-taken`: Config key already exists. `version-conflict`: Version conflict. `risky-change`: Risky change."
           content:
             application/problem+json:
               schema:
@@ -8873,6 +9990,18 @@ paths:
         - $ref: "#/components/parameters/q"
         - $ref: "#/components/parameters/sort"
         - $ref: "#/components/parameters/ids"
+        - name: grouped
+          required: false
+          in: query
+          description: Returns `section` and `team`, and sorts by them and then by name, instead of by `sort`. Defaults to `false`.
+          schema:
+            type: boolean
+        - name: waitingLinks
+          required: false
+          in: query
+          description: Returns `waitingLinks`. Defaults to `false`.
+          schema:
+            type: boolean
       responses:
         "200":
           description: OK
@@ -8902,9 +10031,144 @@ paths:
       summary: List projects with their environments and connected services
       tags:
         - Projects
+  /v1/access-review:
+    get:
+      description: Returns each project and environment in ID order, with the users, SSO groups, API tokens and API keys that reach its configs, and the path of each. For system administrators and audit tokens.
+      operationId: getAccessReview
+      parameters:
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+        - name: production
+          required: false
+          in: query
+          description: Only return production environments. Defaults to `false`.
+          schema:
+            type: boolean
+        - name: project
+          required: false
+          in: query
+          description: Only return the project with this name or ID and its environments, or this `PROJECT/ENVIRONMENT`.
+          schema:
+            example: checkout/production
+            type: string
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfProjectAccessDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List who can read or change each project
+      tags:
+        - Audit
+  /v1/users/{userId}/leftovers:
+    get:
+      description: Returns the API keys and webhooks that the user created, which keep working without them, and the lists of approvers that depend on them. Also works for a deleted user. System administrators only.
+      operationId: getUserLeftovers
+      parameters:
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LeftoversDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/user-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List what a user leaves behind
+      tags:
+        - Users
+  /v1/projects/{projectId}/roles/{userId}/leftovers:
+    get:
+      description: Like `getUserLeftovers`, for the project and those of its environments in which you have the `admin` role.
+      operationId: getMemberLeftovers
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/userId"
+        - $ref: "#/components/parameters/consistency-d8d2e"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex-22386"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LeftoversDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List what a member leaves behind in a project
+      tags:
+        - Roles
   /v1/activity/{index}/undo:
     post:
-      description: Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a changeset or a change request. Values that were modified later stay as they are, and are listed in `leftAlone`. Requires a role in an affected project.
+      description: "Returns the changes that would undo this one, without applying them. Submit them, with `reverts`, as a changeset or a change request. Values that were modified later stay as they are, and are listed in `leftAlone`. Returns 409 if the config that `after` names is no longer part of the undo: start again at the first page. Requires a role in an affected project."
       operationId: proposeUndo
       parameters:
         - name: index
@@ -8947,6 +10211,12 @@ paths:
           $ref: "#/components/responses/forbidden"
         "404":
           $ref: "#/components/responses/changeset-not-found"
+        "409":
+          description: "`version-conflict`: Version conflict. `config-linked`: Config is linked."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
         "410":
           $ref: "#/components/responses/version-gone"
         "429":
@@ -9029,7 +10299,7 @@ paths:
         - Changesets
   /v1/watch/applied:
     post:
-      description: Records the log index that an instance has applied, for the instance list. SDKs call this after each change. Send the API key in the X-API-Key header.
+      description: Records the log index that an instance has applied, for the instance list. SDKs call this after each change. The body can have 16 KiB. A goodbye, or a report with `unreadKeys`, does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportApplied
       parameters: []
       requestBody:
@@ -9092,6 +10362,15 @@ paths:
           description: Omit the instances that are known not to watch this config.
           schema:
             type: string
+        - name: consumers
+          required: false
+          in: query
+          description: If true, the items include the instances of other projects that watch linked copies. With `key`, they always do. Defaults to `false`.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
         - $ref: "#/components/parameters/consistency-d8d2e"
         - $ref: "#/components/parameters/maxStaleness"
         - $ref: "#/components/parameters/minIndex-22386"
@@ -9194,7 +10473,7 @@ paths:
         - Projects
   /v1/audit:
     get:
-      description: Returns one record per command, including rejected commands, newest first. System administrators can read all records. Project administrators can read the records of the project given in `projectId`.
+      description: Returns one record per command, including rejected commands, newest first. System administrators and audit tokens can read all records. Project administrators can read the records of the project given in `projectId`.
       operationId: listAuditRecords
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -9219,7 +10498,7 @@ paths:
         - name: configKey
           required: false
           in: query
-          description: Filter by config key. Includes changes made through a changeset, promotion or import, and rejected commands that targeted only this config. Requires `projectId`.
+          description: Filter by config key. Includes changes made through a changeset, promotion or import, and rejected commands that targeted only this config. Requires `projectId` or `project`.
           schema:
             maxLength: 255
             example: database.primary
@@ -9251,6 +10530,19 @@ paths:
           schema:
             format: date-time
             type: string
+        - name: project
+          required: false
+          in: query
+          description: Filter by the name or ID of a project with its environments, or by `PROJECT/ENVIRONMENT`. Also finds deleted ones. Cannot be combined with `projectId`.
+          schema:
+            example: checkout/production
+            type: string
+        - name: production
+          required: false
+          in: query
+          description: Only return the records of production environments, including deleted ones. Cannot be combined with `projectId`. Defaults to `false`.
+          schema:
+            type: boolean
       responses:
         "200":
           description: OK
@@ -9284,7 +10576,7 @@ paths:
         - Audit
   /v1/audit/verify:
     get:
-      description: Recomputes the hash chain from the first record and compares the result with the head in the replicated state. This detects modified, inserted and deleted rows in the database of the node that handles the request. REQUEST_TIMEOUT does not limit how long verification takes. System administrators only.
+      description: Recomputes the hash chain from the first record and compares the result with the head in the replicated state. This detects modified, inserted and deleted rows in the database of the node that handles the request. REQUEST_TIMEOUT does not limit how long verification takes. For system administrators and audit tokens.
       operationId: verifyAudit
       parameters:
         - $ref: "#/components/parameters/consistency"
@@ -9523,7 +10815,7 @@ info:
     Errors are RFC 9457 problem documents whose `type` links to a page that says what to do ([full list](./problems)).
     A risky write succeeds with `warnings`; add `strict=true` to reject it instead, and `accept=CODE,CODE` to allow specific risks.
     To generate a client, use [openapi.json](./openapi.json).
-  version: 0.7.0
+  version: 0.9.0
   contact: {}
   license:
     name: Apache-2.0
@@ -9561,6 +10853,10 @@ tags:
     description: JSON Schemas that configs are validated against.
   - name: Secrets
     description: Encrypted values that configs reference and only services can read.
+  - name: Shared configs
+    description: Share a config with other projects, which link it as a read-only copy.
+  - name: Teams
+    description: A team is a named set of users. It can have roles in projects, and be an approver.
   - name: Users
     description: Manage the users of the admin API and the console.
   - name: Webhooks
@@ -9668,7 +10964,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `secret-replaced`, `reference-unresolved`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rotation-halted`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `not-checked`, `expiry-ended`, `field-misspelled`, `placeholder-unresolved`, `cipher-unresolved`, `plain-password`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
@@ -10139,8 +11435,41 @@ components:
           description: Null if there is nothing to report.
           allOf:
             - $ref: "#/components/schemas/OfferedWindowDto"
+        acceptsUnreadKeys:
+          type: boolean
+          description: True if reports may have `unreadKeys`, `startupKeys` and `baseline`.
+        acceptsTurns:
+          type: boolean
+          description: True if instances can ask for turns to restart.
       required:
         - window
+    ConfigSourceDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+        projectName:
+          type: string
+          nullable: true
+          example: platform
+          description: The name of the project or, for an environment, of its base project. Null if it was deleted.
+        environment:
+          type: string
+          nullable: true
+          example: production
+          description: The name of the environment. Null for a base project, or if it was deleted.
+        version:
+          type: integer
+          minimum: 1
+          example: 7
+          description: The version in the owner's project.
+          format: int64
+      required:
+        - projectId
+        - projectName
+        - environment
+        - version
     ConfigItemDto:
       type: object
       properties:
@@ -10208,6 +11537,10 @@ components:
           type: boolean
           example: true
           description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -10379,6 +11712,10 @@ components:
           type: boolean
           example: true
           description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -10605,6 +11942,10 @@ components:
           type: boolean
           example: true
           description: 'Present if each `{"$template": "..."}` in this version is a template, which services get as a string with its secrets filled in. Otherwise such a value is plain data.'
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         content:
           description: Any JSON value. Stored and returned in canonical form.
           example:
@@ -10887,6 +12228,10 @@ components:
           example: 3
           description: Environments only. The version of the base project's config that this config was last promoted from.
           format: int64
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
         contentRemoved:
           type: string
           enum:
@@ -11026,6 +12371,10 @@ components:
           example: 3
           description: Environments only. The version of the base project's config that this config was last promoted from.
           format: int64
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - projectId
         - key
@@ -11425,6 +12774,148 @@ components:
         - name
         - configs
         - instances
+    RevokedTokenDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 9b1f6c1e-3c55-4a0b-8d0e-2f4a7c9d1e33
+        name:
+          type: string
+          example: CI deploy
+        lastUsedOn:
+          type: string
+          nullable: true
+          example: 2026-01-31
+          description: A day in UTC, or null if unused.
+      required:
+        - id
+        - name
+        - lastUsedOn
+    AdministeredProjectDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        projectName:
+          type: string
+          example: production
+          description: The name of the project or environment.
+        parentName:
+          type: string
+          example: checkout
+          description: For an environment, the name of its base project.
+      required:
+        - projectId
+        - projectName
+    LeftoverApiKeyDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        project:
+          type: string
+          example: checkout/production
+          description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        isProjectDeleted:
+          type: boolean
+          description: True if the project is deleted. Its API keys and webhooks work again if it is restored.
+        name:
+          type: string
+          example: default
+        hint:
+          type: string
+          example: Xk3f
+          description: The last characters of the key.
+        expiresAt:
+          type: string
+          format: date-time
+          nullable: true
+          example: null
+          description: The end of the grace period, if the key has been replaced.
+      required:
+        - projectId
+        - project
+        - name
+        - hint
+        - expiresAt
+    LeftoverWebhookDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        project:
+          type: string
+          example: checkout/production
+          description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        isProjectDeleted:
+          type: boolean
+          description: True if the project is deleted. Its API keys and webhooks work again if it is restored.
+        id:
+          type: string
+          example: 9b1f6c1e-3c55-4a0b-8d0e-2f4a7c9d1e33
+        host:
+          type: string
+          example: hooks.example.com
+          description: The host that receives the events.
+      required:
+        - projectId
+        - project
+        - id
+        - host
+    ShortApproverListDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        project:
+          type: string
+          example: checkout/production
+          description: "`PROJECT` or `PROJECT/ENVIRONMENT`."
+        isProjectDeleted:
+          type: boolean
+          description: True if the project is deleted. Its API keys and webhooks work again if it is restored.
+        approvals:
+          type: integer
+          example: 1
+          description: The number of approvals that a change requires.
+          format: int64
+        remaining:
+          type: integer
+          example: 0
+          description: The number of other users who can approve.
+          format: int64
+      required:
+        - projectId
+        - project
+        - approvals
+        - remaining
+    LeftoversDto:
+      type: object
+      properties:
+        apiKeys:
+          description: The valid API keys that the user created, and may know.
+          type: array
+          items:
+            $ref: "#/components/schemas/LeftoverApiKeyDto"
+        webhooks:
+          description: The webhooks that the user created.
+          type: array
+          items:
+            $ref: "#/components/schemas/LeftoverWebhookDto"
+        approverLists:
+          description: The protected projects whose list of approvers is too short without the user.
+          type: array
+          items:
+            $ref: "#/components/schemas/ShortApproverListDto"
+      required:
+        - apiKeys
+        - webhooks
+        - approverLists
     DeletionPreviewDto:
       type: object
       properties:
@@ -11471,6 +12962,20 @@ components:
           example: 1
           description: For a schema, the number of open or scheduled change requests that need it. Absent if there are none.
           format: int64
+        tokens:
+          description: For a user, their API tokens that have not expired. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/RevokedTokenDto"
+        soleAdminOf:
+          description: For a user, the projects and environments in which no other active user has the admin role, directly or through a team or an SSO group. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/AdministeredProjectDto"
+        leftovers:
+          description: For a user, what remains after the deletion. Absent if nothing does.
+          allOf:
+            - $ref: "#/components/schemas/LeftoversDto"
         restorableUntil:
           type: string
           format: date-time
@@ -11892,6 +13397,7 @@ components:
         - api-key.changed
         - health.worsened
         - health.recovered
+        - restarts.stopped
     WebhookFormat:
       type: string
       enum:
@@ -12036,7 +13542,7 @@ components:
           type: array
           example:
             - config.changed
-          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled.
+          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled. For `slack` and `teams`, it defaults to config.changed, config.emergency, request.opened, request.approved, request.rejected, request.published, request.failed, request.ended, rollout.started, rollout.halted, rollout.finished, secret.rotated, health.worsened, health.recovered, restarts.stopped, project.api-key-regenerated, webhook.disabled.
           items:
             $ref: "#/components/schemas/WebhookEventType"
           x-nullable: true
@@ -12745,6 +14251,20 @@ components:
           type: array
           items:
             type: string
+        unreadKeys:
+          maxItems: 200
+          description: The offered `keys` that the process read only at startup, and whose value has changed since. Send this only if the latest `health` event had `acceptsUnreadKeys`.
+          type: array
+          items:
+            type: string
+          x-nullable: true
+        startupKeys:
+          maxItems: 200
+          description: The offered `keys` that the process read only in its first minute, once that is over. Send this only if the latest `health` event had `acceptsUnreadKeys`.
+          type: array
+          items:
+            type: string
+          x-nullable: true
         counters:
           description: Omit this if the client measures nothing.
           allOf:
@@ -12862,6 +14382,13 @@ components:
         used:
           type: boolean
           description: Whether the program has read a candidate, or listens to its config. Defaults to `false`.
+        unreadKeys:
+          maxItems: 200
+          description: "The configs that the process read only at startup, and with another value: those of the candidates, or any after a halt. Send this only if the latest `health` event had `acceptsUnreadKeys`."
+          type: array
+          items:
+            type: string
+          x-nullable: true
         uptimeMs:
           type: integer
           minimum: 0
@@ -12983,6 +14510,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
       required:
         - keys
     RolloutWarningDto:
@@ -12992,6 +14523,7 @@ components:
           type: string
           enum:
             - shared-name
+            - no-request-metric
             - expiry-due
             - schedule-due
           example: shared-name
@@ -13038,6 +14570,10 @@ components:
         projectId:
           type: string
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        owner:
+          type: string
+          example: platform/production
+          description: The name of the project in `projectId`. Set only if you have no role there, but one in a project that links the configs. You then see only your own apps, and cannot read the change request.
         title:
           type: string
           example: Raise the limit
@@ -13080,6 +14616,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         stageStartedAt:
           type: string
           format: date-time
@@ -13178,6 +14718,14 @@ components:
     AssessmentDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -13254,6 +14802,14 @@ components:
     EvidenceDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -13327,6 +14883,17 @@ components:
           type: array
           items:
             type: string
+        needRestart:
+          example:
+            - checkout/checkout-7d9f
+          description: Up to 50 former holders that read the change at startup, and use it until they are restarted.
+          type: array
+          items:
+            type: string
+        final:
+          type: boolean
+          example: false
+          description: Whether the watch has ended. If so, the other fields describe its end, and not the present.
         message:
           type: string
           example: Recovered within 5 s.
@@ -13353,6 +14920,8 @@ components:
             - stopped-working
             - failing-before
             - no-baseline
+            - idle-consumers
+            - absent-consumers
           example: unread
         apps:
           example:
@@ -13390,6 +14959,14 @@ components:
     RolloutAppDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -13416,6 +14993,14 @@ components:
     BystanderDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: billing
@@ -13554,6 +15139,10 @@ components:
         projectId:
           type: string
           example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+        owner:
+          type: string
+          example: platform/production
+          description: The name of the project in `projectId`. Set only if you have no role there, but one in a project that links the configs. You then see only your own apps, and cannot read the change request.
         title:
           type: string
           example: Raise the limit
@@ -13596,6 +15185,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         stageStartedAt:
           type: string
           format: date-time
@@ -13651,7 +15244,7 @@ components:
           type: string
           nullable: true
           example: null
-          description: The kind of `waitingFor`, such as `time`, `pause`, `no-reader` or `gap` (reports may be missing). `finding` and `no-holder` mean that the change is under suspicion.
+          description: The kind of `waitingFor`, such as `time`, `pause`, `no-reader`, `restart`, `no-work` or `gap` (reports may be missing). `finding` and `no-holder` mean that the change is under suspicion.
         haltsAt:
           type: string
           format: date-time
@@ -13689,6 +15282,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/UntriedDto"
+        untested:
+          type: string
+          nullable: true
+          example: null
+          description: Why a finished rollout has published its change untested. Null if it was tested, or has not finished.
         apps:
           type: array
           items:
@@ -13785,6 +15383,10 @@ components:
           type: boolean
           example: false
           description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether every rollout of the project runs with `requireWork`.
         defaultStages:
           description: "The stages to propose for a rollout: the required ones, if there are any."
           type: array
@@ -13822,6 +15424,10 @@ components:
         sizeGuard:
           type: boolean
           description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles. Defaults to `false`.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether every rollout of the project runs with `requireWork`. If omitted, it keeps its value.
     BlockedScheduleDto:
       type: object
       properties:
@@ -13853,6 +15459,10 @@ components:
           type: boolean
           example: false
           description: Rejects a change without `confirm` if a list, object or text of ten or more entries or lines loses over half of them or doubles.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether every rollout of the project runs with `requireWork`.
         defaultStages:
           description: "The stages to propose for a rollout: the required ones, if there are any."
           type: array
@@ -13874,6 +15484,191 @@ components:
         - defaultStages
         - canMakeEmergency
         - blockedSchedules
+    HeldCandidateDto:
+      type: object
+      properties:
+        key:
+          type: string
+          example: env
+        rollout:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The `id` of the rollout.
+        attempt:
+          type: integer
+          format: int64
+          example: 42
+      required:
+        - key
+        - rollout
+        - attempt
+    TurnAskDto:
+      type: object
+      properties:
+        app:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout
+        instance:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout-7d9f
+          description: Identifies this instance among the instances of the service.
+        client:
+          type: string
+          maxLength: 64
+          description: A random value that distinguishes instances with the same name. Must match the stream's X-Config-Client header.
+        command:
+          type: string
+          maxLength: 64
+          example: 5e1d7c0a9b3f2e48
+          description: Equal for instances that run the same program, such as a hash of the command line.
+        index:
+          type: integer
+          format: int64
+          minimum: 0
+          example: 42
+          description: The log index of the published values, or 0 if it is unknown.
+        candidates:
+          maxItems: 200
+          description: The candidates among the values.
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldCandidateDto"
+          x-nullable: true
+        keys:
+          maxItems: 200
+          example:
+            - env
+          description: The configs whose value differs from the one that the service runs with.
+          type: array
+          items:
+            type: string
+        maxUnavailable:
+          type: string
+          pattern: ^(?:[1-9][0-9]{0,5}|(?:[1-9][0-9]?|100)%)$
+          example: 25%
+          description: How many of the app's instances may restart at a time. A percentage is rounded down, to at least one.
+        dropsCandidate:
+          type: boolean
+          description: True if the service runs with a candidate that has been withdrawn.
+        exits:
+          type: boolean
+          description: True if the client's own process exits in order to restart.
+      required:
+        - app
+        - instance
+        - command
+        - index
+        - keys
+        - maxUnavailable
+    TurnDto:
+      type: object
+      properties:
+        status:
+          type: string
+          enum:
+            - granted
+            - waiting
+            - stopped
+          example: granted
+          description: Ask again unless it is `granted`. With `stopped`, an earlier restart has failed.
+        drain:
+          type: boolean
+          description: "With a turn: whether to stop taking traffic for a while before the restart."
+      required:
+        - status
+    RestartFailureDto:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+            - exit
+            - unhealthy
+            - reload
+            - start
+          example: exit
+        exitCode:
+          type: integer
+          example: 1
+          format: int64
+      required:
+        - kind
+    TurnResultDto:
+      type: object
+      properties:
+        app:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout
+        instance:
+          type: string
+          minLength: 1
+          maxLength: 64
+          example: checkout-7d9f
+          description: Identifies this instance among the instances of the service.
+        client:
+          type: string
+          maxLength: 64
+          description: A random value that distinguishes instances with the same name. Must match the stream's X-Config-Client header.
+        command:
+          type: string
+          maxLength: 64
+          example: 5e1d7c0a9b3f2e48
+          description: Equal for instances that run the same program, such as a hash of the command line.
+        index:
+          type: integer
+          format: int64
+          minimum: 0
+          example: 42
+          description: The log index of the published values, or 0 if it is unknown.
+        candidates:
+          maxItems: 200
+          description: The candidates among the values.
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldCandidateDto"
+          x-nullable: true
+        result:
+          type: string
+          enum:
+            - healthy
+            - failed
+            - skipped
+          example: healthy
+          description: "`skipped` gives a turn back without a restart."
+        failure:
+          description: Required if the result is `failed`.
+          allOf:
+            - $ref: "#/components/schemas/RestartFailureDto"
+        serviceUptimeMs:
+          type: integer
+          minimum: 0
+          example: 8000
+          description: The time since the service was last started or reloaded.
+          format: int64
+      required:
+        - app
+        - instance
+        - command
+        - index
+        - result
+    NamedTeamDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+      required:
+        - id
+        - name
     ProtectionDto:
       type: object
       properties:
@@ -13904,10 +15699,15 @@ components:
         approvers:
           example:
             - group:sre
-          description: Present if only these users (`user:ID`) and SSO groups (`group:NAME`) can review changes.
+          description: Present if only these users (`user:ID`), teams (`team:ID`) and SSO groups (`group:NAME`) can review changes.
           type: array
           items:
             type: string
+        approverTeams:
+          description: The names of the teams in `approvers`, if it has any.
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedTeamDto"
       required:
         - approvals
         - undoHours
@@ -13941,10 +15741,16 @@ components:
           maxItems: 50
           example:
             - group:sre
-          description: "The only users and SSO groups that can review changes: email addresses, `user:ID` or `group:NAME`. An empty list lets everyone with the role review. Unchanged if omitted."
+          description: "The only users, teams and SSO groups that can review changes: email addresses, `user:ID`, `team:ID`, `team:NAME` or `group:NAME`. An empty list lets everyone with the role review. Unchanged if omitted."
           type: array
           items:
             type: string
+          x-nullable: true
+        approverTeams:
+          description: Ignored, so that you can send back what you read.
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedTeamDto"
           x-nullable: true
       required:
         - approvals
@@ -14015,6 +15821,27 @@ components:
         - needed
         - missing
         - approvals
+    ApprovalProgressDto:
+      type: object
+      properties:
+        projects:
+          type: integer
+          example: 25
+          description: The number of projects that require approvals.
+          format: int64
+        approvedProjects:
+          type: integer
+          example: 15
+          description: The number of those that have all their approvals.
+          format: int64
+        needsOnlyYou:
+          type: boolean
+          example: false
+          description: Whether your approval is the only one that is still missing.
+      required:
+        - projects
+        - approvedProjects
+        - needsOnlyYou
     RequestRolloutDto:
       type: object
       properties:
@@ -14111,6 +15938,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProjectApprovalsDto"
+        approvalProgress:
+          description: Present until it is published, if several projects require approvals, including those that you cannot access. Show it instead of `approvalsNeeded`, which is then only a lower bound.
+          allOf:
+            - $ref: "#/components/schemas/ApprovalProgressDto"
         publishAt:
           type: string
           format: date-time
@@ -14158,6 +15989,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -14215,6 +16050,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        isOpenedWithToken:
+          type: boolean
+          example: true
+          description: Set if an API token of `createdBy` opened it. Anyone who holds that token may be the real author. Absent once the change request is closed.
         actions:
           type: array
           description: The actions currently available to you.
@@ -14556,6 +16395,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
       required:
         - title
     OwnedValuesDto:
@@ -14781,6 +16624,29 @@ components:
         - key
         - reason
         - message
+    LinkedConfigDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: The project that has the copy.
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        source:
+          $ref: "#/components/schemas/ConfigSourceDto"
+        message:
+          type: string
+          example: "Skipped kafka: checkout/production links it from platform/production, and only changes there reach it."
+          description: The explanation to show.
+      required:
+        - projectId
+        - key
+        - source
+        - message
     RequestWithChangesDto:
       type: object
       properties:
@@ -14859,6 +16725,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProjectApprovalsDto"
+        approvalProgress:
+          description: Present until it is published, if several projects require approvals, including those that you cannot access. Show it instead of `approvalsNeeded`, which is then only a lower bound.
+          allOf:
+            - $ref: "#/components/schemas/ApprovalProgressDto"
         publishAt:
           type: string
           format: date-time
@@ -14906,6 +16776,10 @@ components:
           example:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -14963,6 +16837,10 @@ components:
           nullable: true
           example: ada@example.com
           description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        isOpenedWithToken:
+          type: boolean
+          example: true
+          description: Set if an API token of `createdBy` opened it. Anyone who holds that token may be the real author. Absent once the change request is closed.
         actions:
           type: array
           description: The actions currently available to you.
@@ -15012,6 +16890,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/UnmergedTextDto"
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: Likely mistakes in a change request that is pending or was just submitted, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -15151,6 +17034,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
       required:
         - title
     DecideRequestDto:
@@ -15292,6 +17179,10 @@ components:
           type: boolean
           example: false
           description: Whether it switches a config to another schema.
+        schemaId:
+          type: string
+          example: 7d0f0a6e-0f0b-4b53-8d5e-2f8f1f0b9c33
+          description: The schema of a new config, which decides whether editors can approve its creation.
       required:
         - projectId
         - operation
@@ -15348,6 +17239,16 @@ components:
           type: boolean
           example: true
           description: Present if only the `approvers` of the protection can approve.
+        group:
+          type: integer
+          example: 0
+          description: "Projects with the same number differ only in `projectId`: they wait for the same users."
+          format: int64
+        teams:
+          description: The teams through which members can approve, if any.
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedTeamDto"
       required:
         - projectId
         - role
@@ -15356,6 +17257,7 @@ components:
         - memberCount
         - administratorCount
         - isSufficient
+        - group
     ApproversDto:
       type: object
       properties:
@@ -15415,6 +17317,10 @@ components:
             - refusals
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
           x-nullable: true
+        requireWork:
+          type: boolean
+          example: false
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
         keepPrevious:
           type: boolean
           description: Keep the replaced value for seven days, to allow an undo. Defaults to `true`.
@@ -15537,132 +17443,6 @@ components:
       required:
         - items
         - nextCursor
-    CreateEnvironmentDto:
-      type: object
-      properties:
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Settings of the checkout service
-          x-omitempty: true
-        name:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: production
-          description: Must be unique within the project. Leading and trailing whitespace is trimmed.
-      required:
-        - name
-    CreatedProjectDto:
-      type: object
-      properties:
-        modIndex:
-          type: integer
-          example: 42
-          description: The log index of the last change. The ETag is derived from it.
-          format: int64
-        createdAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        createdBy:
-          type: string
-          nullable: true
-          description: A user ID, or null for the system.
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        updatedAt:
-          type: string
-          format: date-time
-          example: 2026-01-31T12:00:00.000Z
-        updatedBy:
-          type: string
-          nullable: true
-          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
-        deletedAt:
-          type: string
-          format: date-time
-          description: When it was deleted. Only with `deleted=true`.
-        deletedBy:
-          type: string
-          nullable: true
-          description: The ID of the user who deleted it. Only with `deleted=true`.
-        deletedByName:
-          type: string
-          nullable: true
-          example: ada@example.com
-          description: The name of the user who deleted it. Only with `deleted=true`.
-        restorableUntil:
-          type: string
-          format: date-time
-          description: The deadline for restoring it. Only with `deleted=true`.
-        id:
-          type: string
-          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-        name:
-          type: string
-          example: checkout
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Settings of the checkout service
-        apiKeyHint:
-          type: string
-          example: QrSt
-          description: The last characters of the default API key.
-        parentId:
-          type: string
-          nullable: true
-          example: null
-          description: For an environment, the ID of its base project.
-        environment:
-          type: string
-          nullable: true
-          example: null
-          description: For an environment, its name.
-        myRole:
-          type: string
-          enum:
-            - admin
-            - editor
-            - viewer
-            - null
-          nullable: true
-          example: admin
-          description: Your role in the project. Null for a system administrator without one.
-        parentName:
-          type: string
-          nullable: true
-          example: null
-          description: For an environment, the name of its base project. Present only in lists.
-        isProtected:
-          type: boolean
-          example: false
-          description: Whether changes require approval. Present only in lists.
-        hasEnvironments:
-          type: boolean
-          example: false
-          description: Whether the project has environments, even if you have no role in them. Present only in lists.
-        apiKey:
-          type: string
-          pattern: ^cfg_[A-Za-z0-9_-]{43}$
-          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
-          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key.
-      required:
-        - modIndex
-        - createdAt
-        - createdBy
-        - updatedAt
-        - updatedBy
-        - id
-        - name
-        - description
-        - apiKeyHint
-        - parentId
-        - environment
-        - myRole
     PromoteDto:
       type: object
       properties:
@@ -16149,6 +17929,11 @@ components:
           type: boolean
           example: false
           description: True if the source has no configs from the base project.
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -16401,6 +18186,191 @@ components:
         dryRun:
           type: boolean
           description: If true, returns the diff and any errors without applying the changes. Defaults to `false`.
+    ProjectLabelDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+        projectName:
+          type: string
+          nullable: true
+          example: platform
+          description: The name of the project or, for an environment, of its base project. Null if it was deleted.
+        environment:
+          type: string
+          nullable: true
+          example: production
+          description: The name of the environment. Null for a base project, or if it was deleted.
+      required:
+        - projectId
+        - projectName
+        - environment
+    ShareDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        isLinked:
+          type: boolean
+          example: true
+          description: Whether the consumer has linked the config, and so holds a copy.
+        needsRenewal:
+          type: boolean
+          description: True if the consumer can link the config only after it is shared again, because the owner's protection has changed.
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: When it was last shared.
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+          description: The ID of the user who shared it.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        consumer:
+          description: The project or environment that may link the config.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
+        isConsumerDeleted:
+          type: boolean
+          example: false
+          description: Whether the consumer is deleted. Its copy stays current for as long as it can be restored.
+        deletedConsumer:
+          description: A deleted consumer, with the names that it had.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
+      required:
+        - key
+        - isLinked
+        - createdAt
+        - createdBy
+        - createdByName
+        - consumer
+        - isConsumerDeleted
+    PageOfShareDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ShareDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    LinkConfigDto:
+      type: object
+      properties:
+        sourceProjectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+          description: The ID of the project or environment that has shared the config.
+      required:
+        - sourceProjectId
+    LinkDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        isLinked:
+          type: boolean
+          example: true
+          description: Whether the consumer has linked the config, and so holds a copy.
+        needsRenewal:
+          type: boolean
+          description: True if the consumer can link the config only after it is shared again, because the owner's protection has changed.
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: When it was last shared.
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+          description: The ID of the user who shared it.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        source:
+          description: The project or environment that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
+        ownerTeams:
+          example:
+            - platform
+          description: The names of the teams that can change the config in its own project. Absent if there are none.
+          type: array
+          items:
+            type: string
+        until:
+          type: string
+          format: date-time
+          example: 2026-01-31T14:00:00.000Z
+          description: When the next temporary value of a linked config expires. Unlinking with `keep` makes it permanent.
+      required:
+        - key
+        - isLinked
+        - createdAt
+        - createdBy
+        - createdByName
+        - source
+    PageOfLinkDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    DelegationDto:
+      type: object
+      properties:
+        adminsCopyProject:
+          type: boolean
+          example: false
+          description: Whether the project's admins can create projects like it. Only a logged-in system administrator can change this. It is never copied, and always false in an environment.
+        editorsCreateConfigs:
+          type: boolean
+          example: true
+          description: Whether editors can create configs, and request and approve creations. They can use the schemas of the base project and those without an owner, such as the built-in `any-json` with the ID `00000000-0000-4000-8000-000000000001`.
+      required:
+        - adminsCopyProject
+        - editorsCreateConfigs
+    SetDelegationDto:
+      type: object
+      properties:
+        adminsCopyProject:
+          type: boolean
+          example: false
+          description: Whether the project's admins can create projects like it. Only a logged-in system administrator can change this. It is never copied, and always false in an environment.
+        editorsCreateConfigs:
+          type: boolean
+          example: true
+          description: Whether editors can create configs, and request and approve creations. They can use the schemas of the base project and those without an owner, such as the built-in `any-json` with the ID `00000000-0000-4000-8000-000000000001`.
     PendingRotationDto:
       type: object
       properties:
@@ -16921,10 +18891,12 @@ components:
           type: string
           enum:
             - backup
+            - manage
+            - audit
             - null
           nullable: true
           example: null
-          description: "`backup` if the token can only take backups, otherwise null."
+          description: The scope with which the token was created, or null.
         expiresAt:
           type: string
           format: date-time
@@ -16999,7 +18971,9 @@ components:
           type: string
           enum:
             - backup
-          description: With `backup`, the token can take backups and nothing else. Requires a system administrator, and cannot be combined with `projectId` or `role`.
+            - manage
+            - audit
+          description: With `backup`, the token can take backups and nothing else. With `audit`, it can only read and verify the audit log and read the access review. Both require a system administrator, and cannot be combined with `projectId` or `role`. With `manage`, the token has the `admin` role, and can also manage roles, protections, safeguards, webhooks, API keys and delegation, read a project's audit log, and copy projects. It never changes the roles, API keys or delegation of a protected project.
       required:
         - name
     CreatedTokenDto:
@@ -17033,10 +19007,12 @@ components:
           type: string
           enum:
             - backup
+            - manage
+            - audit
             - null
           nullable: true
           example: null
-          description: "`backup` if the token can only take backups, otherwise null."
+          description: The scope with which the token was created, or null.
         expiresAt:
           type: string
           format: date-time
@@ -17053,7 +19029,7 @@ components:
           example: 2026-01-31T12:00:00.000Z
         token:
           type: string
-          pattern: ^cgt_(backup_)?[A-Za-z0-9_-]{43}$
+          pattern: ^cgt_(backup_|audit_)?[A-Za-z0-9_-]{43}$
           example: cgt_q1w2e3r4t5y6u7i8o9p0aQbWFueSByYW5kb20gY2hhc
           description: The token value. It is returned only once, and is omitted if the request is retried with the same Idempotency-Key.
       required:
@@ -17066,6 +19042,323 @@ components:
         - expiresAt
         - lastUsedOn
         - createdAt
+    TeamDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+        memberCount:
+          type: integer
+          example: 6
+          format: int64
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - memberCount
+    PageOfTeamDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    CreateTeamDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: payments
+          description: Must be unique among teams. Leading and trailing whitespace is trimmed.
+      required:
+        - name
+    ProjectRoleDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        projectName:
+          type: string
+          example: checkout
+        parentId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: For an environment, the ID of its base project.
+        parentName:
+          type: string
+          example: shop
+          description: For an environment, the name of its base project.
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+      required:
+        - projectId
+        - projectName
+        - role
+    TeamMemberDto:
+      type: object
+      properties:
+        userId:
+          type: string
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        email:
+          type: string
+          format: email
+          example: ada@example.com
+      required:
+        - userId
+        - email
+    TeamDetailDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+        memberCount:
+          type: integer
+          example: 6
+          format: int64
+        roles:
+          description: The team's roles in the projects that you can see.
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectRoleDto"
+        members:
+          description: Sorted by email address.
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamMemberDto"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - memberCount
+        - roles
+        - members
+    TeamWithRolesDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        id:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        name:
+          type: string
+          example: payments
+        memberCount:
+          type: integer
+          example: 6
+          format: int64
+        roles:
+          description: The team's roles in the projects that you can see.
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectRoleDto"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - memberCount
+        - roles
+    PageOfTeamWithRolesDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamWithRolesDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    TeamRoleDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        projectId:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        teamId:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        teamName:
+          type: string
+          example: payments
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - projectId
+        - teamId
+        - teamName
+        - role
+    PageOfTeamRoleDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/TeamRoleDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    GrantTeamRoleDto:
+      type: object
+      properties:
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+        teamId:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+          description: To find it, use `GET /v1/teams?name=NAME`.
+        allEnvironments:
+          type: boolean
+          example: true
+          description: Sets the role in the project and all of its environments atomically, replacing any roles that the team has there. Requires the `admin` role in each.
+      required:
+        - role
+        - teamId
+    ChangeRoleDto:
+      type: object
+      properties:
+        role:
+          example: editor
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+      required:
+        - role
     GroupRoleDto:
       type: object
       properties:
@@ -17152,24 +19445,6 @@ components:
             - $ref: "#/components/schemas/RoleName"
       required:
         - role
-    CreateProjectDto:
-      type: object
-      properties:
-        name:
-          type: string
-          minLength: 1
-          maxLength: 200
-          pattern: \S
-          example: checkout
-          description: Must be unique. Leading and trailing whitespace is trimmed.
-        description:
-          type: string
-          nullable: true
-          maxLength: 2000
-          example: Settings of the checkout service
-          x-omitempty: true
-      required:
-        - name
     UpdateProjectDto:
       type: object
       properties:
@@ -17311,7 +19586,11 @@ components:
           type: string
           nullable: true
           example: shop-developers
-          description: The SSO group that grants you this role, or null if it was granted to you directly.
+          description: The SSO group that grants you this role, or null if it was granted to you directly or through a team.
+        team:
+          description: Present if a team grants you this role.
+          allOf:
+            - $ref: "#/components/schemas/NamedTeamDto"
         isAdmin:
           type: boolean
           description: Whether you are a system administrator.
@@ -17323,32 +19602,16 @@ components:
             - config.read
           items:
             $ref: "#/components/schemas/Ability"
+        mayCopy:
+          type: boolean
+          example: false
+          description: Whether you can create a project like this one.
       required:
         - role
         - group
         - isAdmin
         - permissions
-    ProjectRoleDto:
-      type: object
-      properties:
-        projectId:
-          type: string
-          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-        projectName:
-          type: string
-          example: checkout
-        parentId:
-          type: string
-          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
-          description: For an environment, the ID of its base project.
-        role:
-          example: editor
-          allOf:
-            - $ref: "#/components/schemas/RoleName"
-      required:
-        - projectId
-        - projectName
-        - role
+        - mayCopy
     MeDto:
       type: object
       properties:
@@ -17452,6 +19715,23 @@ components:
       required:
         - group
         - role
+    RoleOfTeamDto:
+      type: object
+      properties:
+        teamId:
+          type: string
+          example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        teamName:
+          type: string
+          example: payments
+        role:
+          example: admin
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+      required:
+        - teamId
+        - teamName
+        - role
     RoleDto:
       type: object
       properties:
@@ -17495,6 +19775,10 @@ components:
           description: A higher role that the user has through an SSO group, if any. Returned only in lists.
           allOf:
             - $ref: "#/components/schemas/RoleOfGroupDto"
+        higherTeam:
+          description: Replaces `higher` if the user's highest role comes from a team. Returned only in lists.
+          allOf:
+            - $ref: "#/components/schemas/RoleOfTeamDto"
       required:
         - modIndex
         - createdAt
@@ -17536,15 +19820,6 @@ components:
           maxLength: 254
           example: ada@example.com
           description: The user's email address. Provide either this or `userId`.
-      required:
-        - role
-    ChangeRoleDto:
-      type: object
-      properties:
-        role:
-          example: editor
-          allOf:
-            - $ref: "#/components/schemas/RoleName"
       required:
         - role
     PersonNameDto:
@@ -17802,6 +20077,11 @@ components:
           type: array
           items:
             type: string
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: Likely mistakes in a write, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -17857,6 +20137,10 @@ components:
           example: 12000
           description: The number of overrides, if the list would exceed MAX_RESPONSE_BYTES. In that case `ownValues` is `[""]`, the whole content.
           format: int64
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - version
         - schema
@@ -18112,6 +20396,11 @@ components:
           nullable: true
           example: null
           description: If `hasMore` is true, send this as `cursor` to get the next changes.
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
         warnings:
           description: The `returningMatches` as warnings, with risks first and at most 20 of each code. Omitted if there are none.
           type: array
@@ -18209,10 +20498,27 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ValueMarkDto"
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - version
         - schemaName
         - marks
+    FlagSummaryDto:
+      type: object
+      properties:
+        enabled:
+          type: boolean
+          example: true
+        audience:
+          type: string
+          example: acme and 10% of users
+          description: Who gets the feature while the flag is enabled.
+      required:
+        - enabled
+        - audience
     DifferingLineDto:
       type: object
       properties:
@@ -18254,6 +20560,10 @@ components:
           type: boolean
           example: false
           description: True if `preview` is only the start of the value.
+        flag:
+          description: Set for a well-formed `$flag` object.
+          allOf:
+            - $ref: "#/components/schemas/FlagSummaryDto"
         difference:
           description: For a long or multi-line text, the first line that differs from the most similar other column.
           allOf:
@@ -18442,6 +20752,10 @@ components:
           type: string
           nullable: true
           example: production
+        formerName:
+          type: string
+          example: legacy/production
+          description: In the audit log, the name of a deleted project or environment. Only for readers of the whole log.
       required:
         - projectId
         - projectName
@@ -18494,6 +20808,10 @@ components:
           type: boolean
           example: true
           description: Present if each `$template` on the `after` side of the diff is plain data, which services receive unchanged. If that side has none, this describes the `before` side.
+        source:
+          description: Present for a read-only copy of a shared config. Names the project that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ConfigSourceDto"
       required:
         - projectId
         - key
@@ -18561,6 +20879,13 @@ components:
         projectId:
           type: string
           description: The project or environment that the app reads.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
+        sourceProjectId:
+          type: string
+          description: "Set with `consumer`: the project whose change reached the app, and can be undone."
         state:
           type: string
           enum:
@@ -18571,6 +20896,13 @@ components:
             - unknown
             - no-harm-seen
           example: worse
+        reason:
+          type: string
+          example: not-read
+          description: "Why the state is `unknown`, or why no work counts yet: `not-read` (the value waits for a restart), `too-little-work`, `gap` (reports are missing), `replaced` or `inconclusive` (a failure that is not blamed on this change). Later releases may add reasons."
+        endedFailure:
+          type: boolean
+          description: True if the state is `failing-before`, and the failure ended after this change.
         signal:
           type: string
           example: responses
@@ -18579,6 +20911,10 @@ components:
           type: string
           format: date-time
           description: The latest time at which the failure can have begun.
+        restartedAt:
+          type: string
+          format: date-time
+          description: The restart that first used the change, if the app reads its configs only at startup.
         before:
           description: For `latency`, `bad` is the total time in milliseconds.
           allOf:
@@ -18614,6 +20950,13 @@ components:
             - no-harm-seen
           example: worse
           description: "`unknown` does not mean healthy."
+        reason:
+          type: string
+          example: not-read
+          description: "Why the state is `unknown`, or why no work counts yet: `not-read` (the value waits for a restart), `too-little-work`, `gap` (reports are missing), `replaced` or `inconclusive` (a failure that is not blamed on this change). Later releases may add reasons."
+        endedFailure:
+          type: boolean
+          description: True if the state is `failing-before`, and the failure ended after this change.
         until:
           type: string
           format: date-time
@@ -18624,6 +20967,12 @@ components:
             type: integer
             format: int64
           description: The indexes of the changes that preceded the failure, the most likely one first.
+        lessLikely:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The indexes of older changes that a minute of good work followed. Their own state is `unknown`.
         apps:
           type: array
           items:
@@ -18746,6 +21095,9 @@ components:
           description: Details for undoing the change with `POST /v1/activity/{index}/undo`. Null if you cannot undo it or it is already undone.
           allOf:
             - $ref: "#/components/schemas/UndoDto"
+        isKeptCopy:
+          type: boolean
+          description: True if a copy was unlinked and kept, which changed no value.
         rotation:
           description: Set if a secret got another value.
           allOf:
@@ -18805,6 +21157,10 @@ components:
           type: string
           example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
           description: The ID of the change request, which also identifies the rollout.
+        owner:
+          type: string
+          example: platform/production
+          description: The name of the project in `projectId`. Set only if you have no role there, but one in a project that links the configs. You then see only your own apps, and cannot read the change request.
         title:
           type: string
           example: Raise the limit
@@ -18867,9 +21223,28 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ActivityRolloutDto"
+        omitsDeletedProjects:
+          type: boolean
+          description: True on the first page if a project or environment has been deleted. Its changes are only in the audit log.
       required:
         - items
         - nextCursor
+    RestartStateDto:
+      type: object
+      properties:
+        app:
+          type: string
+          example: web
+          description: Untrusted text.
+        state:
+          type: string
+          enum:
+            - restarting
+            - stopped
+          example: restarting
+      required:
+        - app
+        - state
     ConnectionsDto:
       type: object
       properties:
@@ -18891,10 +21266,20 @@ components:
           items:
             type: string
         failingApps:
-          description: The apps that are failing now. Known only while a recent change is watched. Untrusted text.
+          description: The apps that are failing now, including those of consumers (as `PROJECT:APP`) after a change of a shared config. Known only while a recent change is watched. Untrusted text.
           type: array
           items:
             type: string
+        workingApps:
+          description: The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
+        restarts:
+          description: The apps in which an instance holds a turn to restart.
+          type: array
+          items:
+            $ref: "#/components/schemas/RestartStateDto"
         apiKeyUsedAt:
           type: string
           format: date-time
@@ -18958,11 +21343,60 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProjectStatusDto"
+        section:
+          type: string
+          enum:
+            - failing
+            - team
+            - own
+            - other
+          example: team
+          description: "With `grouped`, the first that applies: an app is failing in one of `environments`, a team of yours has a role in the project, you have another role, or you see it only as a system administrator."
+        team:
+          description: "With `grouped`: the team with the highest role in the project, among your teams if one has a role. Absent for API tokens, which cannot read teams."
+          allOf:
+            - $ref: "#/components/schemas/NamedTeamDto"
+        isTemplate:
+          type: boolean
+          example: false
+          description: Whether it has no configs, and either its admins may copy it or its name ends in `template`.
       required:
         - id
         - name
         - description
         - environments
+    WaitingLinkDto:
+      type: object
+      properties:
+        key:
+          type: string
+          pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+          maxLength: 255
+          example: database.primary
+        createdBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+          description: The ID of the user who shared it.
+        createdByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The user's current email address if you are allowed to see it, otherwise the part before the @. Null for the system and for deleted users.
+        source:
+          description: The project or environment that owns the config.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
+        consumer:
+          description: The project or environment that may link it.
+          allOf:
+            - $ref: "#/components/schemas/ProjectLabelDto"
+      required:
+        - key
+        - createdBy
+        - createdByName
+        - source
+        - consumer
     OverviewDto:
       type: object
       properties:
@@ -18980,10 +21414,134 @@ components:
           type: array
           items:
             type: string
+        waitingLinks:
+          description: "With `waitingLinks`: up to 200 shared configs that wait for you to link them, in all your projects. A config that was unlinked is omitted until it is shared again."
+          type: array
+          items:
+            $ref: "#/components/schemas/WaitingLinkDto"
       required:
         - items
         - nextCursor
         - unreachableNodes
+    AccessDto:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+            - user
+            - group
+            - token
+            - api-key
+          example: user
+          description: A `group` also stands for the members of an SSO group who have not signed in yet.
+        name:
+          type: string
+          example: ada@example.com
+          description: The email address, or the name of the group, token or key.
+        userId:
+          type: string
+          description: The ID of the user, of the token's owner, or of the API key's creator.
+        email:
+          type: string
+          example: ada@example.com
+          description: That user's email address, unless it was erased.
+        userState:
+          type: string
+          enum:
+            - suspended
+            - deleted
+          description: A suspended user's access, and that of their tokens, returns when they sign in. API keys keep working.
+        role:
+          example: editor
+          description: What this path allows. A `viewer` reads, and the others also change configs, as protection permits.
+          allOf:
+            - $ref: "#/components/schemas/RoleName"
+        via:
+          type: string
+          enum:
+            - role
+            - team
+            - group
+            - system-admin
+            - token
+            - backup
+            - api-key
+            - link-to-owner
+            - link-to-consumer
+          example: team
+          description: "`link-to-owner` is access to a project from which this one has linked configs. `link-to-consumer` is access to a project that has linked, or may link, configs of this one."
+        through:
+          example:
+            - payments
+          description: The name of the team or SSO group, or the names of the linked projects.
+          type: array
+          items:
+            type: string
+        configs:
+          example:
+            - kafka
+          description: The keys or patterns to which the access is limited. Absent if it covers all configs.
+          type: array
+          items:
+            type: string
+        hint:
+          type: string
+          example: Xk3f
+          description: The last characters of an API key.
+        expiresAt:
+          type: string
+          format: date-time
+          description: When a token or a replaced API key expires.
+      required:
+        - kind
+        - name
+        - role
+        - via
+    ProjectAccessDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 9b2f6c1d-3e4a-4b7c-8d5e-2f1a0c9e7b64
+        projectName:
+          type: string
+          nullable: true
+          example: platform
+          description: The name of the project or, for an environment, of its base project. Null if it was deleted.
+        environment:
+          type: string
+          nullable: true
+          example: production
+          description: The name of the environment. Null for a base project, or if it was deleted.
+        isProtected:
+          type: boolean
+          example: true
+        access:
+          description: A user is listed once for each path.
+          type: array
+          items:
+            $ref: "#/components/schemas/AccessDto"
+      required:
+        - projectId
+        - projectName
+        - environment
+        - isProtected
+        - access
+    PageOfProjectAccessDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProjectAccessDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
     ProposeUndoDto:
       type: object
       properties:
@@ -19169,6 +21727,11 @@ components:
           type: array
           items:
             type: string
+        linkedConfigs:
+          description: The linked configs that are left out, because only their source writes them. Absent if there are none.
+          type: array
+          items:
+            $ref: "#/components/schemas/LinkedConfigDto"
       required:
         - items
         - preview
@@ -19228,6 +21791,22 @@ components:
           items:
             $ref: "#/components/schemas/ValueFailureDto"
           x-nullable: true
+        unreadKeys:
+          maxItems: 200
+          description: The configs that the process read only at startup, and whose value has changed since. Send this only if the latest `health` event had `acceptsUnreadKeys`.
+          type: array
+          items:
+            type: string
+          x-nullable: true
+        uptimeMs:
+          type: integer
+          minimum: 0
+          description: The time since the client was created. Send it with `unreadKeys`.
+          format: int64
+        baseline:
+          description: The work of the last ten minutes. Send it with `unreadKeys`.
+          allOf:
+            - $ref: "#/components/schemas/CountersDto"
       required:
         - app
         - instance
@@ -19235,6 +21814,14 @@ components:
     InstanceDto:
       type: object
       properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
         app:
           type: string
           example: checkout
@@ -19244,7 +21831,7 @@ components:
         sdk:
           type: string
           example: config-guardian-client/0.1.0 node/24.1.0
-          description: The instance's User-Agent.
+          description: The instance's User-Agent. Empty for a consumer's instance.
         apiKeyName:
           type: string
           example: default
@@ -19263,6 +21850,9 @@ components:
         lost:
           type: boolean
           description: Whether the instance disconnected without shutting down cleanly. Lost instances are listed for one minute.
+        handlesSigterm:
+          type: boolean
+          description: True if a lost instance is an agent or a JVM, which shuts down cleanly on SIGTERM by itself.
         refused:
           type: boolean
           description: True if the instance's API key was rotated, so it no longer receives updates. Detected only for instances that were connected before.
@@ -19274,6 +21864,14 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ValueFailureDto"
+        unreadKeys:
+          description: The configs whose current value the instance uses only after a restart.
+          type: array
+          items:
+            type: string
+        takesTurns:
+          type: boolean
+          description: True if it restarts its service by itself, in turns with the other instances.
       required:
         - app
         - instance
@@ -19282,6 +21880,148 @@ components:
         - connectedSince
         - appliedIndex
         - lost
+    PendingRestartDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
+        key:
+          type: string
+          example: database
+        app:
+          type: string
+          example: checkout
+          description: Untrusted text.
+        pendingCount:
+          type: integer
+          example: 2
+          description: The instances that wait for a restart.
+          format: int64
+        instanceCount:
+          type: integer
+          example: 3
+          description: The instances of the app that follow the config.
+          format: int64
+        instances:
+          description: The first ten that wait for a restart, by name. Untrusted text.
+          type: array
+          items:
+            type: string
+      required:
+        - key
+        - app
+        - pendingCount
+        - instanceCount
+        - instances
+    RestartStopDto:
+      type: object
+      properties:
+        instance:
+          type: string
+          example: web-3
+          description: Untrusted text.
+        kind:
+          type: string
+          enum:
+            - exit
+            - unhealthy
+            - reload
+            - start
+            - gone
+            - loop
+          example: exit
+          description: "With `gone`, the instance has not come back, and with `loop` it came back twice without the change. Restart any instance to continue. The other kinds are failures that it reported: undo or fix the change."
+        exitCode:
+          type: integer
+          example: 1
+          format: int64
+        at:
+          type: string
+          format: date-time
+      required:
+        - instance
+        - kind
+        - at
+    AppRestartsDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
+        app:
+          type: string
+          example: web
+          description: Untrusted text.
+        state:
+          type: string
+          enum:
+            - restarting
+            - stopped
+          example: restarting
+        keys:
+          example:
+            - env
+          description: The configs that its instances restart for.
+          type: array
+          items:
+            type: string
+        changes:
+          type: array
+          items:
+            type: integer
+            format: int64
+          example:
+            - 42
+          description: The log indexes of the published changes that the current turns try, newest first. After a stop, only those of the turn that stopped.
+        doneCount:
+          type: integer
+          example: 3
+          description: The instances that have restarted, and are healthy.
+          format: int64
+        waitingCount:
+          type: integer
+          example: 3
+          description: The instances that wait for a turn.
+          format: int64
+        totalCount:
+          type: integer
+          example: 8
+          description: These two, and the instances that hold a turn.
+          format: int64
+        instances:
+          description: The first ten instances that hold a turn. Untrusted text.
+          type: array
+          items:
+            type: string
+        stop:
+          description: Why the restarts have stopped.
+          allOf:
+            - $ref: "#/components/schemas/RestartStopDto"
+        text:
+          type: string
+          example: "Restarting: 3 of 8 done"
+          description: The state, for people. Untrusted text.
+      required:
+        - app
+        - state
+        - keys
+        - changes
+        - doneCount
+        - waitingCount
+        - totalCount
+        - instances
+        - text
     InstancesDto:
       type: object
       properties:
@@ -19304,10 +22044,25 @@ components:
           items:
             type: string
         failingApps:
-          description: The apps that are failing now. Known only while a recent change is watched. Untrusted text.
+          description: The apps that are failing now, including those of consumers (as `PROJECT:APP`) after a change of a shared config. Known only while a recent change is watched. Untrusted text.
           type: array
           items:
             type: string
+        workingApps:
+          description: The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
+        pendingRestarts:
+          description: The configs that an app read only at startup, and whose value has changed since. Includes the apps of consumers.
+          type: array
+          items:
+            $ref: "#/components/schemas/PendingRestartDto"
+        restarts:
+          description: The apps that are restarting in turns, or whose restarts have stopped. Includes the apps of consumers.
+          type: array
+          items:
+            $ref: "#/components/schemas/AppRestartsDto"
       required:
         - items
         - index
@@ -19381,6 +22136,200 @@ components:
         - unreachableNodes
         - startingNodes
         - items
+    CreateProjectDto:
+      type: object
+      properties:
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: checkout
+          description: Must be unique. Leading and trailing whitespace is trimmed.
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Settings of the checkout service
+          x-omitempty: true
+        like:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+          description: The ID of a project whose environments, roles, protections, safeguards and `editorsCreateConfigs` are copied atomically. Configs, secrets, API keys, webhooks, Prometheus checks and retention policies are not copied.
+      required:
+        - name
+    CopiedEnvironmentDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+        name:
+          type: string
+          example: production
+        isProtected:
+          type: boolean
+          example: true
+          description: Whether changes require approval.
+        apiKey:
+          type: string
+          pattern: ^cfg_[A-Za-z0-9_-]{43}$
+          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
+          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key. With `like`, it is returned only where you are an admin of the copy.
+      required:
+        - id
+        - name
+        - isProtected
+    CreatedProjectDto:
+      type: object
+      properties:
+        modIndex:
+          type: integer
+          example: 42
+          description: The log index of the last change. The ETag is derived from it.
+          format: int64
+        createdAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        createdBy:
+          type: string
+          nullable: true
+          description: A user ID, or null for the system.
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        updatedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+        updatedBy:
+          type: string
+          nullable: true
+          example: 0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11
+        deletedAt:
+          type: string
+          format: date-time
+          description: When it was deleted. Only with `deleted=true`.
+        deletedBy:
+          type: string
+          nullable: true
+          description: The ID of the user who deleted it. Only with `deleted=true`.
+        deletedByName:
+          type: string
+          nullable: true
+          example: ada@example.com
+          description: The name of the user who deleted it. Only with `deleted=true`.
+        restorableUntil:
+          type: string
+          format: date-time
+          description: The deadline for restoring it. Only with `deleted=true`.
+        id:
+          type: string
+          example: 7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22
+        name:
+          type: string
+          example: checkout
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Settings of the checkout service
+        apiKeyHint:
+          type: string
+          example: QrSt
+          description: The last characters of the default API key.
+        parentId:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, the ID of its base project.
+        environment:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, its name.
+        myRole:
+          type: string
+          enum:
+            - admin
+            - editor
+            - viewer
+            - null
+          nullable: true
+          example: admin
+          description: Your role in the project. Null for a system administrator without one.
+        parentName:
+          type: string
+          nullable: true
+          example: null
+          description: For an environment, the name of its base project. Present only in lists.
+        isProtected:
+          type: boolean
+          example: false
+          description: Whether changes require approval. Present only in lists.
+        hasEnvironments:
+          type: boolean
+          example: false
+          description: Whether the project has environments, even if you have no role in them. Present only in lists.
+        apiKey:
+          type: string
+          pattern: ^cfg_[A-Za-z0-9_-]{43}$
+          example: cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt
+          description: The API key. It is returned only once, and not on a retry with the same Idempotency-Key. With `like`, it is returned only where you are an admin of the copy.
+        environments:
+          description: "With `like`: the new environments, by name."
+          type: array
+          items:
+            $ref: "#/components/schemas/CopiedEnvironmentDto"
+        leftOut:
+          type: array
+          example:
+            - configs
+            - webhooks
+          description: "With `like`: what the source or its environments have, and the copy does not."
+          items:
+            type: string
+            enum:
+              - configs
+              - secrets
+              - api-keys
+              - webhooks
+              - checks
+              - retention
+      required:
+        - modIndex
+        - createdAt
+        - createdBy
+        - updatedAt
+        - updatedBy
+        - id
+        - name
+        - description
+        - apiKeyHint
+        - parentId
+        - environment
+        - myRole
+    CreateEnvironmentDto:
+      type: object
+      properties:
+        description:
+          type: string
+          nullable: true
+          maxLength: 2000
+          example: Settings of the checkout service
+          x-omitempty: true
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          pattern: \S
+          example: production
+          description: Must be unique within the project. Leading and trailing whitespace is trimmed.
+        like:
+          type: string
+          example: 5d0c7a52-1f7e-4b43-8f0e-9d6f1c2b3a41
+          description: The ID of another environment of the project, in which you have a role. Its roles, protection, safeguards and `editorsCreateConfigs` are copied atomically. Prometheus checks and the roles of the base project are not.
+      required:
+        - name
     RestoreProjectDto:
       type: object
       properties:
@@ -19466,6 +22415,10 @@ components:
           format: email
           example: ada@example.com
           description: The user's current email address. Null for system commands and deleted users.
+        formerActorEmail:
+          type: string
+          example: ada@example.com
+          description: The email address of a deleted user who is not erased. Only for readers of the whole log.
         requestId:
           type: string
           example: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
@@ -20003,6 +22956,13 @@ components:
       description: If true, confirms a change that the size guard would otherwise reject as suspicious.
       schema:
         type: boolean
+    confirm-57170:
+      name: confirm
+      required: false
+      in: query
+      description: If true, deletes the copy even if running instances use it.
+      schema:
+        type: boolean
     consistency:
       name: consistency
       required: false
@@ -20023,6 +22983,14 @@ components:
           - linearizable
           - local
         type: string
+    consumerId:
+      name: consumerId
+      required: true
+      in: path
+      schema:
+        type: string
+      description: The ID of the project or environment that the config is shared with.
+      example: 9a4e6d10-2b3c-4e8f-a1d7-6c5b0f8e2a44
     content:
       name: content
       required: false
@@ -20119,6 +23087,16 @@ components:
         type: string
       description: "The config key: letters, digits, dots, dashes and underscores."
       example: app
+    key-fff17:
+      name: key
+      required: false
+      in: query
+      description: Only return the shares of the config with this key.
+      schema:
+        maxLength: 255
+        pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
+        example: database.primary
+        type: string
     keys:
       name: keys
       required: false
@@ -20295,6 +23273,22 @@ components:
       description: "Refuse a change that has a risk: return 409 `risky-change` with the `warnings`, and write nothing."
       schema:
         type: boolean
+    teamId:
+      name: teamId
+      required: true
+      in: path
+      schema:
+        type: string
+      description: The team ID.
+      example: 3d1c9b52-6a7e-4c1f-8b0d-5e2f7a9c4d33
+    teamId-85830:
+      name: teamId
+      required: true
+      in: query
+      description: To find it, use `GET /v1/teams?name=NAME`.
+      schema:
+        example: 3b9d6c1a-2e4f-4a7b-8c5d-6e1f0a9b7c33
+        type: string
     useDefaultLabel:
       name: useDefaultLabel
       required: false
@@ -20346,6 +23340,12 @@ components:
   responses:
     changeset-not-found:
       description: "`changeset-not-found`: Changeset not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    cluster-upgrading:
+      description: "`cluster-upgrading`: Cluster upgrade in progress. `no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
       content:
         application/problem+json:
           schema:
@@ -20428,6 +23428,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
+    name-taken-128d3:
+      description: "`name-taken`: Name already in use. `version-conflict`: Version conflict."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
     no-leader:
       description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
       content:
@@ -20488,8 +23494,20 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
+    project-not-found-5f917:
+      description: "`project-not-found`: Project not found. `share-not-found`: Share not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
     project-not-found-6778b:
       description: "`project-not-found`: Project not found. `webhook-not-found`: Webhook not found. `delivery-not-found`: Delivery not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    project-not-found-70f78:
+      description: "`project-not-found`: Project not found. `team-not-found`: Team not found. `role-not-found`: Role not found."
       content:
         application/problem+json:
           schema:
@@ -20590,14 +23608,32 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    stages-required:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+    source-less-protected:
+      description: "`source-less-protected`: Shared config is less protected than its consumer."
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    stages-required-5bdd5:
-      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+    stages-required:
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    stages-required-3a01f:
+      description: "`stages-required`: Rollout required. `rollout-running`: Config is in a rollout. `suspicious-change`: Suspicious change. `config-linked`: Config is linked. `too-many-copies`: Too many copies of shared configs. `link-conflict`: Config cannot be shared or linked. `too-many-emergencies`: Too many unacknowledged emergency changes. `version-conflict`: Version conflict. `key-taken`: Config key already exists. `too-many-secrets`: Secret limit reached. `risky-change`: Risky change."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    team-not-found:
+      description: "`team-not-found`: Team not found."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    team-not-found-6ea15:
+      description: "`team-not-found`: Team not found. `user-not-found`: User not found."
       content:
         application/problem+json:
           schema:
