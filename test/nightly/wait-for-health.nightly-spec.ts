@@ -64,7 +64,7 @@ describe('cg wait --healthy-for', () => {
     web.pendingKeys = ['menu'];
     await reportApplied({ unreadKeys: ['menu'] });
     const restarts = /Waiting for a restart on 1 of 1 instance.*\s+web: a\n/;
-    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 0, err: like(restarts) });
+    expect(await shell.cg('wait', 'menu', '--delivered')).toMatchObject({ code: 0, err: like(restarts) });
 
     await suite.run(60, 'good');
     const child = shell.start(['wait', 'menu', '--healthy-for', '30s']);
@@ -136,10 +136,5 @@ describe('cg wait --healthy-for', () => {
     await reportApplied();
     expect(await wait('--healthy-for', '10m')).toMatchObject({ code: 0 });
     expect(await wait('-p', id)).toMatchObject(failure(/No app in production has reported/));
-  });
-
-  it('is not needed to see the instances that failed on a version', async () => {
-    await reportApplied({ failures: [{ key: 'menu', kind: 'listener' }] });
-    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 0, err: like(/web a failed on menu \(listener\)/) });
   });
 });

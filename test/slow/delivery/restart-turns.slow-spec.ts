@@ -147,6 +147,29 @@ describe('cg wait', () => {
     expect(await result).toMatchObject({ code: 1, err: like(new RegExp(message)) });
   });
 
+  it('fails if an instance has failed on the value, and waits while one needs a restart', async () => {
+    const index = await suite.publish('unusable');
+    const [first, ...others] = app.instances;
+    for (const instance of others) await instance.post('applied', { index });
+
+    await first!.post('applied', { index, failures: [{ key: 'menu', kind: 'listener' }] });
+    const failure = like(/failed on menu \(listener\)/);
+    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 1, err: failure });
+    expect(await shell.cg('wait', 'menu', '--delivered')).toMatchObject({ code: 0, err: failure });
+
+    await first!.post('applied', { index });
+    const reader = await suite.connect({ app: 'worker', instance: 'a' });
+    await reader.post('applied', { index, unreadKeys: ['menu'] });
+    const child = shell.start(['wait', 'menu']);
+    const result = waitForExit(child);
+    let output = '';
+    child.stderr?.on('data', (text: string) => (output += text));
+    await eventually(() => output.includes('Waiting for a restart on 1 of 1 instance'));
+    expect(output).not.toContain('All instances have');
+    await reader.post('applied', { index });
+    expect(await result).toMatchObject({ code: 0 });
+  });
+
   it('waits for applications that have received the version, but have yet to restart', async () => {
     const index = await suite.publish('harmless');
     await app.ask(index);

@@ -272,7 +272,7 @@ it("makes the owner's cg wait wait for consumers, and name those that need a res
       err: expect.stringContaining(`${consumers[1]!.name}:web web-1 has an older`),
     });
     await report(1, { index });
-    const { code, err } = await shell.cg('wait', 'region', '--timeout', '1s');
+    const { code, err } = await shell.cg('wait', 'region', '--timeout', '1s', '--delivered');
     expect({ code, err }).toEqual({ code: 0, err: expect.stringContaining('(2 instances)') });
     expect(err).toContain(`${consumers[0]!.name}:web: web-1`);
   } finally {

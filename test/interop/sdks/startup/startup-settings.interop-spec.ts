@@ -72,7 +72,7 @@ async function expectPending(shop: Shop, change: number): Promise<void> {
   const { pendingRestarts } = await shop.connections((state) => state.pendingRestarts?.[0]?.pendingCount === count);
   expect(pendingRestarts).toMatchObject([{ key: 'env', app: 'shop', pendingCount: count, instanceCount: count }]);
   const sentence = new RegExp(`Waiting for a restart on ${count} of ${count} instance`);
-  expect(await shop.cg('wait', 'env')).toMatchObject({ code: 0, err: like(sentence) });
+  expect(await shop.cg('wait', 'env', '--delivered')).toMatchObject({ code: 0, err: like(sentence) });
   // An app whose work counted would be green by now.
   await wait(shortStageMs);
   expect(await shop.health(change, isUnread)).toMatchObject({ reason: 'not-read', healthyMs: 0 });

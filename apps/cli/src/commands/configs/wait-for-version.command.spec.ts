@@ -1,5 +1,5 @@
 import type { Rollout } from '../change-requests/stages/rollout';
-import { describeArrival, describeFailures, listBlockers } from './wait-for-version.command';
+import { describeArrival, describeFailures, listBlockers, requireNoFailure } from './wait-for-version.command';
 import { describeRestarts, type Instances } from './pending-restarts';
 import { hasWorkedFor } from './wait-for-health';
 
@@ -68,6 +68,16 @@ describe('describeFailures', () => {
     expect(describeFailures({ items: [worker, worker] }, 'menu')).toEqual([
       'Warning: shop a failed on menu (parse), and may still use an older value. See its log.',
     ]);
+  });
+});
+
+describe('requireNoFailure', () => {
+  it('ignores the failure of an instance that lacks the version, which may be the fix', () => {
+    const failed = { ...createInstance('a'), appliedIndex: 7, failures: [{ key: 'menu', kind: 'listener' as const }] };
+    const check = (modIndex: number) => () =>
+      requireNoFailure({ items: [failed] }, { key: 'menu', modIndex, label: 'it' });
+    expect(check(8)).not.toThrow();
+    expect(check(7)).toThrow('Not every instance uses it');
   });
 });
 

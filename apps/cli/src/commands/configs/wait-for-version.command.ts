@@ -24,7 +24,13 @@ interface Options {
   readonly version?: number;
   readonly timeout: number;
   readonly healthyFor?: number;
+  readonly delivered?: true;
   readonly hasDefaultTimeout: boolean;
+}
+
+interface WaitOptions extends Options {
+  /** An instance that has failed on a version, or needs a restart for it, has it delivered but does not use it. */
+  readonly goal: 'delivered' | 'used';
 }
 
 interface Delivery {
@@ -38,19 +44,21 @@ interface Delivery {
 const pollIntervalMs = 500;
 /** An SDK reports a value that its process has not read for three seconds. */
 const restartReportDelayMs = 5_000;
+const restartAdvice = 'Restart them. To wait only for the delivery, add --delivered.';
 
 export const waitCommand = (): Command =>
-  defineCommand('wait', 'Wait until every running instance has applied a version of a config', [
+  defineCommand('wait', 'Wait until every running instance uses a version of a config', [
     'cg wait checkout -p shop/production',
     'cg wait checkout --version 12 --timeout 5m',
     'cg wait checkout --healthy-for 2m',
+    'cg wait checkout --delivered',
   ])
     .argument('<key>', 'Config key')
     .option('--version <n>', 'Version to wait for; defaults to the current one', parsePositiveInteger)
     .addOption(
       new Option(
         '--timeout <duration>',
-        'Exit with 1 if the delivery takes longer. The default does not run out while instances restart in turns',
+        'Exit with 1 if it takes longer. The default does not run out while instances restart in turns',
       )
         .argParser(parseDurationMs)
         .default(60_000, '60s'),
@@ -60,9 +68,10 @@ export const waitCommand = (): Command =>
       'Also require this much measured work without harm after the change, at most 10m',
       parseHealthyFor,
     )
+    .option('--delivered', 'Wait only for the delivery, and just name the instances that failed or need a restart')
     .addHelpText(
       'after',
-      '\nNames the instances that use the version only after a restart, which does not change the exit code.\n' +
+      '\nExits with 1 if an instance has failed on the value, and waits while one needs a restart to use it.\n' +
         'Waits for instances that restart in turns, and exits with 1 if their restarts have stopped.\n' +
         'With --healthy-for, exits with 1 if an app is worse after the change, or if it cannot tell.',
     )
@@ -73,11 +82,18 @@ export const waitCommand = (): Command =>
 
 async function waitForVersion(context: Context, key: string, options: Options): Promise<void> {
   const { api, out, progress } = context;
-  const { healthyFor: durationMs } = options;
+  const { healthyFor: durationMs, delivered } = options;
   const firstDeadline = Date.now() + options.timeout;
   const target = await retryDuringOutage(context, () => findTarget(context, key, options), options.timeout);
   const { project, label } = target;
-  const { instances, lastBlockedAt, deadline } = await waitForInstances(context, target, options, firstDeadline);
+  // The health watch waits longer for restarts, and explains a failure better, so it comes before the check for both.
+  const goal = delivered || durationMs !== undefined ? 'delivered' : 'used';
+  const { instances, lastBlockedAt, deadline } = await waitForInstances(
+    context,
+    target,
+    { ...options, goal },
+    firstDeadline,
+  );
   const retry = <Result>(call: () => Promise<Result>): Promise<Result> =>
     retryDuringOutage(context, call, deadline - Date.now());
   const rollouts = await retry(() => fetchUnfinishedRollouts(api, project.id, key)).catch(
@@ -92,6 +108,10 @@ async function waitForVersion(context: Context, key: string, options: Options): 
   );
   if (durationMs === undefined) return;
   await progress.during('Watching', () => waitForHealth(context, target, { durationMs, lastBlockedAt }));
+  if (delivered) return;
+  const latest = await retryDuringOutage(context, () => fetchInstances(api, project.id, key), options.timeout);
+  if (isUsedByAll(latest, key)) return;
+  await waitForInstances(context, target, { ...options, goal: 'used' }, Date.now() + options.timeout);
 }
 
 async function findTarget(context: Context, key: string, options: Options): Promise<AwaitedVersion> {
@@ -114,7 +134,7 @@ async function findCurrentVersion(api: Api, project: Project, key: string, { hea
 async function waitForInstances(
   context: Context,
   target: AwaitedVersion,
-  options: Options,
+  options: WaitOptions,
   deadline: number,
 ): Promise<Delivery> {
   const { progress } = context;
@@ -123,13 +143,12 @@ async function waitForInstances(
       waitForDelivery(context, target, options, until),
     );
   const delivery = await deliver(deadline);
-  // With --healthy-for, the watch itself shows whether the value is read.
-  if (options.healthyFor !== undefined && !delivery.instances.items.some(({ takesTurns }) => takesTurns))
-    return delivery;
+  if (options.goal === 'delivered' && !delivery.instances.items.some(({ takesTurns }) => takesTurns)) return delivery;
   const latest = await progress.during(`Checking that the instances read ${target.key}`, () =>
     waitForRestartReports(context, target, delivery),
   );
-  if (selectRestarts(latest).length > 0) return deliver(delivery.deadline);
+  const isUnused = options.goal === 'used' && !isUsedByAll(latest, target.key);
+  if (isUnused || selectRestarts(latest).length > 0) return deliver(delivery.deadline);
   const { pendingRestarts } = latest;
   return { ...delivery, instances: { ...delivery.instances, ...(pendingRestarts && { pendingRestarts }) } };
 }
@@ -137,7 +156,7 @@ async function waitForInstances(
 async function waitForDelivery(
   context: Context,
   target: AwaitedVersion,
-  { healthyFor, timeout, hasDefaultTimeout }: Options,
+  { goal, healthyFor, timeout, hasDefaultTimeout }: WaitOptions,
   firstDeadline: number,
 ): Promise<Delivery> {
   const { project, key, modIndex, label } = target;
@@ -150,24 +169,53 @@ async function waitForDelivery(
   };
   let deadline = firstDeadline;
   let lastBlockedAt = -Infinity;
-  let shownTurns: readonly string[] = [];
+  let shownProgress: readonly string[] = [];
   for (;;) {
     const instances = await retryDuringOutage(context, poll, deadline - Date.now());
     const restarts = selectRestarts(instances);
     const turns = restarts.map(describeTurns);
-    const blockers = [...turns, ...listBlockers(instances, modIndex)];
+    if (goal === 'used') requireNoFailure(instances, target);
+    // Restarts in turns are described already.
+    const pending = goal === 'used' && turns.length === 0 ? describeRestarts(instances, key) : [];
+    const blockers = [...turns, ...listBlockers(instances, modIndex), ...pending];
     if (blockers.length === 0) return { instances, lastBlockedAt, deadline };
     lastBlockedAt = Date.now();
     if (hasDefaultTimeout && restarts.some(isProgressing)) deadline = lastBlockedAt + timeout;
     if (lastBlockedAt > deadline)
       abortCommand(
         'differs',
-        hangingIndent([`Timed out waiting for ${label}:`, ...blockers, ...describeFailures(instances, key)]),
+        hangingIndent([
+          `Timed out waiting for ${label}:`,
+          ...blockers,
+          ...describeFailures(instances, key),
+          ...(pending.length > 0 ? [restartAdvice] : []),
+        ]),
       );
-    for (const line of turns) if (!shownTurns.includes(line)) context.out.message(line);
-    shownTurns = turns;
+    const progress = [...turns, ...pending];
+    for (const line of progress) if (!shownProgress.includes(line)) context.out.message(line);
+    shownProgress = progress;
     await wait(pollIntervalMs);
   }
+}
+
+const isUsedByAll = (instances: Instances, key: string): boolean =>
+  describeFailures(instances, key).length === 0 && describeRestarts(instances, key).length === 0;
+
+/** The failure of an instance that lacks the version concerns an earlier value, which this one may fix. */
+export function requireNoFailure(
+  { items }: Pick<Instances, 'items'>,
+  { key, modIndex, label }: Pick<AwaitedVersion, 'key' | 'modIndex' | 'label'>,
+): void {
+  const failures = describeFailures({ items: items.filter(({ appliedIndex }) => appliedIndex >= modIndex) }, key);
+  if (failures.length === 0) return;
+  abortCommand(
+    'differs',
+    hangingIndent([
+      `Not every instance uses ${label}:`,
+      ...failures,
+      'Fix the value, or undo the change. To wait only for the delivery, add --delivered.',
+    ]),
+  );
 }
 
 async function waitForRestartReports(
@@ -176,7 +224,8 @@ async function waitForRestartReports(
   { instances, lastBlockedAt, deadline }: Delivery,
 ): Promise<Instances> {
   const deliveredAt = Math.max(lastBlockedAt, Math.min(publishedAt, Date.now()));
-  const dueAt = Math.min(deliveredAt + restartReportDelayMs, deadline);
+  // A short timeout must not cut this off, or it would turn a needed restart into a success.
+  const dueAt = deliveredAt + restartReportDelayMs;
   const refetch = (): Promise<Instances> => fetchInstances(context.api, project.id, key);
   let latest = instances;
   while (mayReportMoreRestarts(latest) && Date.now() < dueAt) {
