@@ -4067,7 +4067,7 @@ paths:
       tags:
         - Requests
     post:
-      description: A change request is a changeset that waits for approval, a scheduled time, or both. If it needs neither, it is published immediately. Requires the same roles as making the changes directly.
+      description: A change request is a changeset that waits for approval, a scheduled time, or both. Even if it needs no approval, it stays open until it is published, unless it has `publishOnApproval`, `publishAt` or `until`. Requires the same roles as making the changes directly.
       operationId: openRequest
       parameters:
         - $ref: "#/components/parameters/strict"
@@ -4258,7 +4258,7 @@ paths:
       tags:
         - Requests
     put:
-      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages.
+      description: Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. Available to its authors, if they have the roles for all of its changes. A change request can be edited at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages. Null resets it.
       operationId: editRequest
       parameters:
         - $ref: "#/components/parameters/requestId"
@@ -5125,7 +5125,7 @@ paths:
         - Requests
   /v1/projects/{projectId}/secrets/{name}/rotations:
     post:
-      description: Reviewers see the name of the secret and the configs that use it, never the value. It replaces your earlier change request for this secret. Without stages or required approvals, it is published immediately. Requires the `editor` role.
+      description: Reviewers see the name of the secret and the configs that use it, never the value. It replaces your earlier change request for this secret. It stays open until it is published, unless it has `publishOnApproval`. Requires the `editor` role.
       operationId: createRotation
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -14536,8 +14536,10 @@ components:
           x-nullable: true
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
+          nullable: true
+          x-omitempty: true
       required:
         - keys
     RolloutWarningDto:
@@ -14642,8 +14644,8 @@ components:
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
         stageStartedAt:
           type: string
           format: date-time
@@ -15211,8 +15213,8 @@ components:
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
         stageStartedAt:
           type: string
           format: date-time
@@ -16015,8 +16017,8 @@ components:
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -16386,7 +16388,7 @@ components:
           description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
         publishOnApproval:
           type: boolean
-          description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`. Defaults to `false`.
+          description: Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published immediately unless this is false.
         confirm:
           type: boolean
           description: If true, confirms a change that the size guard would otherwise reject as suspicious.
@@ -16424,8 +16426,10 @@ components:
           x-nullable: true
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
+          nullable: true
+          x-omitempty: true
       required:
         - title
     OwnedValuesDto:
@@ -16805,8 +16809,8 @@ components:
           description: The signals that neither halt nor delay the rollout, because the change affects them on purpose. With `reads`, a stage can pass although no instance has read the change.
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
         rollout:
           description: Present from the start of its rollout until the change request is published, edited or withdrawn.
           allOf:
@@ -17028,7 +17032,7 @@ components:
           description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
         publishOnApproval:
           type: boolean
-          description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`. Defaults to `false`.
+          description: Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published immediately unless this is false.
         confirm:
           type: boolean
           description: If true, confirms a change that the size guard would otherwise reject as suspicious.
@@ -17066,8 +17070,10 @@ components:
           x-nullable: true
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
+          nullable: true
+          x-omitempty: true
       required:
         - title
     DecideRequestDto:
@@ -17318,7 +17324,7 @@ components:
           x-omitempty: true
         publishOnApproval:
           type: boolean
-          description: Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`. Defaults to `false`.
+          description: Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published immediately unless this is false.
         stages:
           nullable: true
           minItems: 1
@@ -17353,8 +17359,10 @@ components:
           x-nullable: true
         requireWork:
           type: boolean
-          example: false
-          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.
+          example: true
+          description: Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.
+          nullable: true
+          x-omitempty: true
       required:
         - value
     ProjectDto:

@@ -67,9 +67,10 @@ export class ChangeRequest {
   ) {
     this.#store(items, options);
     original?.withdraw();
-    const { publishAt, hasStages, publishOnApproval } = original?.options ?? options;
+    const { publishAt, until, publishOnApproval } = original?.options ?? options;
+    const isImmediate = !original && until !== undefined && publishOnApproval !== false;
     try {
-      if (this.isApproved && publishAt === undefined && (!hasStages || publishOnApproval)) this.#publishOrStart();
+      if (this.isApproved && publishAt === undefined && (publishOnApproval || isImmediate)) this.#publishOrStart();
     } catch (error) {
       // A copy that cannot be published yet stays open.
       if (!original || !(error instanceof Refusal)) throw error;

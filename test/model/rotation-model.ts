@@ -31,7 +31,7 @@ export class Rotation {
     this.#requireFittingStages();
     for (const earlier of project.rotations)
       if (earlier.author === author && earlier.secret === secret && !earlier.isClosed) earlier.withdraw();
-    if (!project.isProtected && (!options.hasStages || options.publishOnApproval)) this.proceed();
+    if (!project.isProtected && options.publishOnApproval) this.proceed();
     project.rotations.push(this);
   }
 

@@ -155,11 +155,11 @@ describe('safeguards', () => {
     const staging = await anEnvironment('staging');
     const safeguards = (...args: string[]) => shell.cg('safeguards', ...args, project.name);
 
-    expect(await safeguards('--check', 'up: min(up) >= 1', '--stages')).toMatchObject({
+    expect(await safeguards('--check', 'up: min(up) >= 1', '--stages', '--base-only')).toMatchObject({
       code: 0,
-      err: like(/staging has NO safeguards\.\nTo change the environments too, add --all-environments/),
+      err: like(/staging has NO safeguards/),
     });
-    await safeguards('--require-work');
+    await safeguards('--require-work', '--base-only');
     expect((await safeguards('--size-guard', '--all-environments')).out).toMatch(
       /stages: 10%\/10m,50%\/10m,100%\/10m\n {2}Work in each stage: required\n {2}Size guard: on\n {2}Checks:\n {4}up: min\(up\) >= 1\n$/,
     );

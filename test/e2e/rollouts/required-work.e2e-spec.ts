@@ -61,6 +61,28 @@ describe('a rollout that measures nothing', () => {
   });
 });
 
+describe('a rollout in an app that counts requests and gets none', () => {
+  const connectIdle = async () =>
+    Object.assign(await suite.rollouts.connect({ instance: 'a', failures: noFailures }), { isIdle: true });
+
+  it('waits for work by default', async () => {
+    const holder = await connectIdle();
+    const id = await suite.roll(20, { stages: oneStage });
+    await suite.rollouts.waitFor(id, { requireWork: true, waitingCause: 'no-work' });
+
+    holder.isIdle = false;
+
+    expect(await suite.rollouts.waitFor(id, { state: 'finished' })).toMatchObject({ untested: null });
+  });
+
+  it.each([{ requireWork: false }, { ignore: ['reads'] }])('is published untested with %j', async (options) => {
+    await connectIdle();
+    const id = await suite.roll(20, { stages: oneStage, ...options });
+    const expected = { requireWork: false, ignore: options.ignore ?? [], untested: expect.stringMatching(/^No app/) };
+    expect(await suite.rollouts.waitFor(id, { state: 'finished' })).toMatchObject(expected);
+  });
+});
+
 describe('requireWork', () => {
   it('stays in safeguards that omit it, and only a system administrator turns it off', async () => {
     const { rollouts, world, shop } = suite;
@@ -83,7 +105,10 @@ describe('requireWork', () => {
 
     expect(required.hash).not.toBe(hash);
     expect(await edit({})).toMatchObject({ requireWork: true, hash: required.hash });
-    expect(await edit({ requireWork: false })).toMatchObject({ hash });
+    const waived = await edit({ requireWork: false });
+    expect(waived.hash).not.toBe(hash);
+    expect(await edit({})).toMatchObject({ requireWork: false, ignore: [], hash: waived.hash });
+    expect(await edit({ requireWork: null })).toMatchObject({ hash });
   });
 
   it('needs stages, and excludes ignoring reads, even if the safeguards get it later', async () => {

@@ -34,6 +34,8 @@ export class RolloutHolder {
   unreadKeys: readonly string[] | undefined;
   /** The counts to report, as a holder or a control. */
   signals: object | undefined;
+  /** Whether it counts its responses, but gets no requests. */
+  isIdle = false;
   readonly #startedAt = performance.now();
   #healthy: { readonly attempt: number; readonly since: number } | undefined;
   #openRequests = 0;
@@ -145,6 +147,8 @@ export class RolloutHolder {
   }
 
   #nextCounters(attempt: number, side: 'with' | 'without' | 'after'): object | undefined {
+    const idle = { seconds: 2, responses: { all: 0, bad: 0 } };
+    if (this.isIdle) return { before: idle, since: idle };
     if (!this.failures) return undefined;
     const count = (this.#reportCounts.get(side + attempt) ?? 0) + 1;
     this.#reportCounts.set(side + attempt, count);

@@ -72,7 +72,8 @@ describeConsole('rollouts in the console', () => {
     }
     await page.getByText('Ignored signals: none').click();
     await page.getByRole('checkbox', { name: 'latency' }).check();
-    await page.getByRole('checkbox', { name: 'Require work' }).check();
+    await page.getByRole('combobox', { name: 'Require work' }).click();
+    await page.getByRole('option', { name: 'Always' }).click();
     await press('Start rollout');
     const id = await rolloutId();
     await see('1 of 4 picked');
@@ -96,7 +97,8 @@ describeConsole('rollouts in the console', () => {
     await page.getByRole('link', { name: 'Fix the change' }).press('Enter');
     await field(page, 'port').fill('8081');
     await page.getByRole('checkbox', { name: 'refusals' }).check();
-    await page.getByRole('checkbox', { name: 'Require work' }).uncheck();
+    await page.getByRole('combobox', { name: 'Require work' }).click();
+    await page.getByRole('option', { name: /^Never/ }).click();
     await press('Save');
     await see('Its last rollout was halted');
     await page.getByRole('list', { name: 'Timeline' }).getByText('Halted in stage 1').waitFor();

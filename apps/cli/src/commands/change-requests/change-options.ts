@@ -23,8 +23,11 @@ export interface ChangeOptions extends RolloutOptions {
 export function withChangeOptions(command: Command, { canRollOut = true, isRecovery = false } = {}): Command {
   const heading = 'Approval and scheduling:';
   const requestOptions = [
-    new Option('--request', 'Open a change request. If it needs no approval, it is published immediately'),
-    new Option('--publish-on-approval', 'Open a change request that its last approval publishes').conflicts('at'),
+    new Option('--request', 'Open a change request, which stays open until you publish it'),
+    new Option(
+      '--publish-on-approval',
+      'Open a change request, and publish it as soon as it needs no more approvals',
+    ).conflicts('at'),
     new Option('--at <time>', 'Schedule the change for this time: 2026-12-24T18:00, "monday 9:00" or +2h'),
     new Option('--until <time>', 'Make the change temporary: it expires at this time, and the previous values return'),
   ];
@@ -45,7 +48,7 @@ export interface Schedule {
   readonly publishAt?: string;
   readonly until?: string;
   readonly timeZone?: string;
-  readonly publishOnApproval?: true;
+  readonly publishOnApproval?: boolean;
 }
 
 /** Whether the options call for a change request instead of a direct change. */
@@ -58,7 +61,9 @@ export const hasTime = ({ at, until }: ChangeOptions): boolean => at !== undefin
 /** Parses when the change request is published and when it expires. Returns undefined for a direct change. */
 export function parseSchedule(options: ChangeOptions): Schedule | undefined {
   if (!opensChangeRequest(options)) return undefined;
-  const { at, until, publishOnApproval } = options;
+  const { at, until, request } = options;
+  // With `until`, the server publishes a change request that needs no approval, unless this is false.
+  const publishOnApproval = options.publishOnApproval ?? (request && until !== undefined ? false : undefined);
   const now = new Date();
   const publishAt = at === undefined ? undefined : parseFutureTime(at, { option: '--at', now, start: now });
   const expiresAt =
@@ -68,6 +73,6 @@ export function parseSchedule(options: ChangeOptions): Schedule | undefined {
     ...(publishAt && { publishAt: publishAt.toISOString() }),
     ...(expiresAt && { until: expiresAt.toISOString() }),
     ...(timeZone !== undefined && { timeZone }),
-    ...(publishOnApproval && { publishOnApproval }),
+    ...(publishOnApproval !== undefined && { publishOnApproval }),
   };
 }

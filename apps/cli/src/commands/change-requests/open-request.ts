@@ -187,7 +187,7 @@ export async function createChangeRequest(
 
 export function describeOpened(request: ChangeRequestDetails, targetFlags: string): readonly string[] {
   // `others` holds the IDs of the other change requests if the server had to split the change.
-  const { state, approvalsNeeded, others = [] } = request;
+  const { state, others = [] } = request;
   const id = shortId(request);
   const splitNotes = others.map(
     (other) => `The change was split into several change requests. Another part is in ${other.slice(0, 8)}.`,
@@ -198,9 +198,13 @@ export function describeOpened(request: ChangeRequestDetails, targetFlags: strin
       ...(request.isLive ? [`To end it early, run: cg requests expire ${id}${targetFlags}`] : []),
       ...splitNotes,
     ];
-  const nextStep =
-    approvalsNeeded > 0
-      ? `It needs ${formatRequiredApprovals(request)}: cg approve ${id}`
-      : `To withdraw it, run: cg withdraw ${id}${targetFlags}`;
-  return [`Opened change request ${id}. ${nextStep}`, ...splitNotes];
+  return [`Opened change request ${id}. ${describeNextStep(request, targetFlags)}`, ...splitNotes];
+}
+
+function describeNextStep(request: ChangeRequestDetails, targetFlags: string): string {
+  const { approvalsNeeded, publishAt, stages } = request;
+  const id = shortId(request);
+  if (approvalsNeeded > 0) return `It needs ${formatRequiredApprovals(request)}: cg approve ${id}`;
+  if (publishAt !== null || stages) return `To withdraw it, run: cg withdraw ${id}${targetFlags}`;
+  return `It needs no approval, and is not live yet. To publish it, run: cg publish ${id}${targetFlags}`;
 }

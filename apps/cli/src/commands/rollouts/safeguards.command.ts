@@ -74,7 +74,7 @@ export function safeguardsCommand(): Command {
       '--require-work',
       'Pass the stages of every rollout only after 20 successful requests or jobs with the change',
     )
-    .option('--no-require-work', 'Let each change request decide whether it requires work')
+    .option('--no-require-work', 'Require work only if an instance counts it, and let a change request opt out')
     .addOption(checkOption('Add or replace a Prometheus check that every rollout runs'))
     .option('--remove-check <name>', 'Remove a check. Repeatable', (name: string, earlier: readonly string[] = []) => [
       ...earlier,

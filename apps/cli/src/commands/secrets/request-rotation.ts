@@ -26,8 +26,8 @@ export const emergencyOption = (): Option =>
 
 export function withRotationOptions(command: Command): Command {
   const options = [
-    new Option('--request', 'Open a change request. If it needs no approval, it is published immediately'),
-    new Option('--publish-on-approval', 'Open a change request that its last approval publishes'),
+    new Option('--request', 'Open a change request, which stays open until you publish it'),
+    new Option('--publish-on-approval', 'Open a change request, and publish it as soon as it needs no more approvals'),
     new Option('--note <text>', 'Note for the reviewers of the change request'),
     emergencyOption().conflicts(['request', 'publishOnApproval']),
   ];

@@ -205,7 +205,7 @@ function Footer({ form, ref: footer, ...props }: PartProps & { readonly ref: Ref
             {formatCount(riskCount, 'risk')}
           </Button>
         )}
-        {isSplit && mode === 'normal' && <div>Changes that need no rollout or approval are published immediately.</div>}
+        {isSplit && mode === 'normal' && <div>Nothing is live until you publish or start each change request.</div>}
       </div>
       <ModeButtons {...props} form={form} />
       <Group gap="xs" wrap="nowrap" onClickCapture={() => (wasCheckedAtClick.current = isChecked)}>

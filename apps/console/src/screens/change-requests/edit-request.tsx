@@ -99,8 +99,8 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         ...toScheduleFields(times, request),
         ...(waitsOnlyForApproval && publishOnApproval && { publishOnApproval }),
         ...(reverts && { reverts }),
-        // The server keeps `requireWork` unless the edit turns it off.
-        ...(request.requireWork && { requireWork: false }),
+        // The server keeps `requireWork` unless the edit resets or sets it.
+        ...(request.requireWork !== undefined && { requireWork: null }),
         ...(plan && fromPlan(plan)),
         ...((isConfirmed || isStillConfirmed) && { confirm: true }),
       };

@@ -66,10 +66,10 @@ export const RolloutFacts = ({
     <>
       <dt>Stages</dt>
       <dd>{formatStages(stages)}</dd>
-      {requireWork && (
+      {requireWork !== undefined && (
         <>
           <dt>Required work</dt>
-          <dd>{requiredWorkDescription}</dd>
+          <dd>{requireWork ? requiredWorkDescription : 'None, so the change may be published untested.'}</dd>
         </>
       )}
       {ignore.length > 0 && (

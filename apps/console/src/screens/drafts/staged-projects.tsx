@@ -21,7 +21,7 @@ export function StagedProjects({ projectIds, isSplit }: StagedProjectsProps) {
       </ul>
       {isSplit
         ? 'Each gets a change request with its default stages, which you start on its page. The rest share one, ' +
-          'which is published if it needs no approval. Afterwards, promote these configs, so that the new values do not stay overrides.'
+          'which you publish on its page. Afterwards, promote these configs, so that the new values do not stay overrides.'
         : 'Select one of them at a time.'}
     </Alert>
   );

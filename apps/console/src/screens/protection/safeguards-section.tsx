@@ -9,7 +9,7 @@ import { safeguardsQuery } from '../../api/rollouts';
 import type { Safeguards } from '../../api/rollouts';
 import { useChange } from '../../ui/use-change';
 import { CheckFields, CheckList, StageFields } from '../../editing/publishing/stages/plan-fields';
-import { RequireWorkField } from '../../editing/publishing/stages/required-work';
+import { requiredWorkDescription } from '../../editing/publishing/stages/required-work';
 import {
   formatStages,
   fromPlan,
@@ -93,7 +93,7 @@ const SafeguardsSummary = ({ current: { stages, checks, requireWork, sizeGuard }
     <dt>Checks</dt>
     <dd>{checks.length > 0 ? <CheckList checks={checks} /> : 'None'}</dd>
     <dt>Work in each stage</dt>
-    <dd>{requireWork ? 'Required' : 'Optional'}</dd>
+    <dd>{requireWork ? 'Required' : 'Required if counted'}</dd>
     <dt>Size guard</dt>
     <dd>{sizeGuard ? 'On' : 'Off'}</dd>
   </dl>
@@ -163,7 +163,12 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
         />
         {requiresStages && <StageFields plan={plan} onChange={setPlan} error={save.error} />}
         <CheckFields plan={plan} onChange={setPlan} error={save.error} />
-        {supportsRequireWork && <RequireWorkField plan={plan} onChange={setPlan} />}
+        <Checkbox
+          label="Require work in every rollout"
+          description={`${requiredWorkDescription} Otherwise that applies only if an instance counts them, and a change request can opt out.`}
+          checked={plan.requireWork === true}
+          onChange={({ currentTarget }) => setPlan({ ...plan, requireWork: currentTarget.checked })}
+        />
         <Checkbox
           label="Size guard"
           description="Asks for confirmation if a list, object or text of ten or more entries or lines loses over half of them, or doubles."

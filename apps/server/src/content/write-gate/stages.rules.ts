@@ -38,6 +38,27 @@ export const checksOf = ({ checks }: { readonly checks?: string | null }): reado
 export const ignoreOf = ({ ignore }: { readonly ignore?: string | null | undefined }): readonly IgnorableSignal[] =>
   ignore ? (JSON.parse(ignore) as IgnorableSignal[]) : [];
 
+/**
+ * `requireWork: false` is stored as this entry of `ignore`, which approvals cover. Commands store the option itself only
+ * if it is true.
+ */
+export const ignoredWork = 'work';
+
+export const waivesWork = (options: Parameters<typeof ignoreOf>[0]): boolean =>
+  ignoreOf(options).some((entry: string) => entry === ignoredWork);
+
+/** Returns the list as the API shows it. */
+export const ignoredSignalsOf = (options: Parameters<typeof ignoreOf>[0]): readonly IgnorableSignal[] =>
+  ignoreOf(options).filter((entry: string) => entry !== ignoredWork);
+
+/** Returns `requireWork` as the API takes it: undefined if the change request leaves it to its instances. */
+export function workChoiceOf(
+  options: Parameters<typeof ignoreOf>[0] & { readonly requireWork?: boolean | null },
+): boolean | undefined {
+  if (options.requireWork) return true;
+  return waivesWork(options) ? false : undefined;
+}
+
 /** Formats stages as `cg --stages` accepts them. */
 export const formatStages = (stages: readonly Stage[]): string =>
   stages.map(({ percent, seconds }) => `${percent}%/${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}`).join();

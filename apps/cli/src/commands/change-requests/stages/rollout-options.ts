@@ -10,7 +10,7 @@ export interface RolloutOptions {
   readonly check?: readonly Check[];
   /** The server checks the names. */
   readonly ignore?: readonly string[];
-  readonly requireWork?: true;
+  readonly requireWork?: boolean;
   readonly detach?: true;
   readonly unstaged?: true;
 }
@@ -74,14 +74,21 @@ export function withRolloutOptions(command: Command): Command {
   const dependentOptions = [
     checkOption('Halt if a Prometheus query is out of bounds'),
     ignoreOption(),
-    new Option('--require-work', 'Pass a stage only after 20 successful requests or jobs with the change'),
+    new Option(
+      '--require-work',
+      'Pass a stage only after 20 successful requests or jobs with the change. The default if an instance counts them',
+    ),
+    new Option('--no-require-work', 'Let a stage pass without work, and publish the change untested'),
     detachOption(),
     // The server starts these rollouts itself, and never without stages.
     unstagedOption().conflicts(['at', 'publishOnApproval']),
   ];
   for (const option of dependentOptions) command.addOption(option.helpGroup(heading));
   return command.hook('preAction', () => {
-    const stray = dependentOptions.find((option) => command.getOptionValue(option.attributeName()) !== undefined);
+    const stray = dependentOptions.find((option) => {
+      const value: unknown = command.getOptionValue(option.attributeName());
+      return option.negate ? value === false : Boolean(value);
+    });
     if (stray && command.getOptionValue('stages') === undefined)
       abortCommand('failed', `${stray.long} needs --stages.`);
   });

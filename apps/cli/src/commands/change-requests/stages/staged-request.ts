@@ -16,6 +16,7 @@ export const describeStaging = ({
   ...checks.map((check) => `check ${formatCheck(check)}`),
   ...(ignore.length > 0 ? [`ignores these signals: ${ignore.join(', ')}`] : []),
   ...(requireWork ? ['requires work with the change in each stage'] : []),
+  ...(requireWork === false ? ['requires no work, so it may be published untested'] : []),
   ...(confirm ? ['confirmed by its author, so the size guard does not apply'] : []),
 ];
 

@@ -42,12 +42,14 @@ export async function toRolloutFields(
   { stages, check: checks, ignore, requireWork }: RolloutOptions,
 ): Promise<Pick<ChangeRequestDetails, 'stages' | 'checks'> & Pick<RolloutOptions, 'ignore' | 'requireWork'>> {
   if (stages === undefined || projectId === undefined) return {};
-  const { defaultStages } = await fetchSafeguards(api, projectId);
+  const { defaultStages, requireWork: isWorkEnforced } = await fetchSafeguards(api, projectId);
+  if (requireWork === false && isWorkEnforced)
+    abortCommand('failed', "The project's safeguards require work in every rollout. Remove --no-require-work.");
   return {
     stages: stages === true ? defaultStages : stages,
     ...(checks && { checks }),
     ...(ignore && { ignore }),
-    ...(requireWork && { requireWork }),
+    ...(requireWork !== undefined && { requireWork }),
   };
 }
 

@@ -1,4 +1,4 @@
-import { Checkbox } from '@mantine/core';
+import { Select } from '@mantine/core';
 import type { RolloutPlan } from './rollout-plan';
 
 export const requiredWorkDescription =
@@ -11,12 +11,25 @@ interface RequireWorkFieldProps {
   readonly isEnforced?: boolean | undefined;
 }
 
-export const RequireWorkField = ({ plan, onChange, isEnforced = false }: RequireWorkFieldProps) => (
-  <Checkbox
-    label={isEnforced ? 'Require work (set by the safeguards)' : 'Require work'}
-    description={requiredWorkDescription}
-    checked={isEnforced || plan.requireWork}
-    disabled={isEnforced}
-    onChange={({ currentTarget }) => onChange({ ...plan, requireWork: currentTarget.checked })}
-  />
-);
+const choices = [
+  { value: 'default', label: 'If an instance counts requests or jobs', requireWork: undefined },
+  { value: 'always', label: 'Always', requireWork: true },
+  { value: 'never', label: 'Never: the change may be published untested', requireWork: false },
+];
+
+export function RequireWorkField({ plan, onChange, isEnforced = false }: RequireWorkFieldProps) {
+  const current = isEnforced || plan.requireWork;
+  return (
+    <Select
+      label={isEnforced ? 'Require work (set by the safeguards)' : 'Require work'}
+      description={requiredWorkDescription}
+      data={choices.map(({ value, label }) => ({ value, label }))}
+      allowDeselect={false}
+      value={choices.find(({ requireWork }) => requireWork === current)?.value ?? null}
+      disabled={isEnforced}
+      onChange={(selected) =>
+        onChange({ ...plan, requireWork: choices.find(({ value }) => value === selected)?.requireWork })
+      }
+    />
+  );
+}

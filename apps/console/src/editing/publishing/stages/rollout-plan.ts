@@ -18,7 +18,8 @@ export interface RolloutPlan {
   readonly stages: readonly StageInput[];
   readonly checks: readonly CheckInput[];
   readonly ignore: readonly IgnorableSignal[];
-  readonly requireWork: boolean;
+  /** Undefined requires work if an instance counts it. */
+  readonly requireWork: boolean | undefined;
 }
 
 function toStageInput({ percent, seconds }: Stage): StageInput {
@@ -35,7 +36,7 @@ interface PlanOptions {
 
 export const toPlan = (
   stages: readonly Stage[],
-  { checks = [], ignore = [], requireWork = false }: PlanOptions = {},
+  { checks = [], ignore = [], requireWork }: PlanOptions = {},
 ): RolloutPlan => ({
   stages: stages.map(toStageInput),
   checks: checks.map(({ name, query, min, max }) => ({ name, query, min: String(min ?? ''), max: String(max ?? '') })),
@@ -47,7 +48,7 @@ interface PlanBody {
   readonly stages: Stage[];
   readonly checks: Check[];
   readonly ignore?: IgnorableSignal[];
-  readonly requireWork?: true;
+  readonly requireWork?: boolean;
 }
 
 export const fromPlan = ({ stages, checks, ignore, requireWork }: RolloutPlan): PlanBody => ({
@@ -63,7 +64,7 @@ export const fromPlan = ({ stages, checks, ignore, requireWork }: RolloutPlan): 
   })),
   // Older nodes reject these fields, even if they are empty.
   ...(ignore.length > 0 && { ignore: [...ignore] }),
-  ...(requireWork && { requireWork }),
+  ...(requireWork !== undefined && { requireWork }),
 });
 
 /** Finds only the inputs that JSON cannot carry: a bound that is not a number would be sent as no bound at all. */

@@ -127,8 +127,9 @@ export class ChangeRequestsController {
     operationId: 'openRequest',
     summary: 'Open a change request',
     description:
-      'A change request is a changeset that waits for approval, a scheduled time, or both. If it needs neither, ' +
-      'it is published immediately. Requires the same roles as making the changes directly.',
+      'A change request is a changeset that waits for approval, a scheduled time, or both. Even if it needs no ' +
+      'approval, it stays open until it is published, unless it has `publishOnApproval`, `publishAt` or `until`. ' +
+      'Requires the same roles as making the changes directly.',
   })
   @Writes(RequestWithChangesDto, {
     status: 201,
@@ -163,7 +164,7 @@ export class ChangeRequestsController {
     description:
       'Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. ' +
       'Available to its authors, if they have the roles for all of its changes. A change request can be edited ' +
-      'at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages.',
+      'at most 100 times. If `requireWork` is omitted, it keeps its value while there are stages. Null resets it.',
   })
   @WritesChangeRequest(...writeProblems, 'too-many-edits', 'risky-change')
   edit(

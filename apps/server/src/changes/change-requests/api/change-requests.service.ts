@@ -44,6 +44,7 @@ import {
   requireChangeRequest,
   isDueOnApproval,
 } from '../../../content/write-gate/change-request.rules';
+import { workChoiceOf } from '../../../content/write-gate/stages.rules';
 import { changeRequests } from '../../../content/write-gate/tables/change-request.table';
 import { parseMetadata, parsePromotion, type ChangeRequestMetadata } from '../input/parse-change-request';
 import { rejectField } from '../../changesets/body-fields';
@@ -56,6 +57,16 @@ import { problems } from '../../../common/problems/problems';
 const maxEdits = 100;
 
 const isServerFailure = ({ code }: Rejected): boolean => code === 'schema-changed' || problems[code].status >= 500;
+
+interface Start {
+  /** Whether it is published on opening if it needs no approval, although it has no `publishOnApproval`. */
+  readonly isImmediate?: boolean;
+}
+
+/** A temporary change cannot be written directly, so `until` alone does not ask for a review. */
+const startOf = ({ until, publishOnApproval }: CreateRequestDto): Start => ({
+  isImmediate: Boolean(until) && publishOnApproval !== false,
+});
 
 function ignoreRejection(error: unknown): void {
   if (!(error instanceof Rejected)) throw error;
@@ -81,13 +92,15 @@ export class ChangeRequestsService {
   ) {}
 
   async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
-    if (this.consensus.findRepeated(context)) return this.#toResponse((await this.#resume(context)).ids, context);
+    const start = startOf(dto);
+    if (this.consensus.findRepeated(context))
+      return this.#toResponse((await this.#resume(context, start)).ids, context);
     const metadata = parseMetadata(this.consensus.state, dto);
     if (dto.items) {
       const items = await parseChangeInputs(dto.items);
       const undo = await this.#verifyUndo(dto.reverts, items, context);
       return this.#toResponse(
-        await this.openAll({ ...metadata, ...undo }, [{ items, isLast: true }], context),
+        await this.openAll({ ...metadata, ...undo }, [{ items, isLast: true }], context, start),
         context,
       );
     }
@@ -103,6 +116,7 @@ export class ChangeRequestsService {
       { ...metadata, note: withUnmergedNotice(metadata.note, unmerged) },
       batches,
       context,
+      start,
     );
     if (ids.length === 0 && unmerged[0])
       reject('request-not-ready', `There is nothing to promote. ${unmerged[0].message}`);
@@ -144,13 +158,14 @@ export class ChangeRequestsService {
     return { reverts: undo.index };
   }
 
-  /** Opens one change request per changeset-sized batch, and publishes each that need not wait. Returns their IDs. */
+  /** Opens one change request per changeset-sized batch, and publishes each that is due. Returns their IDs. */
   async openAll(
     metadata: ChangeRequestMetadata,
     batches: Iterable<Batch> | AsyncIterable<Batch>,
     context: RequestContext,
+    start: Start = {},
   ): Promise<readonly string[]> {
-    const { ids, requestedKeys, isFinished } = await this.#resume(context);
+    const { ids, requestedKeys, isFinished } = await this.#resume(context, start);
     if (isFinished) return ids;
     for await (const { items: planned, isLast } of batches) {
       // Several rollouts would try the parts of one change on different instances.
@@ -165,13 +180,16 @@ export class ChangeRequestsService {
       // A concurrent attempt may have split the items differently.
       if (repeated && (!isLast || ids.length > 0)) reject('outcome-unknown', { retryAfterSeconds: 1 });
       ids.push(result.id);
-      await this.#publishOrWithdraw(result.id, deriveContext(context, `publish ${ids.length}`));
+      await this.#publishOrWithdraw(result.id, deriveContext(context, `publish ${ids.length}`), start);
     }
     return ids;
   }
 
   /** Finds the change requests that earlier attempts opened. The last of a series has the command ID of `context`. */
-  async #resume(context: RequestContext): Promise<{ ids: string[]; requestedKeys: Set<string>; isFinished: boolean }> {
+  async #resume(
+    context: RequestContext,
+    start: Start = {},
+  ): Promise<{ ids: string[]; requestedKeys: Set<string>; isFinished: boolean }> {
     const ids: string[] = [];
     const requestedKeys = new Set<string>();
     for (;;) {
@@ -189,7 +207,7 @@ export class ChangeRequestsService {
         );
       // The earlier attempt may have failed between opening and publishing.
       if (this.consensus.state.of(changeRequests).get(id)?.modIndex === opened.index)
-        await this.#publishOrWithdraw(id, publishContext);
+        await this.#publishOrWithdraw(id, publishContext, start);
       if (!part) return { ids, requestedKeys, isFinished: true };
       const { items } = await this.contents.read({ id, contentIndex: part.index }, context.deadline);
       for (const item of items) requestedKeys.add(qualifiedKeyOf(item));
@@ -206,8 +224,7 @@ export class ChangeRequestsService {
     const changeRequest = requireChangeRequest(this.consensus.state, context, id);
     requireMayEdit(this.consensus.state, context, changeRequest);
     await this.#enforceEditLimit(id, context);
-    // Older clients do not know `requireWork`, and must not turn it off by editing something else.
-    const requireWork = dto.requireWork ?? Boolean(dto.stages && changeRequest.requireWork);
+    const requireWork = dto.requireWork === undefined && dto.stages ? workChoiceOf(changeRequest) : dto.requireWork;
     const metadata = parseMetadata(this.consensus.state, {
       source: changeRequest.source ?? undefined,
       ...dto,
@@ -370,20 +387,20 @@ export class ChangeRequestsService {
     return isVersionOptional && item.expectedVersion === undefined ? { ...item, expectedVersion } : item;
   }
 
-  async #publishIfReady(id: string, context: RequestContext): Promise<void> {
+  async #publishIfReady(id: string, context: RequestContext, { isImmediate }: Start = {}): Promise<void> {
     const { state } = this.consensus;
     const changeRequest = state.of(changeRequests).get(id);
     if (!changeRequest || changeRequest.publishAt !== null) return;
-    const needsManualStart = changeRequest.stages && !changeRequest.publishOnApproval;
+    if (!changeRequest.publishOnApproval && !isImmediate) return;
     const needsApproval = approvalsNeeded(state, requiredRolesOf(state, changeRequest)) > 0;
-    if (!needsManualStart && !needsApproval) await this.publisher.publishOrStart(changeRequest, context);
+    if (!needsApproval) await this.publisher.publishOrStart(changeRequest, context);
   }
 
   /** The caller expects it to be published immediately, so it stays open only if a retry can still publish it. */
-  async #publishOrWithdraw(requestId: string, context: RequestContext): Promise<void> {
+  async #publishOrWithdraw(requestId: string, context: RequestContext, start: Start = {}): Promise<void> {
     context.warningReport?.close();
     try {
-      await this.#publishIfReady(requestId, context);
+      await this.#publishIfReady(requestId, context, start);
     } catch (error) {
       if (error instanceof Rejected && (context.idempotencyKey === null || !isServerFailure(error))) {
         const note = withoutAdvice(error.message, error.detail);

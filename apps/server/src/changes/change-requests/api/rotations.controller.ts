@@ -32,7 +32,7 @@ export class RotationsController {
     summary: 'Open a change request that rotates a secret',
     description:
       'Reviewers see the name of the secret and the configs that use it, never the value. It replaces your earlier ' +
-      'change request for this secret. Without stages or required approvals, it is published immediately. ' +
+      'change request for this secret. It stays open until it is published, unless it has `publishOnApproval`. ' +
       'Requires the `editor` role.',
   })
   @Writes(RequestWithChangesDto, {

@@ -146,9 +146,10 @@ export class CreateRequestDto extends RequestTimesDto {
   readonly isRollback?: boolean;
 
   @ApiPropertyOptional({
-    default: false,
     description:
-      'Publishes the change request, or starts its rollout, as soon as it has its approvals. Has no effect together with `publishAt`.',
+      'Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it ' +
+      'needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published ' +
+      'immediately unless this is false.',
   })
   @IsOptional()
   @IsBoolean()
@@ -167,7 +168,7 @@ export class CreateRequestDto extends RequestTimesDto {
   readonly ignore?: readonly unknown[];
 
   @RequireWorkProperty()
-  readonly requireWork?: boolean;
+  readonly requireWork?: boolean | null;
 }
 
 export class EditRequestDto extends CreateRequestDto {}

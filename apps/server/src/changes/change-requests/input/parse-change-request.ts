@@ -1,4 +1,5 @@
 import type { RequestOptions } from '../../../content/write-gate/change-intent.rules';
+import { ignoredWork, ignoreOf } from '../../../content/write-gate/stages.rules';
 import { optionsOf } from '../../../content/write-gate/change-intent.rules';
 import { parseRfc3339 } from '../../../storage/audit/rfc3339';
 import type { StateView } from '../../../storage/consensus/state/state';
@@ -51,7 +52,8 @@ export function parseRolloutOptions(
   if (ignore && !stages) rejectField('/ignore', 'requires stages');
   const requireWork = dto.requireWork ?? false;
   if (requireWork && !stages) rejectField('/requireWork', 'requires stages');
-  return optionsOf({ publishOnApproval: dto.publishOnApproval, stages, checks, ignore, requireWork });
+  const ignored = stages && dto.requireWork === false ? JSON.stringify([...ignoreOf({ ignore }), ignoredWork]) : ignore;
+  return optionsOf({ publishOnApproval: dto.publishOnApproval, stages, checks, ignore: ignored, requireWork });
 }
 
 function parseTimestamp(dto: CreateRequestDto, name: 'publishAt' | 'until'): string | null {

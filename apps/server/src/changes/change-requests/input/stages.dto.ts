@@ -95,15 +95,16 @@ export const IgnoreProperty = () =>
 
 export const requireWorkSchema = {
   type: Boolean,
-  example: false,
+  example: true,
   description:
     'Whether each stage needs 20 successful requests or jobs with the change in one app, and a restarted instance in ' +
-    'each app that reads the change only at startup. The safeguards can require this too. Excludes ignoring `reads`.',
+    'each app that reads the change only at startup. By default, that is so if an instance counts requests or jobs, ' +
+    'and `reads` is not ignored. The safeguards can require it whatever this says. True excludes ignoring `reads`.',
 } satisfies ApiPropertyOptions;
 
 export const RequireWorkProperty = () =>
   applyDecorators(
-    ApiPropertyOptional(requireWorkSchema),
+    ApiPropertyOptional({ ...requireWorkSchema, nullable: true }),
     IsOptional(),
     IsBoolean({ message: 'must be true or false' }),
   );

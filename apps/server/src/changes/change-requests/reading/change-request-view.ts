@@ -9,7 +9,7 @@ import { actorName } from '../../../access/roles/actor-name.rules';
 import { roleIn } from '../../../access/roles/role.rules';
 import { activeRolloutOf, publicStateOf } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
+import { checksOf, ignoredSignalsOf, workChoiceOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import { requireActor } from '../../../access/users/users.permissions';
 import { mayAcknowledge } from '../rules/acknowledgement.rules';
 import { mayEdit, mayReopen, mayWithdraw } from '../rules/author-access.rules';
@@ -65,12 +65,13 @@ function commonFields(
   const creation = { createdAt, createdBy, createdByName: actorName(state, caller, createdBy, projectIds) };
   const stages = stagesOf(changeRequest);
   const rollout = state.of(rollouts).get(id);
+  const requireWork = workChoiceOf(changeRequest);
   const options = {
     publishOnApproval: changeRequest.publishOnApproval ?? false,
     reverts: changeRequest.reverts ?? null,
     ...(changeRequest.confirm && { confirm: true }),
-    ...(stages && { stages, checks: checksOf(changeRequest), ignore: ignoreOf(changeRequest) }),
-    ...(changeRequest.requireWork && { requireWork: true }),
+    ...(stages && { stages, checks: checksOf(changeRequest), ignore: ignoredSignalsOf(changeRequest) }),
+    ...(requireWork !== undefined && { requireWork }),
     ...(rollout && { rollout: { state: publicStateOf(rollout), reason: rollout.reason } }),
   };
   return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, ...options, emergency, ...creation };

@@ -12,7 +12,7 @@ import { SETTINGS } from '../../../common/settings/settings';
 import type { Settings } from '../../../common/settings/settings';
 import { hasRequiredRoles } from '../../../content/write-gate/change-request.rules';
 import { activeRolloutOf, isActive, publicStateOf } from '../../../content/write-gate/rollout.rules';
-import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
+import { checksOf, ignoredSignalsOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import { RolloutEventEntity } from '../../../content/write-gate/tables/rollout.entity';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
@@ -27,7 +27,7 @@ import { configsOf, RolloutSurvey } from '../conductor/rollout-survey';
 import { rolesOf } from '../rule/cuts.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { findSuspicious } from '../rule/failed-work.rules';
-import { appsOf, progressOf, stageEndOf } from '../rule/progress.rules';
+import { appsOf, progressOf, stageEndOf, isWorkRequired } from '../rule/progress.rules';
 import type { PickedInstance, Progress } from '../rule/progress.rules';
 import { describeUntested, describeUntried } from '../rule/untried.rules';
 import { judge } from '../rule/verdict.rules';
@@ -172,8 +172,8 @@ export class RolloutReader {
       state: publicStateOf(rollout),
       stage,
       stages: stagesOf(rollout) ?? [],
-      ignore: ignoreOf(rollout),
-      requireWork: rollout.requireWork ?? false,
+      ignore: ignoredSignalsOf(rollout),
+      requireWork: isWorkRequired(rollout, appsOf(rollout)),
       stageStartedAt,
       stageEndsAt: new Date(stageEndOf(rollout)).toISOString(),
       reason: showReason(view, reason),

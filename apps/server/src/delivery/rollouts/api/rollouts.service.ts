@@ -21,7 +21,7 @@ import {
   safeguardsOf,
   stagesRequiredError,
 } from '../../../content/write-gate/safeguards.rules';
-import { defaultStages, stagesOf } from '../../../content/write-gate/stages.rules';
+import { defaultStages, stagesOf, ignoreOf, waivesWork } from '../../../content/write-gate/stages.rules';
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
@@ -198,7 +198,7 @@ export class RolloutsService implements OnModuleInit {
 
   /** Returns no apps if the change is to be published without stages. */
   async #cutFirstStage(
-    changeRequest: Pick<ChangeRequestEntity, 'id' | 'projectId' | 'stages' | 'checks'>,
+    changeRequest: Pick<ChangeRequestEntity, 'id' | 'projectId' | 'stages' | 'checks' | 'ignore'>,
     keys: readonly string[],
     allowsUnstaged: boolean,
   ): Promise<readonly AppProgress[]> {
@@ -232,6 +232,9 @@ export class RolloutsService implements OnModuleInit {
       participants.map(({ instance }) => instance),
     );
     const { percent } = stageOf({ stages: changeRequest.stages ?? '', stage: 1 });
-    return cutStage([], { ...audience, rolloutId, percent, now: this.consensus.now, consumers });
+    const apps = cutStage([], { ...audience, rolloutId, percent, now: this.consensus.now, consumers });
+    // Work proves nothing about a change that no instance has read.
+    if (waivesWork(changeRequest) || ignoreOf(changeRequest).includes('reads')) return apps;
+    return apps.map((app) => ({ ...app, work: 'if-counted' }));
   }
 }

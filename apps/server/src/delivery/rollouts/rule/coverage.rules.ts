@@ -11,6 +11,7 @@ import { countersOf } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
 import { wholeApp } from '../../judging/groups.rules';
 import { isPending, reportOf } from '../../judging/process.rules';
+import type { ObservedProcess } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { isFailureSignal, isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
@@ -38,7 +39,7 @@ export const describeUnusableMetrics = (apps: readonly string[]): string =>
 export function findMeasured({
   app,
   processes,
-}: RolloutAppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked'> {
+}: RolloutAppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked' | 'work'> {
   const holders = processes.filter((process) => reportOf(process)?.role === 'holder');
   // A pending holder needs a restart to use the change. `since` has the counters since the process became a holder.
   const countersWithChange = holders
@@ -57,7 +58,13 @@ export function findMeasured({
     sendsCounts: isReporting ? sendsCounts : app.sendsCounts,
     hasUnusableMetrics: isReporting ? hasUnusableMetrics : app.hasUnusableMetrics,
     hasWorked: app.hasWorked === true || countSuccesses(countersWithChange) >= minWorkCount,
+    work: app.work === 'if-counted' && processes.some(countsWork) ? 'required' : app.work,
   };
+}
+
+function countsWork(process: ObservedProcess): boolean {
+  const { before, since } = countersOf(reportOf(process)) ?? {};
+  return Object.keys({ ...before?.counts, ...since?.counts }).some(isResponsesOrOutcomes);
 }
 
 /**

@@ -35,6 +35,7 @@ import { minWorkCount } from './coverage.rules';
 import { waitsForLastStage } from './cuts.rules';
 import type { Evidence, RolloutAppView } from './evidence.rules';
 import type { StageScorecard } from './ledger.rules';
+import { isWorkRequired } from './progress.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { canVouch, describeRestartingHolders, findReaders } from './restarts.rules';
 import { firstReadMs } from './successors.rules';
@@ -83,7 +84,14 @@ const maxUnprovenPercent = 10;
 export const joinSentences = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ');
 
 /** Returns the most important reason why the stage cannot pass yet. */
-export function findObstacle(rollout: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
+export function findObstacle(progress: Progress, apps: readonly JudgedApp[], evidence: Evidence): Obstacle | undefined {
+  const rollout = {
+    ...progress,
+    requireWork: isWorkRequired(
+      progress,
+      apps.map(({ app }) => app),
+    ),
+  };
   const { now, gap: missingReportsReason } = evidence;
   if (missingReportsReason !== null) return { cause: 'gap', waitingFor: missingReportsReason };
   const possibleHarm = findPossibleHarm(apps);
@@ -205,7 +213,8 @@ function findMissingWork({ requireWork }: Progress, apps: readonly JudgedApp[]):
   if (count >= minWorkCount) return undefined;
   return (
     `The stage needs ${minWorkCount} successful requests or jobs with the change in one app, and has ${count}. ` +
-    'If there were more, check the middleware or `cg agent --metrics`.'
+    'If there were more, check the middleware or `cg agent --metrics`. ' +
+    'If the app is idle, send it requests, or halt the rollout and repeat the change with --no-require-work.'
   );
 }
 

@@ -5,7 +5,7 @@
 // means listed by name, or if its rank (a hash of its name) is at most a threshold called the cut. See cuts.rules.ts.
 // A signal is one measure of the instances' work, such as failed responses. A group is the instances that share a
 // label, such as a zone. ../../judging/trial.rules.ts has the inherited fields, which change health uses too.
-import { checksOf, ignoreOf, stagesOf } from '../../../content/write-gate/stages.rules';
+import { checksOf, ignoredSignalsOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import type { Check, IgnorableSignal, Stage } from '../../../content/write-gate/stages.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { VersionedFeature } from '../../../storage/consensus/command';
@@ -61,6 +61,11 @@ export interface AppProgress extends AppFacts {
   readonly restartingHolders?: readonly string[] | undefined;
   /** Whether holders that use the change have done enough successful work. Releases before 0.8.0 did not record it. */
   readonly hasWorked?: boolean;
+  /**
+   * The start of a rollout sets 'if-counted', unless its change request waives work. That becomes 'required' with the
+   * first report that counts requests or jobs, even if the count is zero.
+   */
+  readonly work?: 'if-counted' | 'required' | undefined;
   /** The holders that were not healthy when the last stage passed. */
   readonly unhealthy?: readonly string[];
   /** The signals for which the holders have reported enough data. */
@@ -101,7 +106,7 @@ export interface Progress extends Trial {
   readonly checks: readonly Check[];
   /** The signals whose failures do not halt the rollout. */
   readonly ignore: readonly IgnorableSignal[];
-  /** Whether each stage needs successful work with the change. */
+  /** Whether the change request or the safeguards require work. An app can too: see `isWorkRequired`. */
   readonly requireWork?: boolean;
   readonly apps: readonly AppProgress[];
 }
@@ -111,6 +116,10 @@ export const appsOf = ({ apps }: Pick<Rollout, 'apps'>): readonly AppProgress[] 
 /** A change that is published without stages counts as one stage of no length. */
 export const stageOf = (rollout: Pick<Rollout, 'stages' | 'stage'>): Stage =>
   stagesOf(rollout)?.[rollout.stage - 1] ?? { percent: 100, seconds: 0 };
+
+/** Returns whether each stage needs successful work: by request, or because an app counts its work. */
+export const isWorkRequired = ({ requireWork }: Pick<Rollout, 'requireWork'>, apps: readonly AppProgress[]): boolean =>
+  requireWork === true || apps.some(({ work }) => work === 'required');
 
 export const isLastStage = (rollout: Pick<Rollout, 'stages' | 'stage'>): boolean => stageOf(rollout).percent === 100;
 
@@ -127,7 +136,7 @@ export const progressOf = (rollout: Rollout): Progress => ({
   isPaused: rollout.state === 'paused',
   stateChangedAt: Date.parse(rollout.stateChangedAt),
   checks: checksOf(rollout),
-  ignore: ignoreOf(rollout),
+  ignore: ignoredSignalsOf(rollout),
   requireWork: rollout.requireWork ?? false,
   apps: appsOf(rollout),
 });

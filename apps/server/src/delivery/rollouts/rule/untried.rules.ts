@@ -11,6 +11,7 @@ import type { Consumer } from '../../instances/consumers.rules';
 import { goodbyeAdvice } from '../../judging/losses.rules';
 import { instancesOf, nameOf } from '../../judging/process.rules';
 import { describeUnusableMetrics, minWorkCount } from './coverage.rules';
+import { isWorkRequired } from './progress.rules';
 import type { AppProgress, ExpectedSignal } from './progress.rules';
 
 const appCodes = [
@@ -168,7 +169,7 @@ export function describeUntested(
   // With `requireWork`, a stage passes only after work with the change. That proves nothing if no app took part, or if
   // the rollout was finished early. A finished rollout has a `reason` only in the latter case.
   const hasPassedAllStages = reason === null;
-  if (requireWork && hasPassedAllStages && apps.length > 0) return null;
+  if (isWorkRequired({ requireWork }, apps) && hasPassedAllStages && apps.length > 0) return null;
   const pendingApps = apps.filter(({ pendingHolders }) => pendingHolders !== undefined).map(({ app }) => app);
   if (pendingApps.length > 0) return `Instances of ${listNames(pendingApps)} will use the change only after a restart.`;
   // Releases before 0.8.0 did not record `hasWorked`, so their rollouts are not called untested.
