@@ -62,7 +62,7 @@ it.each([
 });
 
 it.each([
-  ['.env', 'A=1\nB=${A}/x\nC=\'${A}\'\nD="${A:-1}"\n', [2, 4], 'stored literally'],
+  ['.env', 'A=1\nB=${Z}/x\nC=\'${A}\'\nD="${Z:-1}"\n', [2, 4], 'stored literally'],
   ['a.properties', Buffer.from('a=1\nb=\xe9', 'latin1'), [2], 'ISO-8859-1'],
   ['a.properties', 'a=1\nb\u00a0= 2', [2], 'part of the name'],
   ['.env', 'URL=postgres://shop:${DB_PASSWORD}@db/shop\n', [1], 'set the field to a template'],
@@ -83,6 +83,12 @@ it.each([
 ] as const)('edits %s in %s without changing the rest of %j', (format, encoding, before, after) => {
   const edited = renderConfigFile(format, { a: 'é' }, Buffer.from(before, encoding)).toString(encoding);
   expect(edited).toBe(after);
+});
+
+it('keeps the references of an expanded .env file as long as they give the new values', () => {
+  const before = Buffer.from('HOST=a\nURL=${HOST}/x\nOLD=${HOST}/y\n');
+  const edited = renderConfigFile('env', { HOST: 'b', URL: 'b/x', OLD: 'a/y' }, before, true);
+  expect(edited.toString()).toBe('HOST=b\nURL=${HOST}/x\nOLD=a/y\n');
 });
 
 it('edits YAML that ends in an empty document', () => {

@@ -4,7 +4,7 @@ import { decodeProperties, decodeText, isLatin1, rejectCarriageReturns } from '@
 import type { FileWarning } from '@config-guardian/values/formats';
 import { plainScalarSource, secondDocumentMessage, unsupportedTagMessage } from '@config-guardian/values/yaml';
 import { toLines } from '../terminal/terminal-text';
-import { envFile } from './env-file';
+import { envFile, envFileWith } from './env-file';
 import type { FileFormat } from './file-format';
 import { FormatError, lineAt, withFormatErrors } from './file-format';
 import type { FileText } from './file-text';
@@ -42,6 +42,12 @@ export const fileFormats = {
   text: textFile,
 } as const satisfies Readonly<Record<FormatName, FileFormat>>;
 
+/** Whether `${NAME}` in a .env file is expanded. Undefined if the user has not decided. */
+export type Expand = boolean | undefined;
+
+const formatWith = (format: FormatName, expand: Expand): FileFormat =>
+  format === 'env' ? envFileWith(expand) : fileFormats[format];
+
 /** The file extensions that make a file in a folder a config without a mapping. */
 export const extensions = ['json', 'jsonc', 'yaml', 'yml', 'env'] as const;
 
@@ -61,12 +67,12 @@ export interface ConfigFile extends FileValue {
 }
 
 /** Reads a file in the given format, else in the one that its name implies, else in a guessed one. Throws `FormatError`. */
-export function readConfigFile(name: string, bytes: Buffer, format?: FormatName): ConfigFile {
-  if (format !== undefined) return readAs(format, bytes);
+export function readConfigFile(name: string, bytes: Buffer, format?: FormatName, expand?: Expand): ConfigFile {
+  if (format !== undefined) return readAs(format, bytes, expand);
   const impliedFormat = formatOfFileName(name);
-  if (impliedFormat === undefined) return readGuessed(name, bytes);
+  if (impliedFormat === undefined) return readGuessed(name, bytes, expand);
   try {
-    return readAs(impliedFormat, bytes);
+    return readAs(impliedFormat, bytes, expand);
   } catch (error) {
     if (!(error instanceof FormatError) || isExtension(impliedFormat)) throw error;
     const advice = `The file was read as ${impliedFormat}, because of its name. Specify another format with --format.`;
@@ -78,10 +84,15 @@ export function readConfigFile(name: string, bytes: Buffer, format?: FormatName)
  * Writes a new file, or changes the lines of an existing one that need to change, in its encoding and with its line
  * endings. Throws `FormatError`.
  */
-export function renderConfigFile(format: FormatName, value: JsonValue, existingBytes?: Buffer): Buffer {
+export function renderConfigFile(
+  format: FormatName,
+  value: JsonValue,
+  existingBytes?: Buffer,
+  expand?: Expand,
+): Buffer {
   if (existingBytes === undefined || format === 'text') return Buffer.from(fileFormats[format].write(value));
   const file = decodeConfigFile(format, existingBytes);
-  const edited = fileFormats[format].edit(file.text, value);
+  const edited = formatWith(format, expand).edit(file.text, value);
   if (edited === file.text) return existingBytes;
   const bytes = encodeEdit(edited, file, existingBytes);
   // The edit may have removed the only bytes that were invalid in UTF-8. The rest would then be read as UTF-8.
@@ -113,14 +124,12 @@ export function decodeConfigFile(format: FormatName, bytes: Buffer): FileText {
 const springAdvice = 'To split the profile documents of a Spring config repository, use cg import spring.';
 export const textAdvice = 'To store the file unchanged, use --format text.';
 
-function readAs(format: FormatName, bytes: Buffer): ConfigFile {
+function readAs(format: FormatName, bytes: Buffer, expand: Expand): ConfigFile {
   try {
     const { text, encoding } = decodeConfigFile(format, bytes);
-    const value = fileFormats[format].read(text);
-    const warnings = [
-      ...(encoding === 'latin1' ? [latin1Warning(text)] : []),
-      ...(fileFormats[format].warnings?.(text) ?? []),
-    ];
+    const reader = formatWith(format, expand);
+    const value = reader.read(text);
+    const warnings = [...(encoding === 'latin1' ? [latin1Warning(text)] : []), ...(reader.warnings?.(text) ?? [])];
     return { value, format, isUntyped: format === 'env' || format === 'properties', warnings };
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
@@ -138,12 +147,12 @@ const latin1Warning = (text: string): FileWarning => ({
     'The file is not UTF-8, so it is read as ISO-8859-1, as in Java. If it has another encoding, save it as UTF-8.',
 });
 
-function readGuessed(name: string, bytes: Buffer): ConfigFile {
+function readGuessed(name: string, bytes: Buffer, expand: Expand): ConfigFile {
   const { text } = decodeFile(bytes);
   const format = guessFormat(text);
   let file: ConfigFile;
   try {
-    file = readAs(format, bytes);
+    file = readAs(format, bytes, expand);
   } catch (error) {
     if (!(error instanceof FormatError) || text.trim() === '' || error.message.endsWith(textAdvice)) throw error;
     const advice = /\.json5$/i.test(name)

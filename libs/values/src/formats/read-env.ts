@@ -1,6 +1,7 @@
 import type { JsonObject, JsonValue } from '../json/json-value';
 import { setOwnField } from '../json/json-value';
 import { specialSpaceInValue } from '../text/special-spaces';
+import { expandReferences, referencedNames } from './env-references';
 import type { FileWarning } from './file-format-error';
 import { FileFormatError } from './file-format-error';
 import { rejectProfileDocuments } from './profile-documents';
@@ -9,6 +10,8 @@ import { rejectProfileDocuments } from './profile-documents';
 export interface EnvEntry {
   readonly name: string;
   readonly value: string;
+  /** True in single quotes, the usual way to ask for the literal text. */
+  readonly isLiteral: boolean;
   readonly offset: number;
   readonly end: number;
   /** The range of the value, including quotes. */
@@ -27,8 +30,23 @@ const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?<![ \t])(?=[ \t]*(?:[ \t]#[^\n]*)?
 
 const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
-/** Reads a .env file with LF line endings. It rejects the syntax on which dotenv, Node and shells disagree. */
-export function readEnv(text: string): JsonObject {
+/** A value refers to a name that the file defines. The caller adds how to say whether to expand it. */
+export class UndecidedReferenceError extends FileFormatError {}
+
+/** A name that occurs as `${NAME}` or `$NAME` in the value of an entry. */
+export interface EnvReference {
+  readonly entry: EnvEntry;
+  readonly name: string;
+}
+
+export const findEnvReferences = (entries: readonly EnvEntry[]): readonly EnvReference[] =>
+  entries.flatMap((entry) => (entry.isLiteral ? [] : referencedNames(entry.value).map((name) => ({ entry, name }))));
+
+/**
+ * Reads a .env file with LF line endings. It rejects the syntax on which dotenv, Node and shells disagree. That includes
+ * references to the file's own names, unless `expand` decides.
+ */
+export function readEnv(text: string, expand?: boolean): JsonObject {
   const values: Record<string, JsonValue> = {};
   const entries = parseEnv(text);
   // A truncated file must not empty a config.
@@ -42,15 +60,45 @@ export function readEnv(text: string): JsonObject {
     if (Object.hasOwn(values, name)) throw new FileFormatError(`${name} appears twice.`, lineAt(text, offset));
     setOwnField(values, name, value);
   }
-  return values;
+  if (expand === false) return values;
+  const ownReferences = findEnvReferences(entries).filter(({ name }) => Object.hasOwn(values, name));
+  if (expand) return expandEntries(text, entries, ownReferences);
+  const [reference] = ownReferences;
+  if (!reference) return values;
+  throw new UndecidedReferenceError(
+    `The value of ${reference.entry.name} refers to ${reference.name}, which most .env parsers expand.`,
+    lineAt(text, reference.entry.offset),
+  );
 }
 
-/** Finds likely mistakes in a text that `readEnv` accepts. */
+/** Uses only the file's own values. The reader's environment is not that of the service, and may hold secrets. */
+function expandEntries(text: string, entries: readonly EnvEntry[], ownReferences: readonly EnvReference[]): JsonObject {
+  const offsets = new Map(entries.map(({ name, offset }) => [name, offset]));
+  const forward = ownReferences.find(({ entry, name }) => (offsets.get(name) ?? 0) > entry.offset);
+  if (forward)
+    throw new FileFormatError(
+      `The value of ${forward.entry.name} refers to ${forward.name}, which is defined below it. Move that line up.`,
+      lineAt(text, forward.entry.offset),
+    );
+  const values = new Map<string, string>();
+  for (const { name, value, isLiteral, offset } of entries) {
+    const expanded = isLiteral ? value : expandReferences(value, (other) => values.get(other));
+    if (expanded === undefined)
+      throw new FileFormatError(
+        `Cannot expand the value of ${name}. It may use $NAME and \${NAME} for names that are defined above it, and ` +
+          '${NAME:-default}, up to a length of 1 MiB. Write the final value, or put it in single quotes to keep it.',
+        lineAt(text, offset),
+      );
+    values.set(name, expanded);
+  }
+  return Object.fromEntries(values);
+}
+
+/** Finds references to names that the file does not define, in a text that `readEnv` accepts without `expand`. */
 export function findEnvWarnings(text: string): readonly FileWarning[] {
   let [line, countedUpTo] = [1, 0];
-  // Single quotes are the usual way to ask for the literal text.
   return parseEnv(text)
-    .filter(({ value, from }) => text[from] !== "'" && /\$\{[A-Za-z_]\w*[}:?+=-]/.test(value))
+    .filter(({ value, isLiteral }) => !isLiteral && /\$\{[A-Za-z_]\w*[}:?+=-]/.test(value))
     .map(({ name, offset }) => {
       line += lineAt(text.slice(countedUpTo, offset), Infinity) - 1;
       countedUpTo = offset;
@@ -99,7 +147,15 @@ export function parseEnv(text: string): readonly EnvEntry[] {
         lineAt(text, from),
       );
     const end = to + lineEndMatch[0].length;
-    entries.push({ name: assignmentMatch[1] ?? '', value, offset: position, end, from, to });
+    entries.push({
+      name: assignmentMatch[1] ?? '',
+      value,
+      isLiteral: text[from] === "'",
+      offset: position,
+      end,
+      from,
+      to,
+    });
     position = end;
   }
   return entries;

@@ -5,7 +5,7 @@ import { getOwnField, isJsonObject, setOwnField } from '../json/json-value';
 import { parseStored } from '../json/parse-json';
 import { scalarToString } from '../json/scalar-text';
 
-export const typeKeywords: ReadonlySet<string> = new Set(['type', 'enum', 'const', 'anyOf', 'oneOf']);
+const typeKeywords: ReadonlySet<string> = new Set(['type', 'enum', 'const', 'anyOf', 'oneOf']);
 const nonStringLiteral = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)$/;
 /** A validation returns at most this many errors. */
 const maxErrors = 100;

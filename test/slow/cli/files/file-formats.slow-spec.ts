@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JsonValue } from '@config-guardian/values';
 import { CommandLine, like } from '../../../support/cli/command-line';
@@ -105,6 +105,37 @@ describe('cg set -f', () => {
   });
 });
 
+describe('a .env file that refers to its own names', () => {
+  const text = 'HOST=db\nURL=postgres://${HOST}/x\n';
+  const refusal = { code: 1, err: like(/2: The value of URL refers to HOST.*--expand.*--no-expand/) };
+
+  it('is refused by cg set until a flag decides', async () => {
+    shell.write('.env', text);
+    const command = ['set', 'app', '-f', '.env', '--schema', anything.id];
+    expect(await shell.cg(...command)).toMatchObject(refusal);
+    await cg(...command, '--no-expand');
+    expect(await contentOf('app')).toEqual({ HOST: 'db', URL: 'postgres://${HOST}/x' });
+    await cg(...command, '--expand');
+    expect(await contentOf('app')).toEqual({ HOST: 'db', URL: 'postgres://db/x' });
+    expect(await shell.cg(...command, '--expand', '--secrets', 'HOST')).toMatchObject({
+      code: 2,
+      err: like(/would copy HOST into URL as plain text/),
+    });
+  });
+
+  it('is refused in a directory until a flag decides, and keeps its references in a pull', async () => {
+    mkdirSync(join(shell.folder, 'configs'));
+    shell.write('configs/app.env', text);
+    for (const verb of ['apply', 'diff', 'pull']) expect(await shell.cg(verb, 'configs')).toMatchObject(refusal);
+    await cg('apply', 'configs', '--infer-schema', '--expand');
+    expect(await contentOf('app')).toEqual({ HOST: 'db', URL: 'postgres://db/x' });
+    await cg('set', 'app#/PORT', '80');
+    await cg('pull', 'configs', '--expand');
+    await cg('diff', 'configs', '--expand');
+    expect(readFileSync(join(shell.folder, 'configs/app.env'), 'utf8')).toBe(`${text}PORT=80\n`);
+  });
+});
+
 describe('--template', () => {
   it('is the only way to make a template, and to keep it one', async () => {
     const text = 'user app\npassword {{secret db}}\n';
@@ -191,7 +222,7 @@ describe('--template', () => {
 
 describe('--infer-schema', () => {
   it('types values only if they print back the same, and keeps the schema on a second run', async () => {
-    shell.write('.env', 'PORT=80\nRATE=0.5\nON=true\nZIP=007\nV=1.10\nBIG=9007199254740993\nHOME=${HOME}\n');
+    shell.write('.env', 'PORT=80\nRATE=0.5\nON=true\nZIP=007\nV=1.10\nBIG=9007199254740993\nDIR=${HOME}\n');
     expect((await cg('set', 'app', '-f', '.env', '--infer-schema')).err).toMatch(/^Warning: \.env, line 7: /);
     expect(await contentOf('app')).toEqual({
       PORT: 80,
@@ -200,7 +231,7 @@ describe('--infer-schema', () => {
       ZIP: '007',
       V: '1.10',
       BIG: '9007199254740993',
-      HOME: '${HOME}',
+      DIR: '${HOME}',
     });
     shell.write('.env', 'PORT=eighty\n');
     expect(await shell.cg('set', 'app', '-f', '.env', '--infer-schema')).toMatchObject({

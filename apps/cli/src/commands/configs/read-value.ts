@@ -2,6 +2,9 @@ import { readFile as readFileBytes } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import type { FormatName, JsonValue } from '@config-guardian/values';
 import { formatOfFileName, specialSpaceInName, textOf, placeholderNames } from '@config-guardian/values';
+import { findEnvReferences, parseEnv } from '@config-guardian/values/formats';
+import type { EnvReference } from '@config-guardian/values/formats';
+import type { ExpandOptions } from '../shared/expand-options';
 import { abortCommand } from '../../terminal/command-error';
 import { printMessage, toLines } from '../../terminal/terminal-text';
 import type { FileValue } from '../../files/file-formats';
@@ -13,13 +16,15 @@ import { systemErrorReason } from '../../files/system-error';
 export interface InputValue extends FileValue {
   /** Set if the file is read as text only because of its name. */
   readonly isImpliedText?: boolean;
+  /** The references of a .env file that were expanded. */
+  readonly expanded?: readonly EnvReference[];
   /** Returns where the value at a path is written, such as `app.toml, line 3`. Only for files of values. */
   readonly locate?: ((tokens: readonly string[]) => string) | undefined;
   /** Returns a warning if the file has comments or types that its values do not keep. */
   readonly describeLostSyntax?: () => readonly string[];
 }
 
-interface ReadOptions {
+interface ReadOptions extends ExpandOptions {
   readonly format?: FormatName | undefined;
   /** Reads the input as text unless it has a known format, and returns it as a template. */
   readonly template?: true | undefined;
@@ -38,7 +43,7 @@ export async function readValue(
   if (file !== undefined && text !== undefined) abortCommand('failed', 'Specify either a value or a file, not both.');
   const defaultFormat = options.template ? (formatOfFileName(file ?? '') ?? 'text') : undefined;
   const format = options.format ?? defaultFormat;
-  const input = file === undefined ? readArgument(text, format) : await readFile(file, { ...options, format });
+  const input = file === undefined ? readArgument(text, format, options) : await readFile(file, { ...options, format });
   if (!options.template) return input;
   const $template = textOf(input.value);
   if ($template === undefined)
@@ -50,11 +55,11 @@ export async function readValue(
   return { value: { $template }, isUntyped: false };
 }
 
-function readArgument(text: string | undefined, format: FormatName | undefined): InputValue {
+function readArgument(text: string | undefined, format: FormatName | undefined, { expand }: ExpandOptions): InputValue {
   if (text === undefined) return abortCommand('failed', 'Specify a value, or a file with -f.');
   if (text === '') abortCommand('failed', 'The value is empty. For an empty string, use \'""\'.');
   if (format === undefined) return { value: parseArgument(text), isUntyped: false };
-  return parseFile('the value', Buffer.from(text), format);
+  return parseFile('the value', Buffer.from(text), format, { expand });
 }
 
 async function readFile(file: string, options: ReadOptions): Promise<InputValue> {
@@ -82,12 +87,12 @@ function parseFile(
   name: string,
   bytes: Buffer,
   requestedFormat: FormatName | undefined,
-  { secrets }: ReadOptions = {},
+  { secrets, expand }: ReadOptions,
 ): InputValue {
   const hasPasswords = secrets !== undefined;
   const atLine = (line: number | undefined): string => (line ? `${name}, line ${line}` : name);
   try {
-    const { value, isUntyped, format, warnings } = readConfigFile(name, bytes, requestedFormat);
+    const { value, isUntyped, format, warnings } = readConfigFile(name, bytes, requestedFormat, expand);
     for (const { line, message } of warnings) printMessage(`Warning: ${atLine(line)}: ${message}`);
     if (format === 'text') return { value, isUntyped, isImpliedText: requestedFormat === undefined };
     const locate = (tokens: readonly string[]): string =>
@@ -97,7 +102,9 @@ function parseFile(
       if (losses === '') return [];
       return [`Warning: ${name} is read as ${format}, so ${losses}.${hasPasswords ? '' : ` ${textAdvice}`}`];
     };
-    return { value, isUntyped, locate, describeLostSyntax };
+    const expanded =
+      expand && format === 'env' ? findEnvReferences(parseEnv(decodeConfigFile(format, bytes).text)) : [];
+    return { value, isUntyped, expanded, locate, describeLostSyntax };
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     // The errors of .env files quote only names, but those of other parsers may quote a value.

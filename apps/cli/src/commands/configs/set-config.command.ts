@@ -35,7 +35,13 @@ import { createCandidateRisk, listActiveRollouts, requireNoneActive } from '../c
 import { requireSecret } from '../shared/missing-secrets';
 import { type Advice, withAdvice, yesOption } from '../shared/risky-changes';
 import { hasUnresolvedReferences, warnAboutExposedValues } from '../secrets/reference-changes';
-import { type SecretField, findPasswordFields, findSecretFields } from '../secrets/secret-fields';
+import { type ExpandOptions, expandOption, noExpandOption } from '../shared/expand-options';
+import {
+  type SecretField,
+  findPasswordFields,
+  findSecretFields,
+  requireSecretsNotExpanded,
+} from '../secrets/secret-fields';
 import { withSecretFields } from '../secrets/store-secret-fields';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
 import { offerAnyJsonSchema } from './any-json-schema';
@@ -55,7 +61,7 @@ import { wholeContent } from './infer-types';
 import { previewWrite } from '../change-requests/write-preview';
 import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
 
-interface Options extends ChangeOptions {
+interface Options extends ChangeOptions, ExpandOptions {
   readonly file?: string;
   readonly format?: FormatName;
   readonly template?: true | undefined;
@@ -98,6 +104,8 @@ export const setCommand = (): Command =>
     .addOption(
       new Option('--format <format>', 'Format of the file or value. text is stored byte for byte').choices(formatNames),
     )
+    .addOption(expandOption())
+    .addOption(noExpandOption())
     .option('--template', 'Store the text as a template, in which services get the value of each {{secret NAME}}')
     .addOption(
       new Option(
@@ -162,6 +170,7 @@ async function setValue(context: Context, target: string, text: string | undefin
   };
   const fields = await chooseSecretFields(context, { configPath, value: input.value, current }, options);
   if (fields.length === 0) return write(input);
+  requireSecretsNotExpanded(fields, input.expanded ?? []);
   await withSecretFields(context, { project, configPath, value: input.value, fields }, (value) =>
     write({ ...input, value }),
   );

@@ -5,6 +5,7 @@ import { type Command, Option } from 'commander';
 import type { Query } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type Context, defineCommand, withContext } from '../shared/command';
+import { type ExpandOptions, expandOption, noExpandOption } from '../shared/expand-options';
 import type { Output } from '../shared/output';
 import { remindToPromote } from '../shared/sibling-environments';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
@@ -74,7 +75,7 @@ import {
   withSecretFiles,
 } from '../secrets/secret-files';
 
-interface Options extends ChangeOptions {
+interface Options extends ChangeOptions, ExpandOptions {
   readonly base?: string;
   readonly dryRun?: true;
   readonly prune?: true;
@@ -123,6 +124,8 @@ export const applyCommand = (): Command =>
       ),
     )
     .addOption(yesOption())
+    .addOption(expandOption())
+    .addOption(noExpandOption())
     .action(withContext(applyDirectory));
 
 async function applyDirectory(
@@ -280,8 +283,9 @@ async function planApply(
   const unmappedFiles = hasExplicitKeys ? [] : await findUnmappedFiles(out, directory, { mayPrompt });
   // A skipped file can explain a later error, such as an unsafe --prune.
   await context.risks.report(unmappedFiles);
-  const files = readDirectory(directory, keys);
-  const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun, isRequest });
+  const { expand } = options;
+  const files = readDirectory(directory, keys, expand);
+  const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun, isRequest, expand });
   const schemas = new SchemasFile(directory);
   await requireMergedFiles(comparison);
   if (prune) await requireSafePrune(comparison, hasExplicitKeys);

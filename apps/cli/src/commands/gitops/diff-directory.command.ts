@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { type Context, defineCommand, withContext } from '../shared/command';
+import { type ExpandOptions, expandOption, noExpandOption } from '../shared/expand-options';
 import { exitCodes, abortCommand } from '../../terminal/command-error';
 import { compareDirectory, convertUntypedValues, warnAboutFiles } from './comparison/compare-directory';
 import { describeMissingBase } from './comparison/conflicts';
@@ -23,13 +24,15 @@ export const diffCommand = (): Command =>
     .argument('<dir>', 'Directory with one file per config, as written by cg pull', parseDirectory)
     .argument('[keys...]', 'Config keys to compare; defaults to all')
     .option('--base <commit>', 'Compare against this commit instead of the last pull')
+    .addOption(expandOption())
+    .addOption(noExpandOption())
     .action(withContext(diffDirectory));
 
 async function diffDirectory(
   context: Context,
   directory: string,
   keys: readonly string[],
-  { base }: { readonly base?: string },
+  { base, expand }: ExpandOptions & { readonly base?: string },
 ): Promise<void> {
   const { api, out, risks } = context;
   // Catch the mistake `cg diff KEY 3 4`.
@@ -40,8 +43,8 @@ async function diffDirectory(
       `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`,
     );
   if (keys.length === 0) await risks.report(await findUnmappedFiles(out, directory, { mayPrompt: base === undefined }));
-  const files = readDirectory(directory, keys);
-  const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun: true });
+  const files = readDirectory(directory, keys, expand);
+  const comparison = await compareDirectory(context, directory, files, { keys, base, isDryRun: true, expand });
   warnAboutFiles(out, comparison.plan.steps);
   for (const line of comparison.plan.conflicts.flatMap(describeMissingBase)) out.message(line);
   const steps = await convertUntypedValues(api, comparison.plan.steps, new SchemasFile(directory));

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { formatCount } from '@config-guardian/values';
 import { type Command, Option } from 'commander';
 import { type Context, defineCommand, asOfOption, withContext } from '../shared/command';
+import { expandOption, noExpandOption } from '../shared/expand-options';
 import { abortCommand } from '../../terminal/command-error';
 import { type Lines, hangingIndent, toLines } from '../../terminal/terminal-text';
 import { backupDirectory } from './directory/backups';
@@ -38,6 +39,8 @@ export const pullCommand = (): Command =>
       "Overwrite conflicting, invalid or removed files with the server's version, keeping copies in DIR/.cg",
     )
     .addOption(asOfOption())
+    .addOption(expandOption())
+    .addOption(noExpandOption())
     .action(withContext(pullDirectory));
 
 async function pullDirectory(
@@ -47,12 +50,12 @@ async function pullDirectory(
   options: PullOptions,
 ): Promise<void> {
   const { out } = context;
-  const { force = false, asOf } = options;
+  const { force = false, asOf, expand } = options;
   if (keys.length === 0 && existsSync(directory))
     await context.risks.report(await findUnmappedFiles(out, directory, { mayPrompt: true }));
-  const files = existsSync(directory) ? readFiles(directory, keys) : noFiles;
+  const files = existsSync(directory) ? readFiles(directory, keys, expand) : noFiles;
   requireReplaceable(files, force);
-  let comparison = await compareDirectory(context, directory, files.configs, { keys, asOf });
+  let comparison = await compareDirectory(context, directory, files.configs, { keys, asOf, expand });
   const configCount = formatCount(comparison.serverConfigs.size + comparison.linkedFiles.length, 'config');
   // Pending expiries concern only the current state, not a past one (--as-of).
   if (asOf === undefined) {

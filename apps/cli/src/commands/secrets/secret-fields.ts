@@ -11,6 +11,7 @@ import {
   valueAt,
 } from '@config-guardian/values';
 import type { JsonValue, MaybeJson } from '@config-guardian/values';
+import type { EnvReference } from '@config-guardian/values/formats';
 import { abortCommand } from '../../terminal/command-error';
 
 /** Numbers are list indexes. */
@@ -69,6 +70,17 @@ export function findPasswordFields(input: JsonValue, name: string, current: Mayb
     );
     return toField(valueAt(input, tokens) ?? null, path, current);
   });
+}
+
+/** Fails if an expansion has copied one of the secrets into a field that stays plain text. */
+export function requireSecretsNotExpanded(fields: readonly SecretField[], references: readonly EnvReference[]): void {
+  const isSecret = (name: string): boolean => fields.some(({ path }) => path[0] === name);
+  const leak = references.find(({ entry, name }) => isSecret(name) && !isSecret(entry.name));
+  if (leak)
+    abortCommand(
+      'failed',
+      `Nothing was changed: --expand would copy ${leak.name} into ${leak.entry.name} as plain text. Name both in --secrets.`,
+    );
 }
 
 /** A secret cannot be empty, and a switch has nothing to hide. */

@@ -7,6 +7,8 @@ const formatLabels: Readonly<Record<ImportFormat, string>> = {
   yaml: 'YAML',
   toml: 'TOML',
   env: '.env',
+  'env-expanded': '.env, expand ${NAME}',
+  'env-literal': '.env, keep ${NAME}',
   properties: 'Java properties',
 };
 

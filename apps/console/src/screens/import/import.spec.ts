@@ -12,6 +12,8 @@ describe('reading an imported file', () => {
     ['yaml', 'port: 80\r\nmotd: |\r\n  hi\r\n', '{"port":80,"motd":"hi\\n"}'],
     ['toml', '[db]\nport = 80\n', '{"db":{"port":80}}'],
     ['env', 'export PORT=80\r\nMOTD="a b" # c\r\n', '{"PORT":"80","MOTD":"a b"}'],
+    ['env-expanded', 'A=1\nB=${A}', '{"A":"1","B":"1"}'],
+    ['env-literal', 'A=1\nB=${A}', '{"A":"1","B":"${A}"}'],
     ['properties', 'db.port : 80\n', '{"db.port":"80"}'],
   ])('reads %s', (format, text, json) => expect(read(format, text)).toBe(json));
 
@@ -20,6 +22,7 @@ describe('reading an imported file', () => {
     ['json', '[,]', /^app, line 1: /],
     ['yaml', 'a: 1\na: 2\n', /^app, line 2: /],
     ['env', 'A=1\nB\n', /^app, line 2: /],
+    ['env', 'A=1\nB=${A}\n', /^app, line 2: .*Select the .env format that expands/],
     ['toml', 'a = 1\nb =\n', /^app, line 2: /],
     ['toml', 'a = 1\na = 2\n', /^app, line 2: /],
     ['yaml', '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n', /folded.*Text/],

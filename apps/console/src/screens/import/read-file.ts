@@ -19,6 +19,7 @@ import {
   readToml,
   rejectCarriageReturns,
   typeBySchema,
+  UndecidedReferenceError,
 } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
@@ -33,7 +34,7 @@ export interface ImportedFile {
   readonly warnings: readonly string[];
 }
 
-export type ImportFormat = Exclude<FormatName, 'jsonc' | 'yml'>;
+export type ImportFormat = Exclude<FormatName, 'jsonc' | 'yml'> | 'env-expanded' | 'env-literal';
 
 const located = (name: string, message: string, line?: number): string =>
   `${name}${line === undefined ? '' : `, line ${line}`}: ${message}`;
@@ -45,11 +46,16 @@ export function readFile(name: string, bytes: Uint8Array, format: ImportFormat):
     return {
       name,
       json: jsonText(value),
-      isUntyped: format === 'env' || format === 'properties',
+      isUntyped: format.startsWith('env') || format === 'properties',
       warnings: warnings.map(({ line, message }) => located(name, message, line)),
     };
   } catch (error) {
     const fail = (message: string, line?: number): Error => new Error(located(name, message, line), { cause: error });
+    if (error instanceof UndecidedReferenceError)
+      throw fail(
+        `${error.message} Select the .env format that expands \${NAME}, or the one that keeps it.`,
+        error.line,
+      );
     if (error instanceof FileFormatError) throw fail(error.message, error.line);
     if (error instanceof YamlSyntaxError) throw fail(`${error.message}.`, error.line);
     if (error instanceof MalformedJson) throw fail(`${error.reason}.`, error.position?.line);
@@ -84,6 +90,8 @@ const readers: Readonly<Record<ImportFormat, Reader>> = {
     const text = decodeStructured(bytes);
     return { value: readEnv(text), warnings: findEnvWarnings(text) };
   },
+  'env-expanded': (bytes) => ({ value: readEnv(decodeStructured(bytes), true) }),
+  'env-literal': (bytes) => ({ value: readEnv(decodeStructured(bytes), false) }),
   json: (bytes) => ({ value: readJsonWithComments(decodeStructured(bytes)) }),
   yaml: (bytes) => ({ value: readUnfoldedYaml(decodeStructured(bytes)) }),
   toml: (bytes) => ({ value: readToml(decodeStructured(bytes, rejectCarriageReturns)) }),

@@ -3,6 +3,7 @@
 import type { Api } from '../../../api/api';
 import type { Context } from '../../shared/command';
 import { abortCommand } from '../../../terminal/command-error';
+import type { ExpandOptions } from '../../shared/expand-options';
 import type { Output } from '../../shared/output';
 import { findSchema } from '../../configs/find-schema';
 import type { StoredConfig } from '../../shared/stored-config';
@@ -52,7 +53,7 @@ export interface Comparison extends Baseline {
   readonly gitFailures: readonly Finding[];
 }
 
-interface ComparisonOptions {
+interface ComparisonOptions extends ExpandOptions {
   /** Empty means all keys. */
   readonly keys: readonly string[];
   /** The commit that the files are based on. */
@@ -69,14 +70,15 @@ export async function compareDirectory(
   { api, currentProject, out, risks, targetFlags }: Context,
   directory: string,
   allFiles: ReadonlyMap<string, LocalConfig>,
-  { keys, base, isDryRun, isRequest, asOf }: ComparisonOptions,
+  { keys, base, isDryRun, isRequest, asOf, expand }: ComparisonOptions,
 ): Promise<Comparison> {
   const project = await currentProject();
   const gitFailures: Finding[] = [];
-  const gitOrError = await GitFolder.open(directory, (reason) => {
+  const onGitFailure = (reason: string): void => {
     gitFailures.push(createRisk('not-checked', `Could not check the files against their history. ${reason}`));
     void risks.report(gitFailures);
-  });
+  };
+  const gitOrError = await GitFolder.open(directory, onGitFailure, expand);
   const git = gitOrError instanceof GitFolder ? gitOrError : undefined;
   const branch = (await git?.sourceId()) ?? '';
 

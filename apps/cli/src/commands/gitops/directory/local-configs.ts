@@ -14,7 +14,7 @@ import { withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../../../terminal/command-error';
 import { quoteForShell } from '../../../terminal/shell-quoting';
 import { FormatError } from '../../../files/file-format';
-import { readConfigFile } from '../../../files/file-formats';
+import { type Expand, readConfigFile } from '../../../files/file-formats';
 import { resolveLinkTarget } from '../../../files/link-target';
 import { systemErrorReason } from '../../../files/system-error';
 import { type FileMapping, isAllowedPath, mappingsFileName, readMappings } from './file-mappings';
@@ -22,6 +22,7 @@ import { type FileMapping, isAllowedPath, mappingsFileName, readMappings } from 
 export interface LocalFile extends FileMapping {
   /** The path for opening the file and for messages. */
   readonly path: string;
+  readonly expand?: Expand;
 }
 
 /** `isUntyped` is set for formats that hold only strings, such as .env. */
@@ -52,8 +53,12 @@ export function parseDirectory(input: string): string {
 }
 
 /** Parses a config file from the working tree or from a commit. Throws `FormatError`. */
-export function parseConfigFile({ name, format, isTemplate }: FileMapping, bytes: Buffer): FileContent {
-  const { value, isUntyped, warnings } = readConfigFile(name, bytes, format);
+export function parseConfigFile(
+  { name, format, isTemplate }: FileMapping,
+  bytes: Buffer,
+  expand?: Expand,
+): FileContent {
+  const { value, isUntyped, warnings } = readConfigFile(name, bytes, format, expand);
   const content: JsonValue = isTemplate ? { $template: value } : value;
   return { value: content, isUntyped, warnings };
 }
@@ -81,14 +86,19 @@ export function normalizeLike(local: LocalConfig, reference: JsonValue | undefin
 }
 
 /** Returns the `cg set` command that sends the file with its mapped format. */
-export const formatSetCommand = ({ key, name, path, format, isTemplate }: LocalFile): string =>
+export const formatSetCommand = ({ key, name, path, format, isTemplate, expand }: LocalFile): string =>
   `cg set ${key} -f ${quoteForShell(path)}` +
   (format === formatOfFileName(name) ? '' : ` --format ${format}`) +
+  (format === 'env' && expand !== undefined ? ` --${expand ? '' : 'no-'}expand` : '') +
   (isTemplate ? ' --template' : '');
 
 /** Reads the given configs, or all configs in the directory if `keys` is empty. Fails with a list of all errors. */
-export function readDirectory(directory: string, keys: readonly string[]): ReadonlyMap<string, LocalConfig> {
-  const { configs, invalidFiles, missingFiles } = readFiles(directory, keys);
+export function readDirectory(
+  directory: string,
+  keys: readonly string[],
+  expand?: Expand,
+): ReadonlyMap<string, LocalConfig> {
+  const { configs, invalidFiles, missingFiles } = readFiles(directory, keys, expand);
   const errors = [...invalidFiles, ...missingFiles].map(({ message }) => message);
   if (missingFiles.length > 0)
     errors.push(
@@ -98,7 +108,7 @@ export function readDirectory(directory: string, keys: readonly string[]): Reado
 }
 
 /** Like `readDirectory`, but returns the invalid and missing files instead of failing. */
-export function readFiles(directory: string, keys: readonly string[]): DirectoryFiles {
+export function readFiles(directory: string, keys: readonly string[], expand?: Expand): DirectoryFiles {
   const names = listDirectory(directory);
   const mappings = readMappings(directory);
   const configs = new Map<string, LocalConfig>();
@@ -106,7 +116,7 @@ export function readFiles(directory: string, keys: readonly string[]): Directory
   const missingFiles: InvalidFile[] = [];
   const pathsByKey = new Map<string, string>();
   for (const configFile of mappings.configFiles(names)) {
-    const file = { ...configFile, path: join(directory, configFile.name) };
+    const file = { ...configFile, path: join(directory, configFile.name), expand };
     const { key, name, path, isMapped } = file;
     if (keys.length > 0 && !keys.includes(key)) continue;
     const duplicatePath = pathsByKey.get(key);
@@ -130,7 +140,7 @@ export function readFiles(directory: string, keys: readonly string[]): Directory
     pathsByKey.set(key, path);
     try {
       const bytes = readFileSync(path);
-      configs.set(key, { ...file, bytes, ...parseConfigFile(file, bytes) });
+      configs.set(key, { ...file, bytes, ...parseConfigFile(file, bytes, expand) });
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
       invalidFiles.push({ ...file, message: error.describeAt(path) });

@@ -32,11 +32,13 @@ export class GitFolder {
     readonly head: string,
     /** The commit time of `head`, as Unix time in milliseconds. */
     readonly headTime: number,
+    /** Whether `${NAME}` is expanded in committed .env files. */
+    private readonly expand: boolean,
     private readonly onFailure: FailureListener,
   ) {}
 
   /** Returns the reason if there is no usable checkout. Having no git, no repository or no commit is not a failure. */
-  static async open(directory: string, onFailure: FailureListener): Promise<GitFolder | string> {
+  static async open(directory: string, onFailure: FailureListener, expand = false): Promise<GitFolder | string> {
     if (!existsSync(directory)) return `${directory} does not exist`;
     const [prefix, head] = await Promise.all([
       runGit(directory, ['rev-parse', '--show-prefix']),
@@ -47,7 +49,7 @@ export class GitFolder {
     const [, seconds, hash] = /^(\d+) (\w+)\n$/.exec(head.stdout.toString()) ?? [];
     if (prefix.code === 0 && hash !== undefined) {
       const path = prefix.stdout.toString().replace(/\/?\n$/, '');
-      return new GitFolder(directory, path, hash, Number(seconds) * 1_000, onFailure);
+      return new GitFolder(directory, path, hash, Number(seconds) * 1_000, expand, onFailure);
     }
     if (await isBranchUnborn(directory)) return 'the branch has no commit';
     const reason = describeGitFailure(prefix.code === 0 ? head : prefix);
@@ -178,7 +180,7 @@ export class GitFolder {
       const blob = blobs[index];
       if (!blob) continue;
       try {
-        configs.set(file.key, { ...file, ...parseConfigFile(file, blob) });
+        configs.set(file.key, { ...file, ...parseConfigFile(file, blob, this.expand) });
       } catch (error) {
         if (!(error instanceof FormatError)) throw error;
       }

@@ -3,6 +3,7 @@
 // A config with temporary values is written without them (`permanentContent`), or the file would keep them after the expiry.
 import { type JsonValue, formatCount } from '@config-guardian/values';
 import { abortCommand } from '../../../terminal/command-error';
+import type { ExpandOptions } from '../../shared/expand-options';
 import type { Output } from '../../shared/output';
 import { ownerOf } from '../../shared/linked-configs';
 import type { StoredConfig } from '../../shared/stored-config';
@@ -18,7 +19,7 @@ import type { SchemasFile } from '../directory/schemas-file';
 import { describeTemporaryValues, lacksOnlyTemporaryValues } from '../comparison/temporary-changes';
 import { createFile, removeFile, updateFile } from './write-files';
 
-export interface PullOptions {
+export interface PullOptions extends ExpandOptions {
   readonly format?: 'json' | 'yaml';
   readonly force?: boolean;
   readonly asOf?: string;

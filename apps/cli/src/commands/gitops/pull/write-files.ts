@@ -26,7 +26,7 @@ import { type LocalFile, parseConfigFile } from '../directory/local-configs';
  */
 export function updateFile(directory: string, file: LocalFile & { readonly bytes?: Buffer }, content: JsonValue): void {
   const { name, path, format, isTemplate: wasTemplate, bytes: oldBytes } = file;
-  if (format !== 'text') return writeFile(path, renderConfigFile(format, content, oldBytes));
+  if (format !== 'text') return writeFile(path, renderConfigFile(format, content, oldBytes, file.expand));
   const text = textOf(content);
   if (text === undefined)
     throw new FormatError(
