@@ -65,7 +65,7 @@ describeUnless(withoutProc ?? withoutTools('python3', 'sh'), 'agents for a Pytho
           for (const fault of random.shuffle(faults)) {
             await Promise.all(writers.map((writer) => writer.next()));
             if (fault === 'replace the key') {
-              const path = `/v1/projects/${project.projectId}/api-key/regenerate`;
+              const path = `/v1/projects/${project.projectId}/api-key/regenerate?accept=key-in-use`;
               writeKey(String((await cluster.admin.do('POST', path, { gracePeriodSeconds: graceSeconds }))['apiKey']));
             } else if (fault === 'kill the leader') {
               const leader = await cluster.leader();

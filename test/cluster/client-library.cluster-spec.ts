@@ -42,7 +42,9 @@ async function rotateKey(
   { projectId }: TestedProject,
   gracePeriodSeconds: number,
 ): Promise<string> {
-  const response = await admin.do('POST', `/v1/projects/${projectId}/api-key/regenerate`, { gracePeriodSeconds });
+  const response = await admin.do('POST', `/v1/projects/${projectId}/api-key/regenerate?accept=key-in-use`, {
+    gracePeriodSeconds,
+  });
   return String(response['apiKey']);
 }
 

@@ -133,7 +133,9 @@ describe('a read replica in another region', () => {
     const ageAtCut = await localAge();
     const leader = await cluster.leader();
     const rotation = { body: {}, timeoutMs };
-    expect(await cluster.admin.send(leader.url, 'POST', `${otherPath}/api-key/regenerate`, rotation)).toMatchObject({
+    expect(
+      await cluster.admin.send(leader.url, 'POST', `${otherPath}/api-key/regenerate?accept=key-in-use`, rotation),
+    ).toMatchObject({
       status: 200,
     });
     const term = (await cluster.status(leader))?.term;

@@ -37,7 +37,10 @@ async function aProject({ admin }: ClusterOfProcesses, name: string): Promise<Te
 
 /** Rotates the API key through one node, and returns the new key. */
 async function rotateKey({ admin }: ClusterOfProcesses, { url }: ClusterNode, projectId: string, body: object) {
-  const reply = await admin.send(url, 'POST', `/v1/projects/${projectId}/api-key/regenerate`, { body, timeoutMs });
+  const reply = await admin.send(url, 'POST', `/v1/projects/${projectId}/api-key/regenerate?accept=key-in-use`, {
+    body,
+    timeoutMs,
+  });
   if (reply.type !== 'response' || reply.status !== 200) throw new Error(replyText(reply));
   return String(reply.body['apiKey']);
 }

@@ -375,7 +375,7 @@ it('keeps a plain "$secret" in an environment without secrets when a sibling get
   app = await aConfigName();
   await app.create({ data }, anySchema.id);
   const live = await anEnvironment();
-  await promote(live).expect(200);
+  await promote(live).query({ accept: 'reference-unresolved' }).expect(200);
   const id = await live.open([replace('/data', 'temporary')], { until: inMinutes(1) });
   await putSecret('db', 'hidden', await anEnvironment('staging'));
   expect(await app.put({ data, n: 1 })).toMatchObject({ status: 200 });

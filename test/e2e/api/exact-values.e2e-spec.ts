@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { acceptingRisks } from '../../support/http/accepted-risks';
 import { cases } from '../../support/runner/cases';
 import { EventStream } from '../../support/delivery/event-stream';
 import type { JsonSample } from '../../support/common/json-texts';
@@ -32,7 +33,9 @@ it('preserves the exact notation of any value in every response that includes co
   stream.response.on('data', (text: string) => (streamed += text));
   let version = 1;
   const check = async ({ sent, canonical }: JsonSample): Promise<void> => {
-    const put = await withJson('put', config, `{"expectedVersion":${version}.0,"content":${sent}}`);
+    const put = await withJson('put', config, `{"expectedVersion":${version}.0,"content":${sent}}`).query(
+      acceptingRisks,
+    );
     expect([put.status, put.text]).toEqual([200, expect.stringContaining(`"content":${canonical}`)]);
     version += 1;
     const paths = [

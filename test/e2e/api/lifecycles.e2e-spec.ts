@@ -185,7 +185,10 @@ it('serves single configs, snapshots and conditional reads, and honors API key r
     await world.http('get', `${byPath}?${query}`).expect(200);
 
   const regenerateKey = (gracePeriodSeconds: number) =>
-    world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).send({ gracePeriodSeconds }).expect(200);
+    world
+      .asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate?accept=key-in-use`)
+      .send({ gracePeriodSeconds })
+      .expect(200);
   const read = (apiKey: string) => world.http('get', '/v1/read/app').set('X-API-Key', apiKey);
   const { apiKey: second } = (await regenerateKey(3600)).body;
   await read(project.apiKey).expect(200);

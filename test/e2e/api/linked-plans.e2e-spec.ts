@@ -47,7 +47,7 @@ describe('a promotion', () => {
     const request = await post('/v1/requests', { title: 'Promote', promotion: { projectId: live.id } });
     expect(request.body).toMatchObject({ items: [{ key: 'own' }], linkedConfigs: copyIn(live) });
     expect((await post(promotions).expect(200)).body).toMatchObject({ changesets: [], linkedConfigs: copyIn(live) });
-    expectProblem(await post(`${promotions}?strict=true`, { keys: ['kafka'] }), 409, 'risky-change');
+    expectProblem(await post(promotions, { keys: ['kafka'] }), 409, 'risky-change');
 
     expect(await get(`${pathOf(live)}/configs/kafka/overrides`)).toEqual([]);
     const { items: rows } = await get(`${pathOf(live)}/values?key=kafka`);
@@ -63,7 +63,10 @@ describe('a promotion', () => {
     const promotions = `${pathOf(live)}/promotions`;
     const fromBase = await post(promotions).expect(200);
     expect(fromBase.body).toMatchObject({ changesets: writesOnly('own'), linkedConfigs: copyIn(consumer) });
-    const fromSibling = await post(promotions, { from: 'test', keys: ['kafka'] }).expect(200);
+    const fromSibling = await post(`${promotions}?accept=promotion-incomplete`, {
+      from: 'test',
+      keys: ['kafka'],
+    }).expect(200);
     expect(fromSibling.body).toMatchObject({ changesets: [], leftBehind: [], linkedConfigs: copyIn(test) });
     expectProblem(
       await post(promotions, { from: 'test', include: [{ key: 'kafka', pointer: '' }] }),
@@ -77,11 +80,11 @@ it('an import omits a copy, and lists it if the file differs', async () => {
   await link(consumer);
   const file = await get(`${pathOf(consumer)}/export`);
   const path = `${pathOf(consumer)}/import`;
-  expect((await post(`${path}?strict=true`, file).expect(200)).body).toEqual({ schemas: [], changesets: [] });
+  expect((await post(path, file).expect(200)).body).toEqual({ schemas: [], changesets: [] });
   const changed = { ...file.configs.kafka, content: { host: 'new' } };
   const edited = { ...file, configs: { kafka: changed, own: changed } };
-  expectProblem(await post(`${path}?strict=true`, edited), 409, 'risky-change');
-  expect((await post(path, edited).expect(200)).body).toMatchObject({
+  expectProblem(await post(path, edited), 409, 'risky-change');
+  expect((await post(`${path}?accept=import-incomplete`, edited).expect(200)).body).toMatchObject({
     changesets: writesOnly('own'),
     linkedConfigs: copyIn(consumer),
     warnings: [{ code: 'import-incomplete' }],

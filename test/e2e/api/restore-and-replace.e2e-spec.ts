@@ -64,7 +64,12 @@ describe('a point-in-time restore', () => {
     expect([hasMore, await contentsOf(project)]).toEqual([false, now]);
     await expectBody(post('/v1/changesets', { title: 'Back', items }), 201);
     expect(await contentsOf(project)).toEqual(pastContents);
-    expect(await expectBody(restore(project, { at }))).toEqual({ items: [], preview: [], hasMore: false });
+    expect(await expectBody(restore(project, { at }))).toEqual({
+      items: [],
+      preview: [],
+      hasMore: false,
+      isRollback: true,
+    });
   });
 
   it('accepts keys, and rejects unknown keys and future times', async () => {
@@ -135,7 +140,7 @@ describe('find and replace', () => {
     const find = `old-${project.id}`;
     await create(project, 'app', { url: `http://${find}/`, [find]: 1 });
     await create(project, find, { host: 'another' });
-    await create(other, 'web', [find, { $secret: find }]);
+    await world.aConfig(other, anySchema, 'web', [find, { $secret: find }]);
     await create(hidden, 'app', find);
     const { items, preview } = await expectBody(replace({ find, replace: 'new' }, member));
     const summary = (items as { projectId: string; key: string; content: unknown }[]).map(

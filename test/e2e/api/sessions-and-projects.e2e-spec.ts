@@ -94,7 +94,8 @@ describe('a project', () => {
     expect(notFound.body.code).toBe('project-not-found');
 
     await world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200);
-    const regenerate = (body?: object) => world.asAdmin('post', `/v1/projects/${id}/api-key/regenerate`).send(body);
+    const regenerate = (body?: object) =>
+      world.asAdmin('post', `/v1/projects/${id}/api-key/regenerate?accept=key-in-use`).send(body);
     const read = (key: string) => world.http('get', '/v1/read').set('X-API-Key', key);
     const first = await regenerate({ gracePeriodSeconds: 3600 }).expect(200);
     expect(Date.parse(first.body.previousKeyExpiresAt)).toBeGreaterThan(Date.now());

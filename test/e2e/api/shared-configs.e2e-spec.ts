@@ -172,7 +172,10 @@ it('links an existing config once both resolve to the same bytes', async () => {
   await inShop('put', 'secrets/old-dsn').send({ value: 'one' }).expect(200);
   const items = [{ projectId: shop.id, key: 'sentry', operation: 'update', content: 'later', expectedVersion: 2 }];
   const scheduled = { title: 'Later', items, publishAt: new Date(Date.now() + 3_600_000).toISOString() };
-  const { body: request } = await world.as(shopAdmin, 'post', '/v1/requests').send(scheduled).expect(201);
+  const { body: request } = await world
+    .as(shopAdmin, 'post', '/v1/requests?accept=secret-replaced')
+    .send(scheduled)
+    .expect(201);
   const refusal = await link('sentry');
   expectProblem(refusal, 409, 'link-conflict');
   expect(refusal.body.detail).toContain(request.id);

@@ -67,7 +67,7 @@ describe('a named API key', () => {
     };
     const first = await lastUsedAt();
     await eventually('a later use', async () => (await lastUsedAt()) !== first);
-    await world.asAdmin('delete', fixture.path('api-keys/curl')).expect(204);
+    await world.asAdmin('delete', fixture.path('api-keys/curl?accept=key-in-use')).expect(204);
     await stream.text();
     await world.anApiKey(fixture.project, 'curl', ['orders']);
     expect(await lastUsedAt()).toBeNull();
@@ -84,7 +84,7 @@ describe('a named API key', () => {
   it('outlives the default key, and is deleted and restored with its project', async () => {
     const statusOfRead = async (): Promise<number> => (await world.http('get', `/v1/read/${apiKey}`)).status;
     expectProblem(await world.asAdmin('delete', fixture.path('api-keys/default')), 400, 'validation-failed');
-    const { body } = await world.asAdmin('post', fixture.path('api-key/regenerate')).expect(200);
+    const { body } = await world.asAdmin('post', fixture.path('api-key/regenerate?accept=key-in-use')).expect(200);
     expect([body.remainingKeys, await statusOfRead()]).toEqual([['orders'], 200]);
     await world.asAdmin('delete', `/v1/projects/${fixture.project.id}`).expect(204);
     await report().expect(401);

@@ -69,7 +69,7 @@ describe('the SDK against a real node', () => {
     const cacheFile = join(folder, 'cache.json');
     const client = await aClient({ apiKey: () => apiKey, cacheFile });
     const changed = nextChanges(client);
-    const { body } = await world.asAdmin('post', fixture.path('api-key/regenerate')).expect(200);
+    const { body } = await world.asAdmin('post', fixture.path('api-key/regenerate?accept=key-in-use')).expect(200);
     apiKey = body.apiKey;
     await fixture.update('app', 2);
     expect(await changed).toMatchObject([{ before: 1, after: 2 }]);

@@ -181,7 +181,7 @@ describe('a secret', () => {
     const path = `/v1/projects/${shop.id}/secrets/db`;
     expect(expectProblem(await world.asAdmin('delete', path), 409, 'secret-in-use').detail).toContain(key);
     await world
-      .asAdmin('put', `/v1/projects/${shop.id}/configs/${key}`)
+      .asAdmin('put', `/v1/projects/${shop.id}/configs/${key}?accept=config-emptied`)
       .send({ content: {}, expectedVersion: 1 })
       .expect(200);
     await world.asAdmin('delete', path).expect(204);

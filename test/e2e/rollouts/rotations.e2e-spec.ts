@@ -153,7 +153,7 @@ describe('a protected secret', () => {
     }
   });
 
-  it('keeps its rollout if a second rotation is strict, whether its guess is right or wrong', async () => {
+  it('keeps its rollout if a second rotation is refused, whether its guess is right or wrong', async () => {
     await suite.rollouts.connect({ instance: 'only' });
     for (const value of ['current', 'wrong']) {
       const { id } = await open({ stages: longStages, publishOnApproval: true });
@@ -161,9 +161,10 @@ describe('a protected secret', () => {
       const guess = { value, stages: longStages };
       const warnings = [{ code: 'rollout-interrupted', requestId: id }];
 
-      expect((await rotate(guess).query({ strict: true })).body).toMatchObject({ code: 'risky-change', warnings });
+      expect((await rotate(guess)).body).toMatchObject({ code: 'risky-change', warnings });
       expect(await get(`/v1/requests/${id}`)).toMatchObject({ rollout: { state: 'running' } });
-      expect(await open(guess)).toMatchObject({ state: 'open', warnings });
+      const accepted = await rotate(guess).query({ accept: 'rollout-interrupted' });
+      expect(accepted.body).toMatchObject({ state: 'open', warnings });
       expect(await get(`/v1/requests/${id}`)).toMatchObject({ state: 'withdrawn' });
     }
   });

@@ -120,7 +120,7 @@ export async function seedBasics(seeder: Seeder): Promise<SeededBasics> {
   await seeder.change('DELETE', `/v1/schemas/${unused.id}`);
 
   const regenerate = async (projectId: string, gracePeriodSeconds?: number): Promise<string> => {
-    const path = `/v1/projects/${projectId}/api-key/regenerate`;
+    const path = `/v1/projects/${projectId}/api-key/regenerate?accept=key-in-use`;
     return (await admin.call<{ apiKey: string }>('POST', path, { gracePeriodSeconds })).apiKey;
   };
   const shopKey = await regenerate(shop.id, graceSeconds);

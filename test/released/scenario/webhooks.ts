@@ -108,7 +108,7 @@ export async function seedWebhooks(
     { projectId, key: 'front-page', operation: 'update', expectedVersion: 1, content: 2 },
     { projectId, key: 'last-page', operation: 'create', schemaId: anything, content: 'the weather' },
   ]);
-  await seeder.change('POST', `/v1/projects/${projectId}/api-key/regenerate`, {});
+  await seeder.change('POST', `/v1/projects/${projectId}/api-key/regenerate?accept=key-in-use`, {});
   const { secret } = await seeder.change<CreatedWebhook>('POST', pathOf(active, '/rotate-secret'));
   await seeder.change('POST', pathOf(active, '/test'));
   const isAllDelivered = (items: readonly Delivery[]): boolean =>

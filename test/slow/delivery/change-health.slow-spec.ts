@@ -42,7 +42,7 @@ it('does not take the instances of a revoked API key for crashed', async () => {
   const { world, fixture } = suite;
   const reporter = await suite.connect({ instance: 'a' }, await world.anApiKey(fixture.project, 'old'));
   const index = await suite.publish(2);
-  await world.asAdmin('delete', fixture.path('api-keys/old')).expect(204);
+  await world.asAdmin('delete', fixture.path('api-keys/old?accept=key-in-use')).expect(204);
   await suite.crash([reporter]);
   await suite.run(60, 'good');
   expect(await suite.healthOf(index)).toMatchObject({ state: 'watching' });

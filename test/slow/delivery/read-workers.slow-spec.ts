@@ -243,7 +243,9 @@ describe('an expired API key', () => {
     const [project, { url }] = [await fixture.world().aProject(), fixture.node];
     await fixture.world().aConfig(project, await fixture.world().aSchema(true), 'app', 1);
     const rotateKey = async (gracePeriodSeconds: number): Promise<string> => {
-      const rotation = fixture.world().asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`);
+      const rotation = fixture
+        .world()
+        .asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate?accept=key-in-use`);
       return (await rotation.send({ gracePeriodSeconds }).expect(200)).body.apiKey as string;
     };
     // Each request uses a new connection, so that both workers are exercised.

@@ -190,7 +190,7 @@ export function limitedKeyCases(getWorld: () => RemoteWorld | Promise<RemoteWorl
     const paths = ['/v1/read', '/v1/read/orders', '/v1/read/KEY/orders?consistency=local', '/spring/orders/default'];
     for (const path of paths) await read(path).expect(200);
     const stream = await watch('', '0');
-    await world.asAdmin('delete', `/v1/projects/${project.id}/api-keys/orders`).expect(204);
+    await world.asAdmin('delete', `/v1/projects/${project.id}/api-keys/orders?accept=key-in-use`).expect(204);
     await Promise.all(paths.map((path) => read(path).expect(401)));
     await stream.ended();
   });

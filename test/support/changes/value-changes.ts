@@ -1,4 +1,5 @@
 import type { Response, Test } from 'supertest';
+import { acceptingRisks } from '../http/accepted-risks';
 import { eventually } from '../common/eventually';
 import type { Session, TestProject, World } from '../node/world';
 
@@ -6,7 +7,7 @@ type Caller = Pick<Session, 'accessToken'>;
 
 export const replace = (path: string, value: unknown) => ({ op: 'replace', path, value });
 
-/** Changes single values of one config through the API. */
+/** Changes single values of one config through the API, and accepts every risk. */
 export class ValueChanges {
   constructor(
     private readonly world: World,
@@ -24,7 +25,11 @@ export class ValueChanges {
 
   async create(content: unknown, schemaId: string): Promise<void> {
     const body = { key: this.key, schemaId, content };
-    await this.world.asAdmin('post', `/v1/projects/${this.project.id}/configs`).send(body).expect(201);
+    await this.world
+      .asAdmin('post', `/v1/projects/${this.project.id}/configs`)
+      .query(acceptingRisks)
+      .send(body)
+      .expect(201);
   }
 
   async read(): Promise<{ content: unknown; version: number; until?: string; untilBy?: string; schemaId: string }> {
@@ -37,19 +42,23 @@ export class ValueChanges {
 
   async put(content: unknown, fields: object = {}, caller: Caller = this.world.admin): Promise<Response> {
     const { version: expectedVersion } = await this.read();
-    return this.world.as(caller, 'put', this.path).send({ content, expectedVersion, ...fields });
+    return this.world
+      .as(caller, 'put', this.path)
+      .query(acceptingRisks)
+      .send({ content, expectedVersion, ...fields });
   }
 
   patch(patch: readonly object[], fields: object = {}, caller: Caller = this.world.admin): Test {
     return this.world
       .as(caller, 'post', '/v1/changesets')
+      .query(acceptingRisks)
       .send({ title: 'Edit', items: [this.item(...patch)], ...fields });
   }
 
   /** Opens a change request with a patch, and returns its ID. */
   async open(patch: readonly object[], fields: object = {}, caller: Caller = this.world.admin): Promise<string> {
     const body = { title: 'Edit', items: [this.item(...patch)], ...fields };
-    return (await this.world.as(caller, 'post', '/v1/requests').send(body).expect(201)).body.id;
+    return (await this.world.as(caller, 'post', '/v1/requests').query(acceptingRisks).send(body).expect(201)).body.id;
   }
 
   async request(id: string) {

@@ -178,7 +178,7 @@ export function fastReadCases(fixture: FastPathFixture): void {
     await fast(() => read(other.apiKey).expect(200));
     const regenerated = await fixture
       .world()
-      .asAdmin('post', `/v1/projects/${other.id}/api-key/regenerate`)
+      .asAdmin('post', `/v1/projects/${other.id}/api-key/regenerate?accept=key-in-use`)
       .send({})
       .expect(200);
     await slow(() => read(other.apiKey).expect(401));

@@ -1,3 +1,4 @@
+import { acceptingRisks } from '../http/accepted-risks';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { Watchers } from '../../../apps/server/src/delivery/read/watch/watchers';
 import type { StreamOptions } from './event-stream';
@@ -41,6 +42,7 @@ export class WatchFixture {
   async update(key: string, content: unknown): Promise<WriteResult> {
     const request = this.world
       .asAdmin('put', this.path(`configs/${key}`))
+      .query(acceptingRisks)
       .set('If-Match', '*')
       .send({ content });
     return (await request.expect(200)).body as WriteResult;
@@ -52,7 +54,7 @@ export class WatchFixture {
 
   /** Regenerates the API key and resolves with the new one. */
   async regenerateKey(body: object = {}): Promise<string> {
-    const request = this.world.asAdmin('post', this.path('api-key/regenerate')).send(body);
+    const request = this.world.asAdmin('post', this.path('api-key/regenerate?accept=key-in-use')).send(body);
     return (await request.expect(200)).body.apiKey as string;
   }
 

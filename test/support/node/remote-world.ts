@@ -1,4 +1,5 @@
 import request from 'supertest';
+import { acceptingRisks } from '../http/accepted-risks';
 import { eventually } from '../common/eventually';
 import { manyJsonTexts } from '../common/json-texts';
 import { checkResponse } from '../http/openapi-responses';
@@ -103,7 +104,7 @@ export class RemoteWorld {
     key = unique('config'),
     content: unknown = { port: 8080 },
   ): Promise<{ key: string; version: number; modIndex: number }> {
-    return this.#create(`/v1/projects/${project.id}/configs`, { key, schemaId: schema.id, content });
+    return this.#create(`/v1/projects/${project.id}/configs`, { key, schemaId: schema.id, content }, acceptingRisks);
   }
 
   /**
@@ -117,6 +118,7 @@ export class RemoteWorld {
     const { sent, canonical } = manyJsonTexts(50);
     const schema = await this.aSchema(true);
     await this.asAdmin('post', `/v1/projects/${id}/configs`)
+      .query(acceptingRisks)
       .type('application/json')
       .send(`{"key":"${key}","schemaId":"${schema.id}","content":${sent}}`)
       .expect(201);
@@ -124,9 +126,9 @@ export class RemoteWorld {
   }
 
   /** Retries on 503, as clients do: a node that is too busy to validate the content has written nothing. */
-  #create<T>(path: string, input: object): Promise<T> {
+  #create<T>(path: string, input: object, query = {}): Promise<T> {
     return eventually(`POST ${path} is accepted`, async () => {
-      const { status, body } = await this.asAdmin('post', path).send(input);
+      const { status, body } = await this.asAdmin('post', path).query(query).send(input);
       if (status === 503) return undefined;
       expect({ status, body }).toMatchObject({ status: 201 });
       return body as T;

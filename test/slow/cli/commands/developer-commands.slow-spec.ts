@@ -101,7 +101,7 @@ describe('development commands', () => {
       const waited = await shell.cg('wait', 'app', '--version', '2', '--timeout', '4m');
       expect(waited).toEqual({ code: 0, out: '', err: 'All instances have version 2 of app (1 instance).\n' });
       // Rotate the API key while the service keeps using the old one.
-      await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).expect(200);
+      await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate?accept=key-in-use`).expect(200);
       await shell.cg('set', 'app#/port', '3');
       const erasures = `/v1/projects/${project.id}/configs/app/erasures`;
       await world
