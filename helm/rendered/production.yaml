@@ -3033,7 +3033,7 @@ metadata:
     helm.sh/chart: "config-guardian-0.10.0"
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "d7f53b6b618579f3c714b1639862ad08d837b36769456541398eca45be40b848"
+    checksum/pods: "e29438b880c4fc04b072a61404b82190acd5763c7c2f41e361b58b7c4a81bbd3"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
@@ -3149,9 +3149,7 @@ spec:
               else
                 export NODE_ID="${renamed:-$NODE_ID}" CLUSTER_JOIN=config-guardian-0.config-guardian-peers.config.svc.cluster.local:7400,config-guardian-1.config-guardian-peers.config.svc.cluster.local:7400,config-guardian-2.config-guardian-peers.config.svc.cluster.local:7400
               fi
-              # Images before 0.7.0 have no init.
-              if command -v tini >/dev/null; then set -- tini -s --; fi
-              exec "$@" node dist/apps/server/src/main.js
+              exec tini -s -- node dist/apps/server/src/main.js
           envFrom:
             - configMapRef:
                 name: config-guardian

@@ -52,9 +52,7 @@ containers:
         else
           export NODE_ID="${renamed:-$NODE_ID}" CLUSTER_JOIN={{ include "config-guardian.joinPeers" . }}
         fi
-        # Images before 0.7.0 have no init.
-        if command -v tini >/dev/null; then set -- tini -s --; fi
-        exec "$@" node dist/apps/server/src/main.js
+        exec tini -s -- node dist/apps/server/src/main.js
     {{- end }}
     envFrom:
       - configMapRef:
