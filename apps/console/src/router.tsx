@@ -115,13 +115,6 @@ const projectRoutes = {
     validateSearch: (search) => stringParams(search, 'left', 'right', 'at'),
     component: lazyRouteComponent(() => import('./screens/compare/compare-screen'), 'CompareScreen'),
   }),
-  environments: createRoute({
-    getParentRoute: () => project,
-    path: 'environments',
-    beforeLoad: ({ params }) => {
-      throw redirect({ to: '/projects/$projectId/configs', params, replace: true });
-    },
-  }),
   secrets: createRoute({
     getParentRoute: () => project,
     path: 'secrets',

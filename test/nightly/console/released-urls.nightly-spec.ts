@@ -34,7 +34,6 @@ function releasedUrls({
       `${project}/configs?differing=true&environments=${projectId},${environmentId}`,
     ],
     [`${project}/compare?left=${projectId}&right=${projectId}&at=2020-01-01T10:00:00.000Z`, 'Compare'],
-    [`${project}/environments`, 'Configs', `${project}/configs`],
     [`${project}/secrets`, 'Secrets'],
     [`${project}/members`, 'Access'],
     [`${project}/api-key`, 'API keys'],

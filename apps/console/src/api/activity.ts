@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { hasCode } from './problem';
 import { filteredPagedQuery } from './queries';
 
 export type Activity = ApiSchemas['ActivityDto'];
@@ -27,13 +26,8 @@ export interface ActivityFilter {
 /** The activity feed: the active rollouts, and then changes and rollout events, newest first. */
 export const activityQuery = (filter: ActivityFilter) =>
   filteredPagedQuery<FeedEntry>(['activity', filter], async (cursor, signal) => {
-    const fetchPage = (rollouts?: true) =>
-      dataOf(api.GET('/v1/activity', { params: { query: { ...filter, limit: 30, cursor, rollouts } }, signal }));
-    // A node of an earlier release rejects the parameter.
-    const page = await fetchPage(true).catch((error: unknown) => {
-      if (!hasCode(error, 'validation-failed')) throw error;
-      return fetchPage();
-    });
+    const query = { ...filter, limit: 30, cursor, rollouts: true };
+    const page = await dataOf(api.GET('/v1/activity', { params: { query }, signal }));
     const { items, nextCursor, activeRollouts = [], rolloutEvents = [] } = page;
     return {
       items: [...activeRollouts, ...[...items, ...rolloutEvents].sort((a, b) => b.index - a.index)],

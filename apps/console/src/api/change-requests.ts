@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { hasCode } from './problem';
 import type { retryWrite } from './retry-write';
 import { filteredPagedQuery, queryClient } from './queries';
 
@@ -117,37 +116,21 @@ const maxPatchOperations = 1_000;
 function asPatch(item: ChangeItem): ChangeItem {
   const { projectId, key, expectedVersion, patch = [] } = item;
   const isUsable = patch.length > 0 && patch.length <= maxPatchOperations;
-  return isUsable ? { projectId, key, operation: 'patch', expectedVersion, patch } : asDocument(item);
+  if (isUsable) return { projectId, key, operation: 'patch', expectedVersion, patch };
+  return item.operation === 'patch' ? item : { ...item, patch: undefined };
 }
 
-const asDocument = (item: ChangeItem): ChangeItem =>
-  item.operation === 'patch' ? item : { ...item, patch: undefined };
-
-/** During an upgrade, the cluster rejects patches and `publishOnApproval`, so they are replaced by whole documents. */
-async function saveRequest(
-  input: ChangeRequestInput,
-  send: (body: ChangeRequestInput) => Promise<ChangeRequestDetail>,
-): Promise<ChangeRequestDetail> {
-  try {
-    return await send({ ...input, items: input.items?.map(asPatch) });
-  } catch (error) {
-    const hasFallback = input.publishOnApproval || input.items?.some(({ patch, content }) => patch && content);
-    if (!hasFallback || !hasCode(error, 'cluster-upgrading', 'validation-failed')) throw error;
-    return send({ ...input, items: input.items?.map(asDocument), publishOnApproval: undefined });
-  }
-}
+const withPatches = (input: ChangeRequestInput): ChangeRequestInput => ({ ...input, items: input.items?.map(asPatch) });
 
 export const openRequest = (input: ChangeRequestInput, header: IdempotencyHeader): Promise<ChangeRequestDetail> =>
-  saveRequest(input, (body) => dataOf(api.POST('/v1/requests', { params: { header }, body })));
+  dataOf(api.POST('/v1/requests', { params: { header }, body: withPatches(input) }));
 
 export const editRequest = (
   requestId: string,
   input: ChangeRequestInput,
   header: IdempotencyHeader,
 ): Promise<ChangeRequestDetail> =>
-  saveRequest(input, (body) =>
-    dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body })),
-  );
+  dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body: withPatches(input) }));
 
 /**
  * An action on a change request, named after its route. `update` rebases the change request onto the current configs,

@@ -1,6 +1,5 @@
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { hasCode } from './problem';
 import { pagedQuery } from './queries';
 
 export type Compared = ApiSchemas['ComparedConfigDto'];
@@ -9,12 +8,6 @@ export type Compared = ApiSchemas['ComparedConfigDto'];
 export const comparisonQuery = (left: string, right: string) =>
   // Keyed under the right-hand project, so that a change there invalidates it.
   pagedQuery(['project', right, 'configs', 'comparison', left], (cursor, signal) => {
-    const query = { left, right, differing: true, limit: 50, cursor };
-    const compare = (markRemoved?: true) =>
-      dataOf(api.GET('/v1/compare', { params: { query: { ...query, markRemoved } }, signal }));
-    // During an upgrade, older nodes reject the parameter. No version can be removed until it is complete.
-    return compare().catch((error: unknown) => {
-      if (!hasCode(error, 'version-gone')) throw error;
-      return compare(true);
-    });
+    const query = { left, right, differing: true, markRemoved: true, limit: 50, cursor };
+    return dataOf(api.GET('/v1/compare', { params: { query }, signal }));
   });

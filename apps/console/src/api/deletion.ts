@@ -11,10 +11,7 @@ export const deletionPreviewQuery = (path: string) =>
     queryKey: ['deletion', path],
     staleTime: 0,
     gcTime: 0,
-    // Older nodes ignore `dryRun`. `If-Match: "0"` never matches a version, which keeps such a node from deleting
-    // anything.
-    queryFn: ({ signal }) =>
-      requestJson<DeletionPreview>(`${path}?dryRun=true`, { method: 'DELETE', headers: { 'If-Match': '"0"' }, signal }),
+    queryFn: ({ signal }) => requestJson<DeletionPreview>(`${path}?dryRun=true`, { method: 'DELETE', signal }),
   });
 
 /** Lists the leftovers of a member's role in a project and its environments. Never cached. */

@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { withParamFallback } from './older-nodes';
 import { fetchAllPages, filteredPagedQuery } from './queries';
 
 export const homePollIntervalMs = 30_000;
@@ -9,9 +8,9 @@ export const homePollIntervalMs = 30_000;
 /** Each project carries the nodes that are missing from its connections. */
 export const overviewQuery = (q: string) => ({
   ...filteredPagedQuery(['projects', 'overview', q], async (cursor, signal) => {
-    const query = { sort: 'name', limit: 50, cursor, ...(q && { q }) } as const;
-    const { items, nextCursor, unreachableNodes } = await withParamFallback({ grouped: true }, (newParams) =>
-      dataOf(api.GET('/v1/overview', { params: { query: { ...query, ...newParams } }, signal })),
+    const query = { sort: 'name', grouped: true, limit: 50, cursor, ...(q && { q }) } as const;
+    const { items, nextCursor, unreachableNodes } = await dataOf(
+      api.GET('/v1/overview', { params: { query }, signal }),
     );
     return { items: items.map((item) => ({ ...item, unreachableNodes })), nextCursor };
   }),
@@ -21,7 +20,7 @@ export const overviewQuery = (q: string) => ({
 
 export type WaitingLink = ApiSchemas['WaitingLinkDto'];
 
-/** The shared configs that wait for the user to link them. An older node reports none. */
+/** The shared configs that wait for the user to link them. */
 export const waitingLinksQuery = () =>
   queryOptions({
     queryKey: ['projects', 'waiting links'],
@@ -29,9 +28,8 @@ export const waitingLinksQuery = () =>
     retry: false,
     refetchInterval: homePollIntervalMs,
     queryFn: async ({ signal }) => {
-      const { waitingLinks = [] } = await withParamFallback({ waitingLinks: true }, (newParams) =>
-        dataOf(api.GET('/v1/overview', { params: { query: { limit: 1, ...newParams } }, signal })),
-      );
+      const query = { limit: 1, waitingLinks: true };
+      const { waitingLinks = [] } = await dataOf(api.GET('/v1/overview', { params: { query }, signal }));
       return waitingLinks;
     },
   });
@@ -66,9 +64,8 @@ export const projectsByIdQuery = (ids: readonly string[]) =>
 export const lastChangesQuery = (projectIds: readonly string[]) =>
   queryOptions({
     queryKey: ['last changes', projectIds],
-    queryFn: ({ signal }) =>
-      withParamFallback({ environments: 'true' as const }, (newParams) => {
-        const query = { projectIds: projectIds.join(), ...newParams };
-        return dataOf(api.GET('/v1/configs/last-changes', { params: { query }, signal }));
-      }),
+    queryFn: ({ signal }) => {
+      const query = { projectIds: projectIds.join(), environments: 'true' } as const;
+      return dataOf(api.GET('/v1/configs/last-changes', { params: { query }, signal }));
+    },
   });

@@ -11,7 +11,7 @@ export type PendingRestart = ApiSchemas['PendingRestartDto'] & { readonly turns?
 const reportDelayMs = 15_000;
 const pollIntervalsMs = { afterChange: 1_500, inTurns: 2_000, whilePending: 5_000, idle: 30_000 } as const;
 
-/** Older nodes send neither field. Turns are listed even if no instance is pending, as when the last one has failed. */
+/** Turns are listed even if no instance is pending, as when the last one has failed. */
 export function selectRestarts({
   pendingRestarts = [],
   restarts = [],

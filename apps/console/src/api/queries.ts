@@ -3,7 +3,6 @@ import { hashKey, infiniteQueryOptions, queryOptions, QueryClient } from '@tanst
 import { backoffMs } from '@config-guardian/values';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { withParamFallback } from './older-nodes';
 import { Problem } from './problem';
 
 /**
@@ -172,15 +171,13 @@ export const revisionQuery = (projectId: string, key: string, version: number) =
   });
 
 export const revisionsQuery = (projectId: string, key: string) =>
-  pagedQuery(['project', projectId, 'revisions', key], (cursor, signal) =>
-    withParamFallback({ changes: 'true' as const }, (newParams) => {
-      const params = {
-        path: { projectId, key },
-        query: { limit: 50, cursor, content: 'false', ...newParams },
-      } as const;
-      return dataOf(api.GET('/v1/projects/{projectId}/configs/{key}/revisions', { params, signal }));
-    }),
-  );
+  pagedQuery(['project', projectId, 'revisions', key], (cursor, signal) => {
+    const params = {
+      path: { projectId, key },
+      query: { limit: 50, cursor, content: 'false', changes: 'true' },
+    } as const;
+    return dataOf(api.GET('/v1/projects/{projectId}/configs/{key}/revisions', { params, signal }));
+  });
 
 export const schemaQuery = (schemaId: string) =>
   queryOptions({

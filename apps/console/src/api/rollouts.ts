@@ -2,7 +2,6 @@ import { queryOptions } from '@tanstack/react-query';
 import type { ChangeRequest } from './change-requests';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { withParamFallback } from './older-nodes';
 import { pagedQuery, queryClient } from './queries';
 import { retryWrite } from './retry-write';
 
@@ -20,7 +19,6 @@ const listPollIntervalMs = 10_000;
 
 export const isActive = ({ state }: { readonly state: string }): boolean => state === 'running' || state === 'paused';
 
-/** Fails on a node of an earlier release, which has neither safeguards nor rollouts. */
 export const safeguardsQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'safeguards'],
@@ -41,8 +39,8 @@ export const rolloutQuery = (requestId: string) =>
     refetchInterval: ({ state: { data } }: { readonly state: { readonly data: Rollout | undefined } }) =>
       pollIntervalOf(data),
     queryFn: ({ signal }) =>
-      withParamFallback({ series: 'true' as const }, (query) =>
-        dataOf(api.GET('/v1/rollouts/{requestId}', { params: { path: { requestId }, query }, signal })),
+      dataOf(
+        api.GET('/v1/rollouts/{requestId}', { params: { path: { requestId }, query: { series: 'true' } }, signal }),
       ),
   });
 
@@ -87,8 +85,6 @@ export const rolloutsQuery = (projectId: string | undefined) => ({
     return dataOf(api.GET('/v1/rollouts', { params: { query }, signal }));
   }),
   refetchInterval: listPollIntervalMs,
-  // Show immediately that the cluster is being upgraded. Polling repeats the request anyway.
-  retry: false,
 });
 
 /** Updates the rollout in the cache, and invalidates its change request and the lists. */

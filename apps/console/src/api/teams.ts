@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import { emptyOnOlderNodes } from './older-nodes';
 import { fetchAllPages, filteredPagedQuery } from './queries';
 
 export type Team = ApiSchemas['TeamDto'];
@@ -30,10 +29,11 @@ export async function findTeam(name: string): Promise<Team> {
 export const teamRolesQuery = (projectId: string) =>
   queryOptions({
     queryKey: ['project', projectId, 'roles', 'teams'],
-    queryFn: ({ signal }) =>
-      emptyOnOlderNodes(
-        dataOf(api.GET('/v1/projects/{projectId}/team-roles', { params: { path: { projectId } }, signal })),
-      ),
+    queryFn: async ({ signal }) => {
+      const params = { path: { projectId } };
+      const { items } = await dataOf(api.GET('/v1/projects/{projectId}/team-roles', { params, signal }));
+      return items;
+    },
   });
 
 export const userQuery = (userId: string) =>
@@ -49,8 +49,8 @@ export const userAccessQuery = (userId: string) =>
     staleTime: 0,
     queryFn: async ({ signal }) => {
       const path = { userId };
-      const [teams, directRoles] = await Promise.all([
-        emptyOnOlderNodes(dataOf(api.GET('/v1/users/{userId}/teams', { params: { path }, signal }))),
+      const [{ items: teams }, directRoles] = await Promise.all([
+        dataOf(api.GET('/v1/users/{userId}/teams', { params: { path }, signal })),
         fetchAllPages((cursor) =>
           dataOf(api.GET('/v1/users/{userId}/roles', { params: { path, query: { limit: 200, cursor } }, signal })),
         ),

@@ -151,7 +151,7 @@ describeConsole('the web console', () => {
     // Added after the environment was created, so not a member of it.
     const viewer: Session = await world.aMember(project, 'viewer');
     const visitor = await newUser();
-    await visitor.signIn(viewer, `/projects/${project.id}/environments`);
+    await visitor.signIn(viewer, `/projects/${project.id}/configs`);
     await visitor.page.getByRole('columnheader', { name: 'base' }).waitFor();
     await visitor.open(path);
     await visitor.page.getByText('Version 1 by admin').waitFor();

@@ -71,8 +71,7 @@ interface ApproverGroup extends ProjectApprovers {
 function toGroups(projects: readonly ProjectApprovers[]): readonly ApproverGroup[] {
   const groups = new Map<number, ApproverGroup>();
   for (const project of projects) {
-    // Older nodes do not send `group`.
-    const key = 'group' in project ? project.group : groups.size;
+    const key = project.group;
     groups.set(key, { ...project, projectIds: [...(groups.get(key)?.projectIds ?? []), project.projectId] });
   }
   return [...groups.values()].sort((a, b) => Number(a.isSufficient) - Number(b.isSufficient));

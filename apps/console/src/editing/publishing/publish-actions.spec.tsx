@@ -1,6 +1,6 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, waitFor } from '@testing-library/react';
-import { mockApi, postedBodies, problem, renderPage } from '../../../test/render-page';
+import { mockApi, postedBodies, renderPage } from '../../../test/render-page';
 import { Problem } from '../../api/problem';
 import { JsonText } from '../../json/json-text';
 import { PublishActions } from './publish-actions';
@@ -101,18 +101,6 @@ describe('PublishActions', () => {
     await user.click(await screen.findByRole('checkbox', { name: 'Publish as soon as it is approved' }));
     await user.click(await findButton('Request approval'));
     await waitFor(() => expect(postedBodies('/v1/requests')).toEqual([{ ...draft, ...noTimes }]));
-  });
-
-  it.each([
-    [503, 'cluster-upgrading'],
-    [400, 'validation-failed'],
-  ])('sends the whole document if the patch is rejected with %i', async (status, code) => {
-    const respond = jest.fn().mockReturnValueOnce(problem(status, code)).mockReturnValue(request);
-    const { user, onRequested } = renderActions(1, { respond });
-    await user.click(await findButton('Request approval'));
-    await waitFor(() => expect(onRequested).toHaveBeenCalledTimes(1));
-    const items = [{ ...target, operation: 'update', content: { port: 2 } }];
-    expect(postedBodies('/v1/requests')[1]).toEqual({ title: draft.title, items, ...noTimes });
   });
 
   it('allows an emergency change only if the server permits it, and only with a reason', async () => {

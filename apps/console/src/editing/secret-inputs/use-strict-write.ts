@@ -1,6 +1,5 @@
 import type { Warning } from '@config-guardian/values';
 import { useState } from 'react';
-import { withParamFallback } from '../../api/older-nodes';
 import { hasCode } from '../../api/problem';
 
 export type SendWrite = <Result>(
@@ -12,7 +11,7 @@ export function useStrictWrite() {
   const [warnings, setWarnings] = useState<readonly Warning[]>([]);
   const accept = warnings.map(({ code }) => code).join() || undefined;
   const sendStrictly: SendWrite = (send) =>
-    withParamFallback({ strict: true, accept }, send).catch((error: unknown) => {
+    send({ strict: true, accept }).catch((error: unknown) => {
       if (!hasCode(error, 'risky-change')) throw error;
       setWarnings(error.document?.warnings ?? []);
       throw new Error('Nothing was saved. To accept the risk, submit again.');

@@ -13,9 +13,7 @@ type Subject = ApiSchemas['AuditDto']['subject'];
  * it.
  */
 export function RecordSummary({ record }: { record: ApiSchemas['AuditDto'] }) {
-  const { command, subject } = record;
-  // Older nodes return only the summary.
-  const { sentence = { beforeName: `${record.summary} `, afterName: '' } }: Partial<typeof record> = record;
+  const { command, subject, sentence } = record;
   const before = sentence.beforeName.replace(/^[a-z]/, (letter) => letter.toUpperCase());
   const after = sentence.afterName;
   const { name } = subject;

@@ -34,7 +34,6 @@ export const useFailuresElsewhere = (project: Environment): readonly FailingApp[
 
 /** Names the failing apps of a project, such as `web` or `web (in shop/production)`. */
 export function listFailingApps(
-  // Older nodes do not send `failingApps`.
   { apps, failingApps = [] }: ApiSchemas['ConnectionsDto'],
   elsewhere: readonly FailingApp[],
 ): readonly string[] {

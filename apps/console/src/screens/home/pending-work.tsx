@@ -5,7 +5,6 @@ import type { ReactNode } from 'react';
 import { waitingChangeRequestsQuery } from '../../api/change-requests';
 import type { ChangeRequest } from '../../api/change-requests';
 import { projectsByIdQuery } from '../../api/overview';
-import { hasCode } from '../../api/problem';
 import type { RolloutSummary } from '../../api/rollouts';
 import { rewordForConsole } from '../../editing/publishing/stages/rollout-text';
 import { ClampedText } from '../../ui/clamped-text';
@@ -103,9 +102,7 @@ export function PendingWork() {
     <div className="home-work">
       {Object.entries({ 'your reviews': waiting, 'emergencies and schedules': active, rollouts: unfinished }).map(
         ([subject, { error, refetch }]) =>
-          // A cluster that does not support a feature yet has no such items.
-          error &&
-          !hasCode(error, 'cluster-upgrading') && (
+          error && (
             <ErrorAlert
               key={subject}
               title={`Could not load ${subject}`}

@@ -32,6 +32,6 @@ it('lists templates last, whatever their team', () => {
   ]);
 });
 
-it('has no heading for a plain list, such as that of an older node', () => {
+it('has no heading for a plain list', () => {
   expect(outline(aProject('cart'), aProject('web'))).toEqual([[undefined, 'cart', 'web']]);
 });

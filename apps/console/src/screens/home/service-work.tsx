@@ -26,7 +26,6 @@ const paths = {
   rollout: '/projects/$projectId/requests/$requestId/rollout',
 } as const;
 
-/** Older nodes do not send `restarts`. */
 const listRestarts = (status: Status): readonly WorkItem[] =>
   (status.connections.restarts ?? []).map(({ app, state }) => ({
     icon: state === 'stopped' ? 'alert' : 'redo',

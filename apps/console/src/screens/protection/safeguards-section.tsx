@@ -137,8 +137,6 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
   const isUnchanged =
     JSON.stringify([usedPlan, requiresStages, sizeGuard]) ===
     JSON.stringify([savedPlan, current.stages !== null, current.sizeGuard]);
-  // An older node does not return the field, and rejects it.
-  const supportsRequireWork = current.requireWork !== undefined;
   const findDisabledReason = (): string | undefined => {
     if (isUnchanged && !includesEnvironments) return 'Nothing to update';
     return environments.length > 0 && scope === 'undecided' ? undecidedScopeReason : validatePlan(usedPlan);
@@ -148,7 +146,7 @@ function SafeguardsForm({ projectId, environments, current, onBlocked }: FormPro
     save.mutate({
       stages: requiresStages ? stages : null,
       checks,
-      ...(supportsRequireWork && { requireWork: plan.requireWork }),
+      requireWork: plan.requireWork,
       sizeGuard,
     });
   };

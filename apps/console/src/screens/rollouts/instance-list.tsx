@@ -103,8 +103,8 @@ export function Bystanders({ rollout }: { readonly rollout: Rollout }) {
     <details className="bystanders">
       <summary>{formatCount(bystanderCount, 'instance')} cannot take part</summary>
       <p className="hint">
-        Older clients, clients that poll, and agents without a child process or a health check keep the published
-        values. They switch together when the rollout finishes.
+        Clients that poll or have rollouts turned off, and agents without a child process or a health check keep the
+        published values. They switch together when the rollout finishes.
       </p>
       <InstanceList
         instances={bystanders.map((each) => ({ instance: `${each.instance} of ${describeApp(each)}`, state: 'value' }))}

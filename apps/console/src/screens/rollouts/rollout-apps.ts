@@ -39,8 +39,7 @@ export const isInTrouble = ({ state }: AppInstances['instances'][number]): boole
  * after the rollout collected its evidence.
  */
 export function listRolloutApps(rollout: Rollout, failingApps: readonly string[]): readonly RolloutApp[] {
-  // Nodes before 0.6.0 send no evidence.
-  const { state, apps, assessments = [], evidence = [] } = rollout;
+  const { state, apps, assessments, evidence } = rollout;
   // The evidence is sorted by importance, which decides between apps with the same status.
   const located = new Map([...evidence, ...assessments, ...apps].map((each) => [formatApp(each), each]));
   const ranked = Array.from(located).flatMap(([id, location]) => {

@@ -5,7 +5,6 @@ import { useOwnerName } from './owners';
 /** Who can edit a schema, e.g. `admins of shop`. */
 export function OwnerName({ owner }: { owner: Owner | undefined }) {
   const name = useOwnerName(owner);
-  // Older nodes omit the owner.
   if (!owner) return 'system administrators';
   if (name === null) return 'admins of another project';
   return (

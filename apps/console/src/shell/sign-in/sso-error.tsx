@@ -12,10 +12,6 @@ const adviceByCode: Readonly<Record<string, (provider: string) => Advice>> = {
     title: `${provider} is not responding`,
     nextStep: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
   }),
-  'cluster-upgrading': () => ({
-    title: 'The cluster is being upgraded',
-    nextStep: 'SSO will be available once all nodes run the new version.',
-  }),
 };
 
 const defaultAdvice = (provider: string): Advice => ({

@@ -62,7 +62,6 @@ export const fromPlan = ({ stages, checks, ignore, requireWork }: RolloutPlan): 
     ...(max !== '' && { max: Number(max) }),
     ...(min !== '' && { min: Number(min) }),
   })),
-  // Older nodes reject these fields, even if they are empty.
   ...(ignore.length > 0 && { ignore: [...ignore] }),
   ...(requireWork !== undefined && { requireWork }),
 });

@@ -15,7 +15,6 @@ const ignoreFlag = new RegExp(String.raw` with --ignore (${Object.keys(signalDes
 
 /** Rewords a sentence about a rollout, which the server writes for `cg`: it has qualified app names and flags. */
 export function rewordForConsole(text: string, rollout?: Rollout): string {
-  // Nodes before 0.6.0 send no assessments.
   const { apps = [], assessments = [], bystanders = [] } = rollout ?? {};
   return spellOutApps(text, [...apps, ...assessments, ...bystanders]).replace(
     ignoreFlag,
