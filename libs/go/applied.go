@@ -7,7 +7,6 @@ package guardian
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -53,9 +52,8 @@ type appliedReports struct {
 	index atomic.Int64
 
 	// mu guards the fields below.
-	mu              sync.Mutex
-	failures        []failure // Oldest first.
-	acceptsFailures bool      // Older nodes reject the field.
+	mu       sync.Mutex
+	failures []failure // Oldest first.
 	// unreadKeys were in the last report, which was made at reportedAt.
 	unreadKeys []string
 	reportedAt time.Duration
@@ -94,11 +92,10 @@ func (a *appliedReports) checkUnreadKeys(keys []string, now time.Duration) {
 }
 
 // onNewStream repeats the failures and the unread keys, because only the node with the stream keeps them.
-func (a *appliedReports) onNewStream(acceptsFailures bool) {
+func (a *appliedReports) onNewStream() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.acceptsFailures = acceptsFailures
-	if acceptsFailures && (len(a.failures) > 0 || len(a.unreadKeys) > 0) {
+	if len(a.failures) > 0 || len(a.unreadKeys) > 0 {
 		a.job.request()
 	}
 }
@@ -108,16 +105,16 @@ func (a *appliedReports) report(id identity, unreadKeys []string, now time.Durat
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.unreadKeys, a.reportedAt = unreadKeys, now
-	report := appliedReport{identity: id, Index: a.index.Load(), UnreadKeys: unreadKeys}
-	if a.acceptsFailures {
-		excess := max(0, len(a.failures)-maxFailures)
-		report.Failures = slices.Clone(a.failures[excess:])
-	}
-	return report
+	excess := max(0, len(a.failures)-maxFailures)
+	failures := slices.Clone(a.failures[excess:])
+	return appliedReport{identity: id, Index: a.index.Load(), Failures: failures, UnreadKeys: unreadKeys}
 }
 
 func (c *Client) describeApplied() appliedReport {
 	report := c.applied.report(c.identity, c.overdueKeys(), c.clock.Now())
+	if c.options.DisableRollouts {
+		report.Failures = nil
+	}
 	if len(report.UnreadKeys) > 0 {
 		report.UptimeMs = c.uptimeMs()
 		report.Baseline = c.baseline()
@@ -129,10 +126,6 @@ func (c *Client) describeApplied() appliedReport {
 func (c *Client) reportApplied(ctx context.Context) {
 	delay := func() time.Duration { return c.clock.Jitter(0, time.Second) }
 	c.applied.job.serve(ctx, c.clock, delay, func() error {
-		err := c.nodes.post(ctx, c.nodes.current(), appliedPath, c.describeApplied(), 5*time.Second)
-		if problemOf(err).hasNodeStatus(http.StatusNotFound) {
-			return nil // Older nodes do not have this route.
-		}
-		return err
+		return c.nodes.post(ctx, c.nodes.current(), appliedPath, c.describeApplied(), 5*time.Second)
 	})
 }

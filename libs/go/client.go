@@ -67,8 +67,6 @@ type Client struct {
 	applied appliedReports
 	cache   cacheFile
 	window  atomic.Pointer[window]
-	// acceptsUnreadKeys is false for older nodes, which reject the fields about pending restarts.
-	acceptsUnreadKeys atomic.Bool
 }
 
 // identity names this process in reports.

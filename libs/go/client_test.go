@@ -163,7 +163,6 @@ func TestOwnTransportCarriesAllRequestsAndLeavesASilentNode(t *testing.T) {
 func TestStartupIsCountedFromTheEndOfALongConnect(t *testing.T) {
 	var clk manualClock
 	c := newClient(settings{defaults: map[string]config{"port": {text: "80"}}}, &clk)
-	c.acceptsUnreadKeys.Store(true)
 	clk.advance(2 * startupTime)
 	c.watchPendingRestarts(t.Context())
 	must(readText(c, "port"))

@@ -50,10 +50,12 @@ func (c *Client) overdueKeys() []string { return c.keysPendingFor(pendingDelay, 
 // pendingKeysAmong returns those of the keys that are pending now.
 func (c *Client) pendingKeysAmong(keys []string) []string { return c.keysPendingFor(0, keys) }
 
-// keysPendingFor returns those of the keys that have been pending for at least minAge. It returns nothing for nodes of
-// older releases, which reject the list. It checks the keys even then, because a config's age is counted from the first
-// check that finds it pending.
+// keysPendingFor returns those of the keys that have been pending for at least minAge. A config's age is counted from
+// the first check that finds it pending.
 func (c *Client) keysPendingFor(minAge time.Duration, keys []string) []string {
+	if c.options.DisableRollouts {
+		return nil
+	}
 	s := c.state.Load()
 	now := c.clock.Now()
 	var pending []string
@@ -66,15 +68,12 @@ func (c *Client) keysPendingFor(minAge time.Duration, keys []string) []string {
 			pending = append(pending, key)
 		}
 	}
-	if !c.acceptsUnreadKeys.Load() {
-		return nil
-	}
 	return limitKeys(pending)
 }
 
 // startupKeysAmong returns those of the keys that are startup configs. That is known only after the startup.
 func (c *Client) startupKeysAmong(keys []string) []string {
-	if c.isStartingUp() || !c.acceptsUnreadKeys.Load() {
+	if c.isStartingUp() {
 		return nil
 	}
 	s := c.state.Load()

@@ -9,8 +9,7 @@ package guardian
 //
 // The announced cut is not the cut in the server's cuts.rules.ts, above which the controls lie. A node decides the role
 // itself, and sends the rollout only to the instances that take part, with the highest possible rank as the cut. So a
-// control passes the comparison too. It excludes an instance only with a node of release 0.4.0, which sends the stored
-// cut.
+// control passes the comparison too.
 
 import (
 	"encoding/json"

@@ -94,9 +94,6 @@ func (r *rollouts) handleEvent(data string) error {
 	return nil
 }
 
-// withdrawOffers passes index 0, which leaves the state's log index unchanged.
-func (r *rollouts) withdrawOffers() { r.replaceOffers(0, nil) }
-
 // replaceOffers also advances the state's log index, unless that is already higher.
 func (r *rollouts) replaceOffers(index int64, entries []rollout) {
 	previous := r.state.Load()

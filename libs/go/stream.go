@@ -22,8 +22,8 @@ type stream struct {
 	*watcher
 	body  io.ReadCloser
 	scope string
-	// A node that supports these events sends them before its first heartbeat.
-	sawCandidates, sawHealth bool
+	// A node sends a health event at the start of each stream.
+	sawHealth bool
 }
 
 func (w *watcher) openStream(ctx context.Context) (*stream, error) {
@@ -52,7 +52,6 @@ func (w *watcher) openStream(ctx context.Context) (*stream, error) {
 		w.update(func(next *state) { next.scope = scope })
 		w.cache.job.request()
 	}
-	w.applied.onNewStream(false)
 	return &stream{watcher: w, body: response.Body, scope: scope}, nil
 }
 
@@ -151,12 +150,11 @@ func (s *stream) handleData(index int64, e event) error {
 		snapshot.Index, snapshot.scope, snapshot.currentAt = index, s.scope, s.clock.Now()
 		s.replace(snapshot, SourceLive)
 	case e.name == "candidates" && !s.options.DisableRollouts:
-		s.sawCandidates = true
 		defer s.hasCandidates.request()
 		return s.rollouts.handleEvent(e.data)
 	case e.name == "health" && !s.options.DisableRollouts:
 		if !s.sawHealth {
-			s.applied.onNewStream(true)
+			s.applied.onNewStream()
 		}
 		s.sawHealth = true
 		return s.handleHealthEvent(e.data)
@@ -175,13 +173,6 @@ func (s *stream) handleChanges(index int64, data string) error {
 
 func (s *stream) handleHeartbeat(index int64, age time.Duration) error {
 	currentAt := s.clock.Now() - age
-	if !s.sawCandidates {
-		s.rollouts.withdrawOffers()
-	}
-	if !s.sawHealth {
-		s.leaveWindow()
-		s.acceptsUnreadKeys.Store(false)
-	}
 	s.rollouts.confirm(currentAt)
 	if w := s.window.Load(); w != nil {
 		w.confirm(currentAt)

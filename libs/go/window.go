@@ -65,8 +65,7 @@ type windowReport struct {
 
 func (c *Client) handleHealthEvent(data string) error {
 	var event struct {
-		Window            *windowOffer // Nil if the node wants no reports.
-		AcceptsUnreadKeys bool         // Older nodes reject reports with UnreadKeys or StartupKeys.
+		Window *windowOffer // Nil if the node wants no reports.
 	}
 	if err := json.Unmarshal([]byte(data), &event); err != nil {
 		return errMalformed
@@ -74,7 +73,6 @@ func (c *Client) handleHealthEvent(data string) error {
 	if event.Window != nil && event.Window.ReportMs <= 0 {
 		return errMalformed
 	}
-	c.acceptsUnreadKeys.Store(event.AcceptsUnreadKeys)
 	if event.Window == nil {
 		c.leaveWindow()
 	} else {

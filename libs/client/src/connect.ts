@@ -152,8 +152,8 @@ class Session implements ConfigSession {
     trials.onChange(() => this.#health.update());
     this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
     this.turns = new TurnRoutes(identity, requests, nodes, apiKey, sender);
-    const turns = runtime.service?.takesTurns ? this.turns : undefined;
-    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, restarts, turns) : undefined;
+    const takesTurns = runtime.service?.takesTurns ?? false;
+    const healthFeed = settings.rollouts ? new HealthFeed(this.windows, reports, takesTurns) : undefined;
     const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports, this.#candidates, healthFeed);
     const onPoll = (): void => reports.scheduleReport();
     // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before

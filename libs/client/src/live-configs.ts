@@ -209,16 +209,6 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
     this.#session.reportFailed(String(reason));
   }
 
-  /** @deprecated Use `reportApplied`. */
-  sayApplied(index: number): void {
-    this.reportApplied(index);
-  }
-
-  /** @deprecated Use `reportFailed`. */
-  sayFailed(reason: string): void {
-    this.reportFailed(reason);
-  }
-
   /** Closes the connection and removes all listeners and candidates. The last published values remain readable. */
   close(): Promise<void> {
     this.#values.listeners.clear();

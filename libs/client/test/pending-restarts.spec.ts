@@ -9,7 +9,6 @@ let config: LiveConfigs;
 beforeEach(async () => {
   fixture = new ClientFixture();
   node = await fixture.startNode({ a: 1 });
-  node.acceptsUnreadKeys = true;
   config = await fixture.connect({ rollouts: true });
 });
 afterEach(() => fixture.close());

@@ -207,16 +207,6 @@ describe('a rejection', () => {
 });
 
 describe('with reportsApplied', () => {
-  it('accepts the deprecated names', async () => {
-    const config = await connect({ saysApplied: true });
-    const reportApplied = jest.spyOn(config, 'reportApplied');
-    const reportFailed = jest.spyOn(config, 'reportFailed');
-    config.sayApplied(10);
-    config.sayFailed('the pool is down');
-    expect(reportApplied).toHaveBeenCalledWith(10);
-    expect(reportFailed).toHaveBeenCalledWith('the pool is down');
-  });
-
   it('a candidate is healthy once confirmed, and its publication needs no second confirmation', async () => {
     const config = await connect({ reportsApplied: true });
     const indexes: number[] = [];
@@ -247,15 +237,6 @@ describe('with reportsApplied', () => {
     await reported({ status: 'starting' });
     config.reportApplied(10);
     expect(await reported({ status: 'healthy' })).toMatchObject({ healthyMs: 0 });
-  });
-
-  it('a failure is reported without its reason to a node that rejects the field', async () => {
-    const config = await connect({ reportsApplied: true });
-    node.reportStatus = (body) => (body.includes('problem') ? 400 : 204);
-    config.reportFailed('the pool does not start');
-    fixture.clock.advance(1);
-    await eventually(() => bodies('applied').length === 2);
-    expect(bodies('applied').map(({ problem }) => problem)).toEqual(['the pool does not start', undefined]);
   });
 });
 

@@ -41,7 +41,7 @@ export class ScriptedNode {
   prefix = '';
   /** The only API key that is accepted, or null to accept any. */
   acceptedKey: string | null = null;
-  /** The X-Config-Scope header of streams, or null to act as an older node that omits it. */
+  /** The X-Config-Scope header of streams, or null to omit it. */
   scope: string | null = null;
   index = 10;
   ageMs = 0;
@@ -50,14 +50,10 @@ export class ScriptedNode {
   readonly undecryptable = new Set<string>();
   /** The configs that a request may not name in `keys`. Snapshots omit them. */
   readonly forbidden = new Set<string>();
-  /** Nodes before 0.4.0 ignore X-Config-Partial. */
-  servesPartially = true;
   /** The `rollouts` of the `candidates` event as JSON text, or null to act as a node that offers none. */
   rollouts: string | null = null;
   /** The data of the `health` event, or null to act as a node that does not watch changes. */
   health: { readonly window: object | null } | null = null;
-  /** Whether the `health` event is that of cluster version 8. */
-  acceptsUnreadKeys = false;
   /** Returns the status code for a report. */
   reportStatus: (body: string) => number = () => 204;
   readonly requests: RecordedRequest[] = [];
@@ -202,7 +198,7 @@ export class ScriptedNode {
   }
 
   #handleUndecryptable({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
-    const isPartial = this.servesPartially && headers['x-config-partial'] === 'true' && url.startsWith('/v1/read');
+    const isPartial = headers['x-config-partial'] === 'true' && url.startsWith('/v1/read');
     if (!isPartial) return this.#sendProblem(response, 503, 'secrets-key-missing');
     const served = [...this.configs].filter(([key]) => !this.undecryptable.has(key));
     const items = served.map(([key, config]) => this.#configJson(key, config));
@@ -245,8 +241,7 @@ export class ScriptedNode {
   }
 
   #health(): string {
-    const event = { ...this.health, ...(this.acceptsUnreadKeys && { acceptsUnreadKeys: true }) };
-    return `event: health\ndata: ${JSON.stringify(event)}\n\n`;
+    return `event: health\ndata: ${JSON.stringify(this.health)}\n\n`;
   }
 
   #candidates(): string {

@@ -62,7 +62,6 @@ describe('ConfigGuardianModule', () => {
       node.change({ checkout: { port } });
       return (await node.askForCounters(['checkout']))['unreadKeys'];
     };
-    node.acceptsUnreadKeys = true;
     expect(await pendingAfterChange(81)).toBeUndefined();
     expect(config.value.port).toBe(81);
     expect(await pendingAfterChange(82)).toEqual(['checkout']);

@@ -31,13 +31,11 @@ export function evaluate<Value>(
   const stored = path && valueAt(configs.get(path.key), path.tokens);
   if (!path || stored === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found or not permitted.`);
   const isTargeted = type === 'boolean' && isContainer(stored) && Object.hasOwn(stored, '$flag');
-  // Clients before 0.9.0 lack the method, which results in a type mismatch.
-  const value = isTargeted ? configs.isEnabled?.(flag, targetingKey) : stored;
+  const value = isTargeted ? configs.isEnabled(flag, targetingKey) : stored;
   const actualType = value === null ? 'null' : typeof value;
   if (actualType !== type) {
-    // If the flag never had this type, the mistake is in the caller and not in a change. Clients before 0.7.0 lack
-    // the method.
-    if (resolvedTypes.get(flag) === type) configs.reportInvalid?.(path.key);
+    // If the flag never had this type, the mistake is in the caller and not in a change.
+    if (resolvedTypes.get(flag) === type) configs.reportInvalid(path.key);
     throw new TypeMismatchError(`${flag} has type ${actualType}, not ${type}.`);
   }
   resolvedTypes.set(flag, type);

@@ -47,7 +47,6 @@ describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
 
   it('leaves a changed or new flag pending until it is evaluated again', async () => {
     const node = await ScriptedNode.start(values);
-    node.acceptsUnreadKeys = true;
     const pendingKeys = async (): Promise<unknown> =>
       (await node.askForCounters(['banner', 'limit', 'new']))['unreadKeys'];
     try {

@@ -6,7 +6,7 @@ Its `reportCut` is the highest rank that reports regularly. In the last stage, `
 
 The event's `cut` is not the cut in the server's cuts.rules.ts, above which the controls lie. A node decides the role
 itself, and sends the rollout only to holders and controls, with the highest possible rank as `cut`. Both therefore
-pass the comparison. It excludes an instance only with a node of release 0.4.0, which sends the stored cut.
+pass the comparison.
 """
 
 import json

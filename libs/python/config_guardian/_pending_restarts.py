@@ -28,9 +28,8 @@ MAX_KEY_BYTES = 8192
 
 
 class PendingRestarts:
-    def __init__(self, store: Store, clock: Clock) -> None:
-        # Whether the node accepts `unreadKeys` and `startupKeys`. Older ones reject them. _stream.py sets this.
-        self.is_accepted = False
+    def __init__(self, store: Store, clock: Clock, *, is_reported: bool) -> None:
+        self._is_reported = is_reported
         # _reports.py sets this, to send the report that has `describe_overdue`.
         self.on_report_due: Action = lambda: None
         self._store = store
@@ -45,7 +44,6 @@ class PendingRestarts:
     def start(self, parent: "PendingRestarts | None") -> None:
         """`parent` is set in a forked worker, which runs with the values that its parent read, and so is as old."""
         if parent:
-            self.is_accepted = parent.is_accepted
             self._started_at = parent._started_at
             self._pending_since = parent._pending_since
         else:
@@ -76,7 +74,7 @@ class PendingRestarts:
         return self._describe("startupKeys", _limit(filter(self._store.is_startup_config, keys)))
 
     def _describe(self, field: str, keys: list[str]) -> dict[str, object]:
-        return {field: keys} if keys and self.is_accepted else {}
+        return {field: keys} if keys and self._is_reported else {}
 
     def _find_overdue_keys(self) -> list[str]:
         now = self._clock.now()
@@ -89,7 +87,7 @@ class PendingRestarts:
         if self._store.is_starting and now >= self._started_at + STARTUP_TIME:
             self._store.end_startup()
         self._pending_since = {key: self._pending_since.get(key, now) for key in self._store.find_pending_keys()}
-        keys = self._find_overdue_keys() if self._pending_since and self.is_accepted else []
+        keys = self._find_overdue_keys() if self._pending_since and self._is_reported else []
         is_repeat_due = bool(keys) and now >= self._reported_at + REPEAT_INTERVAL
         if keys != self._reported_keys or is_repeat_due:
             self._reported_keys = keys

@@ -76,9 +76,10 @@ class AppliedReports:
         reporter: Reporter,
         transport: Transport,
         clock: Clock,
+        *,
+        reports_failures: bool,
     ) -> None:
-        # Older nodes reject the field `failures`.
-        self.node_accepts_failures = False
+        self._reports_failures = reports_failures
         self._store = store
         self._history = history
         self._restarts = restarts
@@ -102,15 +103,13 @@ class AppliedReports:
         report = {**self._reporter.identity, **self._describe()}
         try:
             self._transport.post(self._transport.nodes[0], "/v1/watch/applied", report, APPLIED_TIMEOUT)
-        except NodeError as error:
-            is_unknown_route = error.status == 404 and error.code is not None
-            if not is_unknown_route:
-                self._job.schedule(APPLIED_RETRY_DELAY)
+        except NodeError:
+            self._job.schedule(APPLIED_RETRY_DELAY)
 
     def _describe(self) -> dict[str, object]:
         report: dict[str, object] = {"index": self._store.applied_index}
         failures = [{"key": key, "kind": kind} for key, kind in self._store.failures.copy().items()]
-        if failures and self.node_accepts_failures:
+        if failures and self._reports_failures:
             report["failures"] = failures[-MAX_FAILURES:]
         unread_keys_field = self._restarts.describe_overdue()
         if unread_keys_field:

@@ -45,8 +45,10 @@ class Session:
         self._pool = pool
         self._reporter = reporter = Reporter(settings, transport, clock, pool)
         history = self.signals.history
-        self._restarts = restarts = PendingRestarts(store, clock)
-        self._applied = applied = AppliedReports(store, history, restarts, reporter, transport, clock)
+        self._restarts = restarts = PendingRestarts(store, clock, is_reported=settings.rollouts)
+        self._applied = applied = AppliedReports(
+            store, history, restarts, reporter, transport, clock, reports_failures=settings.rollouts
+        )
         self._trial_reports = TrialReports(store, restarts, reporter, clock)
         self._rollouts = rollouts = Rollouts(store, history, self._trial_reports, clock, reporter.warm_up_started_at)
         self._health = health = ChangeHealth(store, history, restarts, reporter, clock)

@@ -2,7 +2,7 @@
 
 import json
 import threading
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import Any
 
 from ._change_health import ChangeHealth
@@ -33,7 +33,7 @@ class Stream:
     clock: Clock
     # It is set once the first stream has caught up, or has failed.
     settled: threading.Event
-    _seen_events: set[str] = field(default_factory=set)
+    _saw_health: bool = False
 
     def follow(self, node: Node, on_activity: Action) -> bool:
         """Returns whether the node ended the stream normally. Raises a NodeError if it cannot be opened."""
@@ -67,8 +67,7 @@ class Stream:
             self.settled.set()
 
     def _begin(self, scope: str, is_same_project: bool) -> None:
-        self._seen_events.clear()
-        self.applied.node_accepts_failures = False
+        self._saw_health = False
         if project := scope.partition("-")[0]:
             self.settings.api_key.project = project
             if is_same_project:
@@ -102,23 +101,15 @@ class Stream:
                 self.settled.set()
             case "health" if "X-Config-Health" in self.headers:
                 self._handle_health(json.loads(data))
-        self._seen_events.add(event)
 
     def _handle_health(self, health: dict[str, Any]) -> None:
-        self.applied.node_accepts_failures = True
-        self.restarts.is_accepted = health.get("acceptsUnreadKeys") is True
         self.health.offer(health["window"])
         # The node of a new stream may not have had the earlier reports.
-        if "health" not in self._seen_events and (self.store.failures or self.restarts.describe_overdue()):
+        if not self._saw_health and (self.store.failures or self.restarts.describe_overdue()):
             self.applied.schedule()
+        self._saw_health = True
 
     def _handle_heartbeat(self, confirmed_at: float) -> None:
-        # A node that supports these events sends them before its first heartbeat.
-        if "candidates" not in self._seen_events:
-            self.rollouts.offer([])
-        if "health" not in self._seen_events:
-            self.health.offer(None)
-            self.restarts.is_accepted = False
         self.rollouts.confirm(confirmed_at)
         self.health.confirm(confirmed_at)
         self.store.confirm(confirmed_at)

@@ -94,7 +94,7 @@ class Handler(BaseHTTPRequestHandler):
         self.server.stream_headers.append(dict(self.headers))
         try:
             if "X-Config-Rollouts" in self.headers:
-                health = json.dumps({"window": None, "acceptsUnreadKeys": True})
+                health = json.dumps({"window": None})
                 self.wfile.write(f"event: candidates\ndata: {data}\n\nevent: health\ndata: {health}\n\n".encode())
             self.wfile.write(b"id: 1\nage: 0\n\n")
             if not self.server.ends_streams:

@@ -113,7 +113,7 @@ describe('a window report', () => {
     [
       'a new stream states no window',
       () => {
-        node.health = null;
+        node.health = { window: null };
         return reconnect(node);
       },
     ],
@@ -263,16 +263,12 @@ describe('a failure of a published value', () => {
     expect(reportsTo(node, 'applied').filter((report) => 'failures' in report)).toEqual([]);
   });
 
-  it('is sent only while the latest stream has had a health event, and is repeated for a new stream', async () => {
-    node.health = null;
+  it('is repeated for a new stream', async () => {
     await failListener();
-    expect(await reported(node, 'applied', { index: node.index })).not.toHaveProperty('failures');
-    node.health = { window: null };
-    await reconnect(node);
     await reported(node, 'applied', { failures });
-    node.health = null;
+    const count = reportsTo(node, 'applied').length;
     await reconnect(node);
-    expect(await goodbye()).not.toHaveProperty('failures');
+    expect(await advanceUntil(() => reportsTo(node, 'applied')[count])).toMatchObject({ failures });
   });
 
   it('is reported for at most 20 configs', async () => {

@@ -8,7 +8,6 @@ let node: ScriptedNode;
 let lastWindowId = 0;
 beforeEach(async () => {
   node = await startNode({ a: 1, b: 1, c: 1, d: 1 });
-  node.acceptsUnreadKeys = true;
   node.offerWindow(null);
 });
 
@@ -71,7 +70,7 @@ async function goodbye(): Promise<Report> {
   return reported(node, 'applied', { leaving: true });
 }
 
-function expectNoNewFields(): void {
+function expectNoRestartFields(): void {
   const bodies = node.requests.map(({ body }) => body);
   expect(bodies.filter((body) => /"(unreadKeys|startupKeys|baseline)"/.test(body))).toEqual([]);
 }
@@ -165,7 +164,7 @@ describe('an applied report', () => {
     await passSeconds(node, 2);
     node.change({ d: 2 });
     await reported(node, 'applied', { index: node.index }, 1);
-    expectNoNewFields();
+    expectNoRestartFields();
     await appliedWith(['a', 'b']);
     node.change({ d: 3 });
     expect(await reported(node, 'applied', { index: node.index })).toMatchObject({ unreadKeys: ['a', 'b'] });
@@ -272,7 +271,7 @@ describe('a candidate', () => {
     await passSeconds(node, 10);
     await windowReport();
     await goodbye();
-    expectNoNewFields();
+    expectNoRestartFields();
   });
 
   it('that was read at startup is pending after a halt, when reports name every pending config', async () => {
@@ -297,7 +296,7 @@ describe('a candidate', () => {
   });
 });
 
-describe('the new fields', () => {
+describe('the fields about pending restarts', () => {
   async function sendEveryKindOfReport(): Promise<void> {
     await passSeconds(node, 10);
     await offer(rollout({ a: 3 }));
@@ -313,28 +312,15 @@ describe('the new fields', () => {
     await read('a');
     await change({ a: 2 });
     await sendEveryKindOfReport();
-    expectNoNewFields();
+    expectNoRestartFields();
   });
 
-  it('are not sent to an older node', async () => {
-    node.acceptsUnreadKeys = false;
-    await sdk.connect();
-    await read('a');
-    await passSeconds(node, afterStartupSeconds);
-    await change({ a: 2 });
-    await sendEveryKindOfReport();
-    expectNoNewFields();
-  });
-
-  it('are sent once the cluster is upgraded', async () => {
-    node.acceptsUnreadKeys = false;
-    await sdk.connect();
+  it('are not sent with rollouts: false', async () => {
+    await sdk.connect({ rollouts: false });
     await read('a');
     await change({ a: 2 });
     await passSeconds(node, 10);
-    node.acceptsUnreadKeys = true;
-    node.offerWindow(null);
-    await appliedWith(['a']);
+    expect(await goodbye()).not.toHaveProperty('unreadKeys');
   });
 
   it('are still sent while there is no stream', async () => {
@@ -344,15 +330,5 @@ describe('the new fields', () => {
     node.endStreams();
     await advanceUntil(() => node.requestsTo('/v1/watch').length > watchCount);
     expect(await goodbye()).toMatchObject({ unreadKeys: ['a'] });
-  });
-
-  it.each([
-    ['a health event that does not accept them', () => void (node.acceptsUnreadKeys = false)],
-    ['no health event', () => void (node.health = null)],
-  ])('are no longer sent once a new stream has %s', async (_, downgrade) => {
-    await startWithPendingChange();
-    downgrade();
-    await reconnect(node);
-    expect(await goodbye()).not.toHaveProperty('unreadKeys');
   });
 });

@@ -164,10 +164,10 @@ describe('a candidate', () => {
     expect(await sdk.get('a')).toBe(1);
   });
 
-  it('is removed by a node that states no candidates', async () => {
+  it('is removed by a new stream that states no candidates', async () => {
     await sdk.connect();
     await offer(rollout({ a: 2 }));
-    node.rollouts = null;
+    node.rollouts = '[]';
     node.endStreams();
     await advanceUntil(async () => (await sdk.get('a')) === 1, 200);
     expect(await sdk.warnings()).toEqual([]);

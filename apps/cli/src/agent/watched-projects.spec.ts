@@ -76,7 +76,6 @@ it("reports no pending restarts, and ignores the variables of its service's SDK"
   const apiKeyFile = join(folder, 'key');
   writeFileSync(apiKeyFile, 'cfg_any');
   const node = await ScriptedNode.start({ app: 1 });
-  node.acceptsUnreadKeys = true;
   node.offerWindow(null);
   const env = jest.replaceProperty(process, 'env', { CG_INSTANCE: 'of-the-service', CG_GROUP: 'eu' });
   const settings = { app: 'shop', instance: undefined, cacheDir: undefined, tls: {}, once: false, waitMs: 1 };

@@ -27,10 +27,6 @@ export interface HealthWindow {
 export interface HealthEvent {
   /** Null if there is nothing to report. */
   readonly window: HealthWindow | null;
-  /** Whether reports may list the configs that wait for a restart, in their field `unreadKeys`. */
-  readonly acceptsUnreadKeys?: boolean;
-  /** Whether an agent can ask for its turn to restart. */
-  readonly acceptsTurns?: boolean;
 }
 
 /** Parses the data of a `health` event, and throws if it is invalid. */

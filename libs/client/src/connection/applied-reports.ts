@@ -4,7 +4,6 @@ import type { AppliedIndex } from '../values/applied-index';
 import type { Clock } from '../common/clock';
 import type { Failures } from '../values/failures';
 import type { NodeRequest, NodeRequests, RequestContent } from '../http/node-requests';
-import { hasNodeStatus, NodeResponseError } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { Settings } from '../options/options';
@@ -29,11 +28,10 @@ export class AppliedReports {
   readonly #abort = new AbortController();
   #hasUnreportedChange = false;
   #isScheduled = false;
-  #sendsFailures = false;
   #cancelTimer: () => void = () => undefined;
 
   constructor(
-    private readonly settings: Pick<Settings, 'app' | 'instance' | 'group'>,
+    private readonly settings: Pick<Settings, 'app' | 'instance' | 'group' | 'rollouts'>,
     private readonly requests: NodeRequests,
     private readonly nodes: Nodes,
     private readonly apiKey: ApiKey,
@@ -46,9 +44,7 @@ export class AppliedReports {
     private readonly failures: Failures,
     private readonly restarts: PendingRestarts,
   ) {
-    failures.onChange(() => {
-      if (this.#sendsFailures) this.scheduleReport();
-    });
+    if (settings.rollouts) failures.onChange(() => this.scheduleReport());
     runtime.signalSource?.page?.onChange(() => this.scheduleReport());
   }
 
@@ -66,20 +62,13 @@ export class AppliedReports {
     };
   }
 
-  /** This is a header, because older nodes reject a report with an unknown field. */
   get #metricsHeaders(): Readonly<Record<string, string>> {
     return this.runtime.signalSource?.page?.isUnusable ? { 'X-Config-Metrics': 'unusable' } : {};
   }
 
-  /** Call this when a new stream shows that its node accepts failures. That node does not know the current ones. */
-  enableFailures(): void {
-    this.#sendsFailures = true;
-    if (this.failures.latest.length > 0) this.scheduleReport();
-  }
-
-  /** Nodes before 0.7.0 reject the field. */
-  disableFailures(): void {
-    this.#sendsFailures = false;
+  /** Repeats the failures and the unread keys, because only the node with the stream keeps them. */
+  onNewStream(): void {
+    if (this.failures.latest.length > 0 || this.restarts.hasUnreadKeys) this.scheduleReport();
   }
 
   /** Schedules a report after a change was applied. */
@@ -130,8 +119,7 @@ export class AppliedReports {
     this.#hasUnreportedChange = false;
     const wasSent = await this.#postApplied(signal).then(
       () => true,
-      // Older nodes do not have this route, so treat a 404 as sent instead of retrying.
-      (error: unknown) => hasNodeStatus(error, 404),
+      () => false,
     );
     this.#isScheduled = false;
     if (!wasSent) this.#schedule(retryDelayMs);
@@ -142,17 +130,9 @@ export class AppliedReports {
   }
 
   async #postApplied(signal: AbortSignal): Promise<void> {
-    const node = this.nodes.current;
-    const options = { timeoutMs: requestTimeoutMs, signal };
     const { problem } = this.applied;
-    if (problem === undefined) return this.#post(node, {}, options);
-    try {
-      await this.#post(node, { problem: toReportText(problem, maxProblemLength) }, options);
-    } catch (error) {
-      // Nodes before 0.4.0 reject the field.
-      if (!(error instanceof NodeResponseError && error.status === 400)) throw error;
-      await this.#post(node, {}, options);
-    }
+    const fields = problem === undefined ? {} : { problem: toReportText(problem, maxProblemLength) };
+    await this.#post(this.nodes.current, fields, { timeoutMs: requestTimeoutMs, signal });
   }
 
   async #post(node: URL, extraFields: object, options: Omit<NodeRequest, 'path'>): Promise<void> {
@@ -161,7 +141,7 @@ export class AppliedReports {
 
   #toRequest(extraFields: object): RequestContent {
     const { app, instance } = this.settings;
-    const failures = this.#sendsFailures ? this.failures.latest : [];
+    const failures = this.settings.rollouts ? this.failures.latest : [];
     const report = {
       app,
       instance,

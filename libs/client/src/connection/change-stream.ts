@@ -98,7 +98,7 @@ export class ChangeStream {
     });
   }
 
-  /** Returns the project that the node reports. Older nodes report none, so it is then derived from the API key. */
+  /** Returns the project that the node reports. If a proxy has removed the header, the API key identifies it. */
   #projectOf({ headers }: IncomingMessage): Promise<string> {
     const [reported = ''] = String(headers['x-config-scope'] ?? '').split('-');
     if (reported !== '') this.apiKey.recordProject(reported);

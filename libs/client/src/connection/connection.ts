@@ -170,9 +170,8 @@ export class Connection {
       if (signal.aborted) return 0;
       if (read.unavailable.length > 0) values.replacePartial(read);
       else applyRead(values, read, index);
-    } catch (error) {
-      // Nodes before 0.4.0 serve all configs or none.
-      if (isSecretsKeyMissing(error) && previouslyUnavailable.length === 0) values.unavailable = values.keys;
+    } catch {
+      // The values stay as they are until the next attempt.
     }
     const { unavailable } = values;
     if (unavailable.length > 0 && unavailable.join() !== previouslyUnavailable.join())

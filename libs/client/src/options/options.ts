@@ -57,8 +57,6 @@ export interface ConnectOptions<Configs extends object = AnyConfigs> {
    * listeners have been called.
    */
   readonly reportsApplied?: boolean;
-  /** @deprecated Use `reportsApplied`. */
-  readonly saysApplied?: boolean;
   /** If false, this instance never gets the candidates of a staged rollout. Defaults to true. */
   readonly rollouts?: boolean;
   /** If false, the client reports no requests, calls, stalls or recorded outcomes to rollouts. Defaults to true. */
@@ -102,7 +100,6 @@ const knownOptions: Readonly<Record<keyof ConnectOptions, true>> = {
   tls: true,
   proxy: true,
   reportsApplied: true,
-  saysApplied: true,
   rollouts: true,
   signals: true,
   warn: true,
@@ -133,8 +130,7 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     overrides = readVariable('CG_OVERRIDES') ?? null,
     tls,
     proxy,
-    saysApplied = false,
-    reportsApplied = saysApplied,
+    reportsApplied = false,
     rollouts = true,
     signals = true,
     warn = emitWarning,

@@ -44,8 +44,6 @@ const maxKeys = 200;
 const maxKeyBytes = 8_192;
 
 export class PendingRestarts {
-  /** Whether the latest `health` event allowed these fields. Older nodes reject them. */
-  isAccepted = false;
   readonly #startedAt: number;
   #isStarted = false;
   #history: SignalHistory | undefined;
@@ -92,7 +90,7 @@ export class PendingRestarts {
   }
 
   forWindowReport(keys: readonly string[]): UnreadKeys & { readonly startupKeys?: readonly string[] } {
-    if (!this.#sendsFields) return {};
+    if (!this.#isStarted) return {};
     const startupKeys = keys.filter((key) => this.reads.isStartupConfig(key)).sort();
     const unreadKeys = startupKeys.filter((key) => this.reads.isPending(key));
     return {
@@ -102,13 +100,9 @@ export class PendingRestarts {
   }
 
   forRolloutReport(isRelevant: (key: string) => boolean): UnreadKeys {
-    if (!this.#sendsFields) return {};
+    if (!this.#isStarted) return {};
     const unreadKeys = limitKeys(this.reads.pendingKeys.filter(isRelevant));
     return unreadKeys.length > 0 ? { unreadKeys } : {};
-  }
-
-  get #sendsFields(): boolean {
-    return this.#isStarted && this.isAccepted;
   }
 
   /** Polling keeps this work out of reads, and also notices a listener that was removed. */
@@ -124,7 +118,7 @@ export class PendingRestarts {
   }
 
   #findUnreadKeys(): readonly string[] {
-    if (!this.#sendsFields) return [];
+    if (!this.#isStarted) return [];
     const now = this.clock.now();
     const overdue = [...this.#pendingSince].filter(([, since]) => since <= now - minPendingMs);
     // The service may have read one of them since the last check.

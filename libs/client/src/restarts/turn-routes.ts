@@ -1,4 +1,4 @@
-import { hasNodeStatus, type NodeRequests } from '../http/node-requests';
+import { type NodeRequests } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import type { ClientIdentity, ReportSender } from '../http/report-sender';
 import type { ApiKey } from '../options/api-key';
@@ -17,9 +17,6 @@ const askTimeoutMs = 35_000;
  * for a turn, and the result of the restart.
  */
 export class TurnRoutes {
-  /** False once a node has shown that its cluster gives no turns. */
-  isAccepted = true;
-
   constructor(
     private readonly identity: ClientIdentity,
     private readonly requests: NodeRequests,
@@ -40,8 +37,6 @@ export class TurnRoutes {
         return parseTurnResponse(response.body);
       } catch (error) {
         lastError = error;
-        // A client that polls has no stream to learn this from.
-        if (hasNodeStatus(error, 404)) this.isAccepted = false;
         if (signal.aborted) break;
       }
     throw lastError;

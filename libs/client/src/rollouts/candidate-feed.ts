@@ -18,7 +18,6 @@ export class CandidateFeed {
    */
   readonly firstResponse: Promise<void>;
   #resolveFirstResponse: () => void = () => undefined;
-  #hasStreamSentCandidates = false;
   /** On the monotonic clock, `clock.now`. */
   #confirmedAt = -Infinity;
   #cancelDropTimer: () => void = () => undefined;
@@ -32,22 +31,16 @@ export class CandidateFeed {
   }
 
   onCandidates(data: string): void {
-    const offers = parseOffers(data, this.name);
-    this.#hasStreamSentCandidates = true;
-    this.trials.offer(offers);
+    this.trials.offer(parseOffers(data, this.name));
     this.#confirm(0);
   }
 
   /** A heartbeat says that the node's state was current `ageMs` ago. */
   onHeartbeat(ageMs: number): void {
-    // A node sends `candidates` before its first heartbeat. If it has not, its release has no rollouts, so it cannot
-    // confirm the offers of an earlier stream.
-    if (!this.#hasStreamSentCandidates) this.trials.withdrawAll();
     this.#confirm(ageMs);
   }
 
   onStreamEnded(): void {
-    this.#hasStreamSentCandidates = false;
     this.#resolveFirstResponse();
   }
 

@@ -8,7 +8,7 @@
 //
 // The event's `cut` is not the cut in the server's cuts.rules.ts, above which the controls lie. A node decides the role
 // itself, and sends the rollout only to holders and controls, with the highest possible rank as `cut`. Both therefore
-// pass the comparison. It excludes an instance only with a node of release 0.4.0, which sends the stored cut.
+// pass the comparison.
 import { createHash } from 'node:crypto';
 import { jsonFields, jsonItems } from '../common/json-text';
 import type { Settings } from '../options/options';
@@ -68,7 +68,7 @@ interface CandidatesEvent {
 
 type InstanceName = Pick<Settings, 'app' | 'instance'>;
 
-/** Must equal the server's function, because a node of release 0.4.0 sends cuts that refer to its ranks. */
+/** Must equal the server's function, because `reportCut` refers to its ranks. */
 export function rankOf(rolloutId: string, { app, instance }: InstanceName): number {
   const digest = createHash('sha256')
     .update(JSON.stringify([rolloutId, app, instance]))

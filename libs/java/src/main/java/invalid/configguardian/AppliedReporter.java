@@ -24,9 +24,6 @@ final class AppliedReporter {
   private final CoalescedTask task;
   private volatile LastReport lastReport = new LastReport(List.of(), 0);
 
-  /** This is false for older nodes, which reject the field. */
-  private volatile boolean acceptsFailures;
-
   AppliedReporter(Session session) {
     this.session = session;
     task = new CoalescedTask(session.background, session.clock, RETRY_DELAY_MS, this::send);
@@ -37,13 +34,8 @@ final class AppliedReporter {
     task.requestAfter(session.clock.jitterMs(0, MAX_DELAY_MS));
   }
 
-  void onStreamOpened() {
-    acceptsFailures = false;
-  }
-
   /** Repeats the failures and the unread keys, because only the node with the stream keeps them. */
   void onFirstHealthEvent() {
-    acceptsFailures = true;
     if (!session.store.applied.describeFailures().isEmpty() || !lastReport.unreadKeys().isEmpty()) {
       request();
     }
@@ -62,7 +54,7 @@ final class AppliedReporter {
   Map<String, Object> describe() {
     Map<String, Object> report = session.identity.newReport();
     report.put("index", session.store.applied.index());
-    if (acceptsFailures) {
+    if (session.settings.takesRollouts) {
       Session.putUnlessEmpty(report, "failures", session.store.applied.describeFailures());
     }
     List<String> keys = session.settledUnreadKeys();
@@ -99,8 +91,7 @@ final class AppliedReporter {
       session.nodes.post(session.nodes.current(), PATH, describe(), TIMEOUT_MS);
       return true;
     } catch (NodeException e) {
-      // Older nodes do not have this route.
-      return e.isFromNode() && e.status == 404;
+      return false;
     }
   }
 

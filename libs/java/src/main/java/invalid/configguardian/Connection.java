@@ -127,7 +127,7 @@ final class Connection {
 
   void reportFailedStart(Values startedWith, String program) {
     Optional<TurnSettings> turns = session.settings.turns;
-    if (turns.isEmpty() || !session.acceptsTurns) {
+    if (turns.isEmpty()) {
       return;
     }
     TurnRequests requests = new TurnRequests(session, turns.get(), program, startedWith);

@@ -91,13 +91,6 @@ final class Restarter {
 
   /** Returns whether the process is exiting. */
   private boolean step() throws NodeException, InterruptedException {
-    if (!session.acceptsTurns) {
-      session.log.warnOnce(
-          "older-cluster",
-          "The cluster is too old for restart turns, so this process will not restart itself."
-              + " Upgrade the nodes, or restart it by hand after a change.");
-      return false;
-    }
     if (!hasReportedHealthy) {
       requests.reportHealthy();
       hasReportedHealthy = true;

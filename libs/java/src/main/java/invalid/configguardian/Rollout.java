@@ -16,8 +16,7 @@ import java.util.Optional;
  *
  * <p>The event's {@code cut} is not the cut in the server's cuts.rules.ts, above which the controls
  * lie. A node decides the role itself, and sends the rollout only to holders and controls, with the
- * highest possible rank as {@code cut}. Both therefore pass the comparison. It excludes an instance
- * only with a node of release 0.4.0, which sends the stored cut.
+ * highest possible rank as {@code cut}. Both therefore pass the comparison.
  *
  * @param attempt identifies one run of the rollout. It changes if a halted rollout starts again
  * @param isPicked whether this instance takes part. It is true for both holders and controls

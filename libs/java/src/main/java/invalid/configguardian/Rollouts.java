@@ -65,11 +65,6 @@ final class Rollouts {
     replaceOffers(index, picked);
   }
 
-  void withdrawAll() {
-    // Index 0 leaves the store's log index unchanged.
-    replaceOffers(0, List.of());
-  }
-
   /** Records that the offers were current at this time, which postpones dropping them. */
   void confirm(long timeMs) {
     confirmedAtMs.accumulateAndGet(timeMs, Math::max);

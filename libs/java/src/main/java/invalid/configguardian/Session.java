@@ -22,12 +22,6 @@ final class Session {
   final Log log;
   final long startedAtMs;
 
-  /** This is false for older nodes, which reject the fields about pending restarts. */
-  volatile boolean acceptsUnreadKeys;
-
-  /** This is false once a stream has shown that the cluster is too old for restart turns. */
-  volatile boolean acceptsTurns = true;
-
   Session(Settings settings, Store store, Meter meter, Clock clock, Log log) {
     this.settings = settings;
     this.store = store;
@@ -47,13 +41,11 @@ final class Session {
     return clock.nowMs() - startedAtMs;
   }
 
-  /**
-   * Returns those of the keys that have waited for a restart for some time, if nodes accept them.
-   */
+  /** Returns those of the keys that have waited for a restart for some time. */
   List<String> unreadKeys(Collection<String> keys, long minAgeMs) {
     List<String> pendingKeys =
         store.usages.pendingKeys(keys, store.state(), clock.nowMs(), minAgeMs);
-    return acceptsUnreadKeys ? pendingKeys : List.of();
+    return settings.takesRollouts ? pendingKeys : List.of();
   }
 
   /** Returns all configs that wait for a restart, once the service has had time to read them. */
@@ -61,7 +53,6 @@ final class Session {
     return unreadKeys(store.usages.usedKeys(), MIN_PENDING_MS);
   }
 
-  /** Reports omit empty lists, so that older nodes accept them. */
   static void putUnlessEmpty(Map<String, Object> report, String field, List<?> list) {
     if (!list.isEmpty()) {
       report.put(field, list);

@@ -31,8 +31,7 @@ final class WatchStream {
   private final Runnable onCandidatesKnown;
   private String scope = "";
 
-  // A node that supports these events sends them before its first heartbeat.
-  private boolean sawCandidates;
+  // A node sends a health event at the start of each stream.
   private boolean sawHealth;
 
   WatchStream(Session session, Reporters reporters, Runnable onCandidatesKnown) {
@@ -80,7 +79,6 @@ final class WatchStream {
     if (hasSameScope && !scope.equals(expectedScope)) {
       store.updatePublished(current -> current.withScope(scope));
     }
-    reporters.applied().onStreamOpened();
     return response;
   }
 
@@ -146,7 +144,6 @@ final class WatchStream {
 
   private void handleCandidates(String data) {
     if (session.settings.takesRollouts) {
-      sawCandidates = true;
       reporters.rollouts().handleEvent(data);
       onCandidatesKnown.run();
     }
@@ -163,14 +160,6 @@ final class WatchStream {
   }
 
   private void handleHeartbeat(long index, long currentAtMs) {
-    if (!sawCandidates) {
-      reporters.rollouts().withdrawAll();
-    }
-    if (!sawHealth) {
-      reporters.window().leave();
-      session.acceptsUnreadKeys = false;
-      session.acceptsTurns = false;
-    }
     reporters.rollouts().confirm(currentAtMs);
     reporters.window().confirm(currentAtMs);
     store.updatePublished(published -> published.advancedTo(index).confirmedAt(currentAtMs));

@@ -86,10 +86,6 @@ final class WindowReporter {
 
   void handleEvent(String data) {
     Json event = Json.parse(data);
-    // The event also says whether the nodes accept reports of pending configs, and requests for a
-    // turn to restart.
-    session.acceptsUnreadKeys = event.get("acceptsUnreadKeys").isTrue();
-    session.acceptsTurns = event.get("acceptsTurns").isTrue();
     if (event.get("window").isNull()) {
       leave();
     } else {
@@ -188,12 +184,10 @@ final class WindowReporter {
     report.put("uptimeMs", session.uptimeMs());
     // The changed configs that the service has read.
     report.put("used", keys.stream().filter(usages.usedKeys()::contains).toList());
-    if (session.acceptsUnreadKeys) {
-      // A minimum age of 0 lists every config that is pending now.
-      Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
-      // The configs that the service reads only at startup, whether or not they are pending.
-      Session.putUnlessEmpty(report, "startupKeys", usages.startupKeys(keys));
-    }
+    // A minimum age of 0 lists every config that is pending now.
+    Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
+    // The configs that the service reads only at startup, whether or not they are pending.
+    Session.putUnlessEmpty(report, "startupKeys", usages.startupKeys(keys));
     report.put(
         "counters",
         Map.of(

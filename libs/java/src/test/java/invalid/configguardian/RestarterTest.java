@@ -236,20 +236,6 @@ class RestarterTest extends ConnectedTest {
     assertThat(node.lastReport("counters").toString()).doesNotContain("probes");
   }
 
-  @Test
-  void warnsOnceAndKeepsRunningWithAnOlderCluster() {
-    node.refuseTurns();
-    node.respondToTurns(GRANTED);
-    start(SHORT_DRAIN);
-    node.publish(Map.of("a", "2"));
-    advanceUntilReported("applied", "unreadKeys", "[\"a\"]");
-    passHalfAMinute();
-
-    assertThat(node.reports("turns")).isEmpty();
-    assertThat(node.reports("turns/results")).isEmpty();
-    assertThat(logger.messages()).singleElement().asString().contains("too old");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"0", "0%", "101%", "-1", "2.5", "half", "25 %", ""})
   void rejectsAnInvalidLimit(String limit) {

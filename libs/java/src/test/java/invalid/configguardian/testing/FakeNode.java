@@ -39,7 +39,6 @@ public final class FakeNode implements AutoCloseable {
   private long streamCount;
   private String rollouts = "[]";
   private String window = "null";
-  private boolean acceptsTurns = true;
   private String turnResponse = "{\"status\":\"waiting\"}";
   private volatile boolean isSilent;
 
@@ -100,12 +99,6 @@ public final class FakeNode implements AutoCloseable {
   /** Sets the body of the responses to requests for a turn. Null makes them fail. */
   public synchronized void respondToTurns(String json) {
     turnResponse = json;
-  }
-
-  /** Plays a cluster from before restart turns. */
-  public synchronized void refuseTurns() {
-    acceptsTurns = false;
-    broadcast(healthEvent());
   }
 
   /** Returns the bodies that were posted to {@code /v1/watch/ROUTE}, such as applied or turns. */
@@ -238,8 +231,7 @@ public final class FakeNode implements AutoCloseable {
   }
 
   private String healthEvent() {
-    return "event: health\ndata: {\"acceptsUnreadKeys\":true,\"acceptsTurns\":%b,\"window\":%s}\n\n"
-        .formatted(acceptsTurns, window);
+    return "event: health\ndata: {\"window\":%s}\n\n".formatted(window);
   }
 
   private static String items(Map<String, String> jsonByKey) {
