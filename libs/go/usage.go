@@ -43,7 +43,8 @@ type usage struct {
 func (c *Client) noteRead(s *state, key string) {
 	text, candidateTrial := s.lookUp(key)
 	if candidateTrial != nil {
-		candidateTrial.markUsed()
+		// This triggers a report, which must not find the config still pending, so the read is recorded first.
+		defer candidateTrial.markUsed()
 	}
 	exists := text != ""
 	u := c.usages.add(key, exists)
