@@ -14,6 +14,7 @@ import { HealthAlerts } from './screens/change-health/health-alerts';
 import { readCliLoginSearch } from './screens/cli-login/cli-login-search';
 import { readRequestSearch, readRequestsSearch } from './screens/change-requests/requests-search';
 import { readNewSchemaSearch, readSchemaSearch } from './editing/schema-table/schema-search';
+import { RiskPrompt } from './editing/publishing/risk-prompt';
 import { Notices } from './ui/notices';
 
 const root = createRootRoute({ component: () => <Page alerts={<HealthAlerts />} />, notFoundComponent: NotFound });
@@ -287,10 +288,11 @@ export const router = createRouter({
   defaultPendingComponent: () => <Skeleton h={320} role="status" aria-label="Loading" />,
   defaultPendingMs: 400,
   defaultPendingMinMs: 0,
-  // Inside the router, because notifications contain links.
+  // Inside the router, because warnings and notifications contain links.
   InnerWrap: ({ children }) => (
     <>
       {children}
+      <RiskPrompt />
       <Notices />
     </>
   ),

@@ -145,6 +145,7 @@ export { findFlagRisks } from './warnings/flag-risks';
 export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
 export type { HaltedConfig } from './warnings/halted-repeats';
 export { fieldNameOf, maskChange, maskHunk, maskPasswords, passwordMask } from './warnings/mask-passwords';
+export type { ValueLocation } from './warnings/mask-passwords';
 export { findMisspelledFields } from './warnings/misspelled-fields';
 export { looksLikePassword } from './warnings/password-patterns';
 export { findBlockedIncludes, findSkippedKeys, isMissingInBase } from './warnings/promotion-risks';

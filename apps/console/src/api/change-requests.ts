@@ -1,7 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
-import type { retryWrite } from './retry-write';
 import { filteredPagedQuery, queryClient } from './queries';
 
 /** A change that is waiting for approval, for its scheduled time, or both. */
@@ -11,8 +10,6 @@ export type ChangeItem = ApiSchemas['ChangesetItemRequestDto'];
 /** An `update` item may carry a `patch` besides its `content`. The patch is sent if the cluster accepts patches. */
 export type ChangeRequestInput = ApiSchemas['CreateRequestDto'];
 export type ChangeRequestState = ChangeRequest['state'];
-
-type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
 
 /** There is no push notification when others open or approve a change request, so poll while the page is visible. */
 const listPollIntervalMs = 30_000;
@@ -86,6 +83,7 @@ export const activeChangeRequestsQuery = (
       ).items;
     },
   });
+import type { AcceptQuery, IdempotencyHeader } from './retry-write';
 
 export interface ChangeRequestFilter {
   readonly projectId?: string | undefined;
@@ -122,15 +120,22 @@ function asPatch(item: ChangeItem): ChangeItem {
 
 const withPatches = (input: ChangeRequestInput): ChangeRequestInput => ({ ...input, items: input.items?.map(asPatch) });
 
-export const openRequest = (input: ChangeRequestInput, header: IdempotencyHeader): Promise<ChangeRequestDetail> =>
-  dataOf(api.POST('/v1/requests', { params: { header }, body: withPatches(input) }));
+export const openRequest = (
+  input: ChangeRequestInput,
+  header: IdempotencyHeader,
+  query: AcceptQuery,
+): Promise<ChangeRequestDetail> =>
+  dataOf(api.POST('/v1/requests', { params: { header, query }, body: withPatches(input) }));
 
 export const editRequest = (
   requestId: string,
   input: ChangeRequestInput,
   header: IdempotencyHeader,
+  query: AcceptQuery,
 ): Promise<ChangeRequestDetail> =>
-  dataOf(api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header }, body: withPatches(input) }));
+  dataOf(
+    api.PUT('/v1/requests/{requestId}', { params: { path: { requestId }, header, query }, body: withPatches(input) }),
+  );
 
 /**
  * An action on a change request, named after its route. `update` rebases the change request onto the current configs,
@@ -145,12 +150,20 @@ interface DecisionInput {
   readonly note?: string;
 }
 
-export function decideRequest(requestId: string, { decision, hash, note }: DecisionInput, header: IdempotencyHeader) {
+export function decideRequest(
+  requestId: string,
+  { decision, hash, note }: DecisionInput,
+  header: IdempotencyHeader,
+  query: AcceptQuery,
+) {
   const params = { path: { requestId }, header };
   const noteField = note ? { note } : {};
   if (decision === 'withdraw' || decision === 'seen')
     return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body: noteField }));
-  return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body: { hash, ...noteField } }));
+  const body = { hash, ...noteField };
+  if (decision === 'publish')
+    return dataOf(api.POST('/v1/requests/{requestId}/publish', { params: { ...params, query }, body }));
+  return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body }));
 }
 
 /** Updates the change request in the cache, and invalidates the configs that it may have changed. */

@@ -12,10 +12,10 @@ export const importConfigs = (
   json: string,
   query: ImportOptions = {},
 ): Promise<ApiSchemas['ImportDto']> =>
-  retryWrite((headers) =>
+  retryWrite((headers, acceptQuery) =>
     dataOf(
       api.POST('/v1/projects/{projectId}/import', {
-        params: { path: { projectId }, query },
+        params: { path: { projectId }, query: { ...query, ...acceptQuery } },
         headers,
         body: json,
         bodySerializer: () => json,

@@ -1,8 +1,13 @@
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
+import type { AcceptQuery, IdempotencyHeader } from './retry-write';
 
-export const promote = (projectId: string, body: ApiSchemas['PromoteDto'], header?: { 'Idempotency-Key': string }) =>
-  dataOf(api.POST('/v1/projects/{projectId}/promotions', { params: { path: { projectId }, header }, body }));
+export const promote = (
+  projectId: string,
+  body: ApiSchemas['PromoteDto'],
+  header?: IdempotencyHeader,
+  query?: AcceptQuery,
+) => dataOf(api.POST('/v1/projects/{projectId}/promotions', { params: { path: { projectId }, header, query }, body }));
 
 export async function previewPromotion(projectId: string, body: ApiSchemas['PromoteDto']) {
   const { changesets, ...report } = await promote(projectId, { ...body, dryRun: true });

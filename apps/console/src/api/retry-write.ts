@@ -1,4 +1,5 @@
-import { Problem } from './problem';
+import { hasCode, Problem } from './problem';
+import { askToAccept } from './risk-questions';
 
 const retryTimeoutMs = 60_000;
 
@@ -7,12 +8,45 @@ export const createIdempotencyKey = (): string => crypto.randomUUID();
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
+export type IdempotencyHeader = Readonly<Record<'Idempotency-Key', string>>;
+
+/** The codes of the risks that the user has accepted. Every route that checks for risks takes this query. */
+export interface AcceptQuery {
+  readonly accept?: string;
+}
+
+/** The code of the `Problem` for a write whose risks the user has not accepted. */
+export const risksDeclined = 'risks-declined';
+
+/**
+ * Sends a write until it has succeeded or failed. If the server refuses it as risky, asks the user, and sends it again
+ * with the codes of the risks that they have seen.
+ */
+export async function retryWrite<Result>(
+  write: (header: IdempotencyHeader, query: AcceptQuery) => Promise<Result>,
+  onRetry?: (reason: string) => void,
+): Promise<Result> {
+  const acceptedCodes = new Set<string>();
+  for (;;) {
+    const query = acceptedCodes.size > 0 ? { accept: [...acceptedCodes].join() } : {};
+    try {
+      return await retryUntilKnown((header) => write(header, query), onRetry);
+    } catch (error) {
+      const warnings = hasCode(error, 'risky-change') ? (error.document?.warnings ?? []) : [];
+      const risks = warnings.filter(({ level, code }) => level === 'risk' && !acceptedCodes.has(code));
+      if (risks.length === 0) throw error;
+      if (!(await askToAccept(risks))) throw new Problem(risksDeclined, 'You canceled this risky change.');
+      for (const { code } of risks) acceptedCodes.add(code);
+    }
+  }
+}
+
 /**
  * Retries a write with the same idempotency key until its outcome is known, e.g. after a lost connection, a leader
  * change or a timeout.
  */
-export async function retryWrite<Result>(
-  write: (headers: { readonly 'Idempotency-Key': string }) => Promise<Result>,
+async function retryUntilKnown<Result>(
+  write: (header: IdempotencyHeader) => Promise<Result>,
   onRetry: (reason: string) => void = () => undefined,
 ): Promise<Result> {
   const headers = { 'Idempotency-Key': createIdempotencyKey() };

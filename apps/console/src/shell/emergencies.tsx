@@ -51,7 +51,7 @@ interface EmergencyProps {
 function Emergency({ projectId, heading, request, otherCount }: EmergencyProps) {
   const { id: requestId, title, hash, emergency, createdBy, createdByName, createdAt } = request;
   const acknowledge = useChange(
-    (_input: undefined, header) => decideRequest(requestId, { decision: 'seen', hash }, header),
+    (_input: undefined, header, query) => decideRequest(requestId, { decision: 'seen', hash }, header, query),
     {
       invalidates: [],
       onDone: cacheRequest,

@@ -8,6 +8,7 @@ import { textChangeOf } from '../json/text-values';
 import { useIsPlainData } from './plain-data-context';
 import type { ShownHunk } from './line-diff';
 import { LineDiff, TextDiff } from './line-diff';
+import { useMaskedSides } from './masked-values';
 import { UserText } from './user-text';
 
 export interface DisplayChange extends ChangeLocation {
@@ -46,6 +47,8 @@ export const toPreviewChanges = (changes: readonly ApiSchemas['ShownChangeDto'][
 export type SchemaRef = ApiSchemas['NamedSchemaDto'];
 
 interface ChangeListProps {
+  /** It shows whether a config that is a single value is a password. */
+  readonly configKey?: string | undefined;
   readonly changes: readonly DisplayChange[];
   /** The schemas before and after. If they differ, that is listed first. */
   readonly schemas?: readonly [before: SchemaRef | null, after: SchemaRef | null] | undefined;
@@ -101,7 +104,13 @@ export const SchemaChange = ({ before, after }: { before: SchemaRef; after: Sche
   </>
 );
 
-function ValueChange({ pointer, positions, before, after }: DisplayChange) {
+interface ChangeLineProps extends DisplayChange, Pick<ChangeListProps, 'configKey'> {
+  readonly isPlainData: boolean;
+}
+
+function ValueChange({ configKey, isPlainData, ...change }: ChangeLineProps) {
+  const { sides, revealButton } = useMaskedSides(change, { key: configKey, pointer: change.pointer });
+  const { pointer, positions, before, after } = formatSecretChange({ ...change, ...sides }, isPlainData);
   const [isFull, setIsFull] = useState(false);
   const [beforeText, afterText] = shortenSides(before, after, isFull ? Infinity : maxValueLength);
   return (
@@ -121,6 +130,7 @@ function ValueChange({ pointer, positions, before, after }: DisplayChange) {
           <UserText isCode>{afterText}</UserText>
         </ins>
       )}
+      {revealButton}
       {(beforeText !== before || afterText !== after) && (
         <>
           {' '}
@@ -134,17 +144,18 @@ function ValueChange({ pointer, positions, before, after }: DisplayChange) {
 }
 
 /** Shows a change of a multi-line text as a diff, and any other change on one line. */
-export function ChangeLine({ isPlainData, ...change }: DisplayChange & { readonly isPlainData: boolean }) {
-  const { pointer, positions, before, after, hunks } = change;
+export function ChangeLine(props: ChangeLineProps) {
+  const { configKey, pointer, positions, before, after, hunks, isPlainData } = props;
+  const location = { key: configKey, pointer };
   const texts = useMemo(() => textChangeOf(before, after, isPlainData), [before, after, isPlainData]);
   const diff = texts ? (
-    <TextDiff {...texts} />
+    <TextDiff {...texts} location={location} />
   ) : hunks?.length === 0 ? (
     `switched between plain text and ${isPlainData ? 'object' : 'template'}`
   ) : (
-    hunks && <LineDiff hunks={hunks} />
+    hunks && <LineDiff hunks={hunks} location={location} />
   );
-  if (!diff) return <ValueChange {...formatSecretChange(change, isPlainData)} />;
+  if (!diff) return <ValueChange {...props} />;
   const textPointer = isPlainData ? pointer : pointer.replace(referenceSuffix, '');
   return (
     <>
@@ -160,7 +171,12 @@ export function ChangeLine({ isPlainData, ...change }: DisplayChange & { readonl
 }
 
 /** Lists the added, removed and changed values. */
-export function ChangeList({ changes, schemas: [before, after] = [null, null], isPlainData }: ChangeListProps) {
+export function ChangeList({
+  configKey,
+  changes,
+  schemas: [before, after] = [null, null],
+  isPlainData,
+}: ChangeListProps) {
   const isInPlainData = useIsPlainData();
   const [isExpanded, setIsExpanded] = useState(changes.length <= maxCollapsedChanges + 2);
   return (
@@ -172,7 +188,7 @@ export function ChangeList({ changes, schemas: [before, after] = [null, null], i
       )}
       {(isExpanded ? changes : changes.slice(0, maxCollapsedChanges)).map((change) => (
         <li key={`${change.pointer} ${change.before === undefined} ${change.after === undefined}`}>
-          <ChangeLine {...change} isPlainData={isPlainData ?? isInPlainData} />
+          <ChangeLine {...change} configKey={configKey} isPlainData={isPlainData ?? isInPlainData} />
         </li>
       ))}
       {!isExpanded && (

@@ -1,7 +1,8 @@
-import { diffLines, formatCount, sliceWellFormed } from '@config-guardian/values';
-import type { LineHunk } from '@config-guardian/values';
+import { diffLines, formatCount, maskHunk, sliceWellFormed } from '@config-guardian/values';
+import type { LineHunk, ValueLocation } from '@config-guardian/values';
 import { Fragment, useMemo, useState } from 'react';
 import type { TextChange } from '../json/text-values';
+import { RevealButton } from './masked-values';
 import { revealBidiControls } from './user-text';
 
 interface Row {
@@ -59,11 +60,22 @@ function LineText({ text }: { readonly text: string }) {
 /** `isCut` is set if the server shortened a line of the hunk, or omitted what follows it. */
 export type ShownHunk = LineHunk & { readonly isCut?: boolean };
 
-/** A unified diff with line numbers. */
-export function LineDiff({ hunks }: { readonly hunks: readonly ShownHunk[] }) {
+interface LineDiffProps {
+  readonly hunks: readonly ShownHunk[];
+  /** The name of the text's field can make all of it a password. */
+  readonly location?: ValueLocation | undefined;
+}
+
+/** A unified diff with line numbers. It masks plain passwords until the user asks to see them. */
+export function LineDiff({ hunks, location: { key, pointer } = { pointer: '' } }: LineDiffProps) {
   const isCut = hunks.some((hunk) => hunk.isCut);
   const [visibleCount, setVisibleCount] = useState(firstPageSize);
-  const rows = useMemo(() => rowsOf(hunks), [hunks]);
+  const [isRevealed, setIsRevealed] = useState(false);
+  const { rows, hasMasks } = useMemo(() => {
+    const shown = isRevealed ? hunks : hunks.map((hunk) => maskHunk(hunk, { key, pointer }));
+    const isMasked = ({ lines }: LineHunk, position: number) => lines.join('') !== hunks[position]?.lines.join('');
+    return { rows: rowsOf(shown), hasMasks: shown.some(isMasked) };
+  }, [hunks, isRevealed, key, pointer]);
   const hasMixedEndings = ['LF', 'CRLF'].every((name) => rows.some(({ ending }) => ending === name));
   const hiddenCount = rows.length - visibleCount;
   const noteOf = ({ sign, text, ending }: Row): string => {
@@ -92,6 +104,11 @@ export function LineDiff({ hunks }: { readonly hunks: readonly ShownHunk[] }) {
           </div>
         </Fragment>
       ))}
+      {hasMasks && (
+        <div className="line-diff-gap">
+          <RevealButton onClick={() => setIsRevealed(true)} />
+        </div>
+      )}
       {hiddenCount > 0 ? (
         <div className="line-diff-gap">
           <button type="button" className="link" onClick={() => setVisibleCount(visibleCount + pageSize)}>
@@ -106,7 +123,7 @@ export function LineDiff({ hunks }: { readonly hunks: readonly ShownHunk[] }) {
 }
 
 /** Diffs two texts, and says if the change turns the substitution of secrets on or off. */
-export function TextDiff({ before, after }: TextChange) {
+export function TextDiff({ before, after, location }: TextChange & Pick<LineDiffProps, 'location'>) {
   const [beforeText, afterText] = [before?.text ?? '', after?.text ?? ''];
   const hunks = useMemo(() => diffLines(beforeText, afterText), [beforeText, afterText]);
   return (
@@ -118,7 +135,7 @@ export function TextDiff({ before, after }: TextChange) {
             : 'Is no longer a template: services receive its placeholders as they are written.'}
         </div>
       )}
-      <LineDiff hunks={hunks} />
+      <LineDiff hunks={hunks} location={location} />
     </>
   );
 }

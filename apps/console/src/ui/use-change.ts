@@ -1,7 +1,7 @@
 import type { QueryKey } from '@tanstack/react-query';
 import { useMutation } from '@tanstack/react-query';
 import { notifySuccess, notifyError } from './notices';
-import { retryWrite } from '../api/retry-write';
+import { type AcceptQuery, type IdempotencyHeader, retryWrite } from '../api/retry-write';
 import { queryClient } from '../api/queries';
 
 export interface ChangeOptions<Input, Result> {
@@ -14,15 +14,13 @@ export interface ChangeOptions<Input, Result> {
   readonly showsErrorsInline?: boolean;
 }
 
-type IdempotencyHeader = Parameters<Parameters<typeof retryWrite>[0]>[0];
-
-/** A mutation that is retried until its outcome is known. */
+/** A mutation that is retried until its outcome is known, and asks the user to accept any risks. */
 export const useChange = <Input, Result>(
-  send: (input: Input, header: IdempotencyHeader) => Promise<Result>,
+  send: (input: Input, header: IdempotencyHeader, query: AcceptQuery) => Promise<Result>,
   { invalidates, successMessage, onDone, showsErrorsInline = false }: ChangeOptions<Input, Result>,
 ) =>
   useMutation({
-    mutationFn: (input: Input) => retryWrite((header) => send(input, header)),
+    mutationFn: (input: Input) => retryWrite((header, query) => send(input, header, query)),
     onSuccess: (result, input) => {
       for (const queryKey of invalidates) void queryClient.invalidateQueries({ queryKey });
       if (successMessage) notifySuccess(successMessage(result, input));

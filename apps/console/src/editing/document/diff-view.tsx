@@ -3,16 +3,20 @@ import { MergeView, unifiedMergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView, lineNumbers } from '@codemirror/view';
 import { useMediaQuery } from '@mantine/hooks';
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { changesBetween } from '../../json/json-changes';
 import { parseJson } from '../../json/json-tree';
+import { maskDocuments } from '../../json/masked-json';
 import { formatSecretReferences } from '../../json/secret-references';
 import { textChangeOf } from '../../json/text-values';
 import { useIsPlainData } from '../../ui/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
+import { RevealButton } from '../../ui/masked-values';
 import { editorTheme } from './editor-theme';
 
 interface DiffViewProps {
+  /** It shows whether a document that is a single value is a password. */
+  readonly configKey?: string | undefined;
   readonly before: string;
   readonly after: string;
   /** The accessible names of the two sides. */
@@ -27,7 +31,7 @@ const diffConfig = { scanLimit: 5_000, timeout: 500 };
 
 /** Compares two JSON documents. Multi-line texts are compared by lines, because JSON puts each on a single line. */
 export function DiffView({ areChangesListed = false, ...props }: DiffViewProps) {
-  const { before, after, labels } = props;
+  const { configKey, before, after, labels } = props;
   const isPlainData = useIsPlainData();
   const isText = useMemo(() => textChangeOf(before, after, isPlainData) !== undefined, [before, after, isPlainData]);
   const textChanges = useMemo(() => {
@@ -42,7 +46,11 @@ export function DiffView({ areChangesListed = false, ...props }: DiffViewProps) 
       {(textChanges.length > 0 || (isText && !areChangesListed)) && (
         <div>
           <b>{labels.join(' → ')}</b>
-          {textChanges.length > 0 ? <ChangeList changes={textChanges} /> : <p>The texts are identical.</p>}
+          {textChanges.length > 0 ? (
+            <ChangeList configKey={configKey} changes={textChanges} />
+          ) : (
+            <p>The texts are identical.</p>
+          )}
         </div>
       )}
     </>
@@ -50,10 +58,19 @@ export function DiffView({ areChangesListed = false, ...props }: DiffViewProps) 
 }
 
 /** A side-by-side diff, or a unified diff on narrow screens. */
-function JsonDiff({ labels: [beforeLabel, afterLabel], ...texts }: DiffViewProps) {
+function JsonDiff({ configKey, labels: [beforeLabel, afterLabel], ...texts }: DiffViewProps) {
   const isPlainData = useIsPlainData();
-  const before = formatSecretReferences(texts.before, isPlainData);
-  const after = formatSecretReferences(texts.after, isPlainData);
+  const [isRevealed, setIsRevealed] = useState(false);
+  const [shownBefore, shownAfter] = useMemo(
+    () =>
+      isRevealed
+        ? [texts.before, texts.after]
+        : maskDocuments(texts.before, texts.after, { key: configKey, pointer: '' }),
+    [isRevealed, texts.before, texts.after, configKey],
+  );
+  const hasMasks = shownBefore !== texts.before || shownAfter !== texts.after;
+  const before = formatSecretReferences(shownBefore, isPlainData);
+  const after = formatSecretReferences(shownAfter, isPlainData);
   const container = useRef<HTMLDivElement>(null);
   const isNarrow = useMediaQuery('(max-width: 48em)', false, { getInitialValueInEffect: false });
   useEffect(() => {
@@ -95,6 +112,11 @@ function JsonDiff({ labels: [beforeLabel, afterLabel], ...texts }: DiffViewProps
         </div>
       )}
       <div ref={container} />
+      {hasMasks && (
+        <div className="difference-foot">
+          <RevealButton onClick={() => setIsRevealed(true)} />
+        </div>
+      )}
     </div>
   );
 }

@@ -76,7 +76,7 @@ export async function openRequests(
   const opened: ChangeRequestDetail[] = [];
   try {
     for (const body of bodies) {
-      const request = await retryWrite((header) => send({ ...body, ...options }, header));
+      const request = await retryWrite((header, query) => send({ ...body, ...options }, header, query));
       opened.push(request);
       cacheRequest(request);
       if (!isSilent?.(request)) notifyRequestOpened(request);

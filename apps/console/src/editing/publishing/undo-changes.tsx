@@ -28,8 +28,7 @@ export interface PastChange {
 export async function fetchUndoPlan(index: number): Promise<UndoPlan> {
   const plan = await dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }));
   const inDeletedProject = plan.hasDeletedProject ? [{ reason: 'project-deleted' } as const] : [];
-  // A node of the previous release sends neither field.
-  return { ...plan, reverts: plan.reverts ?? null, leftAlone: [...inDeletedProject, ...(plan.leftAlone ?? [])] };
+  return { ...plan, leftAlone: [...inDeletedProject, ...plan.leftAlone] };
 }
 
 /** The body of the changeset or change request that carries out a plan. */
@@ -37,6 +36,7 @@ export const toUndoBody = (title: string, { items, reverts }: UndoPlan) => ({
   title: truncateTitle(undoTitle(title)),
   note: truncateTitle(undoTitle(title)),
   items,
+  isRollback: true,
   ...(reverts !== null && { reverts }),
 });
 

@@ -6,6 +6,7 @@ import type { ChangeRequestDetail, ChangeRequestInput } from '../../api/change-r
 import { hasCode } from '../../api/problem';
 import type { InputError } from '../../api/problem';
 import { queryClient } from '../../api/queries';
+import { risksDeclined } from '../../api/retry-write';
 import { safeguardsQuery } from '../../api/rollouts';
 import type { DryRun } from '../../api/dry-run';
 import { fromPlan, toPlan, validatePlan } from './stages/rollout-plan';
@@ -105,7 +106,8 @@ function useAttempt({ projectId, error, buildRequest, onRequested, ...props }: P
   const hasConflict = [error, submitRequest.error].some(isOutdated);
   // oxlint-disable-next-line react/exhaustive-deps -- Refresh once per failed attempt; `onOutdated` is new on every render.
   useEffect(() => void (hasConflict && props.onOutdated?.()), [error, submitRequest.error]);
-  const needsAlert = (each: unknown): boolean => Boolean(each) && !isExplained(each) && !isOutdated(each);
+  const needsAlert = (each: unknown): boolean =>
+    Boolean(each) && !hasCode(each, risksDeclined) && !isExplained(each) && !isOutdated(each);
   const safeguardErrors = useSafeguardErrors(failure, props.previewErrors);
   const wasApprovalRequired = hasCode(error, 'approval-required');
   // An `approval-required` error means that the project was protected after this page loaded, so refetch its settings.

@@ -8,7 +8,7 @@ import { SecretValueInput } from './secret-value-input';
 import type { ProjectSecrets } from './secrets-context';
 
 interface MoveToSecretProps {
-  readonly projectSecrets: ProjectSecrets;
+  readonly projectSecrets: Pick<ProjectSecrets, 'projectId' | 'secrets'>;
   /** The field's path, from which a secret name is suggested. */
   readonly path: Path;
   /** The field's current value. */

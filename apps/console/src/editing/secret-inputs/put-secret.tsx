@@ -13,7 +13,8 @@ import { reportPublished } from '../publishing/pending-restarts';
 import { SecretDialog } from './secret-dialog';
 import { validateSecretName, SecretNameInput } from './secret-name-input';
 import { SecretValueInput } from './secret-value-input';
-import { useStrictWrite } from './use-strict-write';
+import { notifyWarning } from '../../ui/notices';
+import { WriteWarnings } from '../publishing/write-warnings';
 
 interface PutSecretProps {
   readonly projectId: string;
@@ -28,13 +29,15 @@ interface PutSecretProps {
 const describeAffectedConfigs = (keys: readonly string[]): string =>
   keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
-function notifySaved({ projectId, name, usedBy, isUnchanged }: Secret): void {
+function notifySaved({ projectId, name, usedBy, isUnchanged, warnings = [] }: Secret): void {
   if (isUnchanged) return reportPublished(`The secret ${name} already has this value. Nothing was changed.`, []);
   const consequence = usedBy.length === 0 ? '' : ` ${describeAffectedConfigs(usedBy)} a new version with this value.`;
   reportPublished(
     `Saved secret ${name}.${consequence}`,
     usedBy.map((key) => ({ projectId, key })),
   );
+  // A rotation has no preview that could show these.
+  if (warnings.length > 0) notifyWarning(<WriteWarnings warnings={warnings} />);
 }
 
 const versionOfMissingSecret = 0;
@@ -49,12 +52,11 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
   // treats that name as a rotation, so that the user can open a change request.
   const [nameNeedingApproval, setNameNeedingApproval] = useState<string>();
   const { protectsSecrets } = useProtection(projectId);
-  const { warnings, sendStrictly } = useStrictWrite();
   const onSaved = (saved: Secret): void => {
     notifySaved(saved);
     onClose();
   };
-  const saveSecret = usePutSecret(projectId, onSaved, existing && sendStrictly);
+  const saveSecret = usePutSecret(projectId, onSaved);
   // By default, the server keeps the previous value unless it cannot be decrypted.
   const keepPrevious = shouldKeepPrevious ? undefined : false;
   const asksForName = fixedName === undefined;
@@ -76,8 +78,8 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       },
       { onError },
     );
-  const openRotation: SendRequest = ({ stages, checks, ignore, requireWork, publishOnApproval }, header) => {
-    const params = { path: { projectId, name }, header };
+  const openRotation: SendRequest = ({ stages, checks, ignore, requireWork, publishOnApproval }, header, query) => {
+    const params = { path: { projectId, name }, header, query };
     const body = {
       value,
       note,
@@ -88,15 +90,12 @@ export function PutSecret({ projectId, name: fixedName, existing, onClose }: Put
       requireWork,
       publishOnApproval,
     };
-    return sendStrictly((query) =>
-      dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params: { ...params, query }, body })),
-    );
+    return dataOf(api.POST('/v1/projects/{projectId}/secrets/{name}/rotations', { params, body }));
   };
   // For a rotation, these buttons replace the dialog's own submit button and error message, and handle Enter.
   // They either write the secret directly (`save`) or open a change request (`openRotation`).
   const rotationActions = (
     <PublishActions
-      dryRun={{ previews: [], warnings }}
       projectId={projectId}
       label={label}
       disabledReason={disabledReason}

@@ -1,8 +1,9 @@
-import { Group, Modal, Stack } from '@mantine/core';
-import type { FormEvent, KeyboardEvent, ReactNode } from 'react';
+import { Group, Stack } from '@mantine/core';
+import type { FormEvent, ReactNode } from 'react';
 import { PublishTarget } from '../publishing/connected-instances';
 import { ChangeButton } from '../../ui/change-button';
 import { ErrorAlert } from '../../ui/error-alert';
+import { StackedModal } from '../../ui/stacked-modal';
 
 interface SecretDialogProps {
   readonly projectId: string;
@@ -18,11 +19,6 @@ interface SecretDialogProps {
   readonly actions?: ReactNode;
 }
 
-/** Keeps shortcuts such as Ctrl+Z and Ctrl+S from reaching the form behind the dialog. */
-const stopShortcutPropagation = (event: KeyboardEvent): void => {
-  if (event.ctrlKey || event.metaKey) event.stopPropagation();
-};
-
 /** The dialog for saving a secret. It shows the current environment, because each environment has its own secrets. */
 export function SecretDialog({ projectId, title, label, onSubmit, onClose, children, ...props }: SecretDialogProps) {
   const submit = (event: FormEvent): void => {
@@ -31,13 +27,7 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
     if (!props.actions && props.disabledReason === undefined && !props.isPending) onSubmit();
   };
   return (
-    <Modal
-      opened
-      onClose={onClose}
-      title={title}
-      size={props.actions ? 'lg' : undefined}
-      onKeyDown={stopShortcutPropagation}
-    >
+    <StackedModal onClose={onClose} title={title} size={props.actions ? 'lg' : undefined}>
       <form onSubmit={submit} autoComplete="off">
         <Stack>
           {children}
@@ -54,6 +44,6 @@ export function SecretDialog({ projectId, title, label, onSubmit, onClose, child
           )}
         </Stack>
       </form>
-    </Modal>
+    </StackedModal>
   );
 }

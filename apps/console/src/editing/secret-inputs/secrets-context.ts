@@ -13,9 +13,6 @@ export interface ProjectSecrets {
   readonly owner?: string | undefined;
 }
 
-/**
- * Provides the project's secrets to form fields. Undefined if the content belongs to no project, or the node does not
- * support secrets.
- */
+/** Provides the project's secrets to form fields. Undefined if the content belongs to no project, or until they load. */
 export const SecretsContext = createContext<ProjectSecrets | undefined>(undefined);
 export const useProjectSecrets = (): ProjectSecrets | undefined => use(SecretsContext);

@@ -5,7 +5,6 @@ import { hasCode } from '../../api/problem';
 import { fetchAllPages, queryClient } from '../../api/queries';
 import { reportPublished } from '../publishing/pending-restarts';
 import { useChange } from '../../ui/use-change';
-import type { SendWrite } from './use-strict-write';
 
 /** A secret's metadata. The console never receives its value. */
 export type Secret = ApiSchemas['SecretDto'];
@@ -36,17 +35,11 @@ function cacheSecret(secret: Secret): void {
   );
 }
 
-export const usePutSecret = (
-  projectId: string,
-  onSaved: (secret: Secret) => void,
-  sendWrite: SendWrite = (send) => send({}),
-) =>
+export const usePutSecret = (projectId: string, onSaved: (secret: Secret) => void) =>
   useChange(
-    ({ name, ...body }: SecretInput, header) => {
-      const params = { path: { projectId, name }, header };
-      return sendWrite((query) =>
-        dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params: { ...params, query }, body })),
-      ).catch((error: unknown) => {
+    ({ name, ...body }: SecretInput, header, query) => {
+      const params = { path: { projectId, name }, header, query };
+      return dataOf(api.PUT('/v1/projects/{projectId}/secrets/{name}', { params, body })).catch((error: unknown) => {
         if (!hasCode(error, 'version-conflict')) throw error;
         void queryClient.invalidateQueries(secretsQuery(projectId));
         throw new Error(

@@ -183,8 +183,7 @@ function PlacesCell({ places, isSingleProject }: Pick<Activity, 'places'> & { re
 }
 
 function PeopleCell({ change }: { readonly change: Activity }) {
-  // A node of the previous release sends neither field.
-  const { requestedBy, approvers = [] }: Partial<Activity> = change;
+  const { requestedBy, approvers } = change;
   const actor = { id: change.actorId, name: change.actorName };
   return (
     <td className="day-people">

@@ -48,7 +48,7 @@ export function ChangeSummary({ change }: { readonly change: Activity }) {
                 )}
               </span>
             </span>
-            <ChangeList changes={toPreviewChanges(item.changes)} isPlainData={item.isPlainData} />
+            <ChangeList configKey={item.key} changes={toPreviewChanges(item.changes)} isPlainData={item.isPlainData} />
             {item.contentRemoved && <MissingChanges reason={item.contentRemoved} />}
           </div>
         ))

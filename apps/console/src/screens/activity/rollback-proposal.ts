@@ -55,6 +55,7 @@ export async function proposeRollback(targets: readonly RollbackTarget[]): Promi
     items,
     preview: parts.flatMap(({ preview }) => preview),
     hasMore: false,
+    isRollback: true,
     batches: fitsInOne ? [items] : parts.map((part) => part.items),
     changedSecrets,
     linkedConfigs: parts.flatMap((part) => part.linkedConfigs ?? []),

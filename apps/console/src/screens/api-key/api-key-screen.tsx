@@ -174,10 +174,10 @@ interface RotateKeyDialogProps {
 function RotateKeyDialog({ projectId, keyUse, onRotated, onClose }: RotateKeyDialogProps) {
   const [gracePeriod, setGracePeriod] = useState('3600');
   const rotate = useChange(
-    (gracePeriodSeconds: number, header) =>
+    (gracePeriodSeconds: number, header, query) =>
       dataOf(
         api.POST('/v1/projects/{projectId}/api-key/regenerate', {
-          params: { path: { projectId }, header },
+          params: { path: { projectId }, header, query },
           body: { gracePeriodSeconds },
         }),
       ),

@@ -67,6 +67,7 @@ function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChang
         return (
           <>
             <ChangeList
+              configKey={items[0]?.key}
               changes={diffContents(revisionBefore?.content, revisionAfter?.content)}
               isPlainData={items.some(holdsPlainData)}
               schemas={[
@@ -131,7 +132,12 @@ export function ChangesetChanges({ changesetId, placeLabels }: ChangesetChangesP
                 <span className="hint">
                   <UserText>{placeLabels?.get(projectId)}</UserText>
                 </span>
-                <ChangeList changes={toChanges(changes)} schemas={[previousSchema, schema]} isPlainData={isPlainData} />
+                <ChangeList
+                  configKey={key}
+                  changes={toChanges(changes)}
+                  schemas={[previousSchema, schema]}
+                  isPlainData={isPlainData}
+                />
                 {contentRemoved && <MissingChanges reason={contentRemoved} />}
               </div>
             ))}

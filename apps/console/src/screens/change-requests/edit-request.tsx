@@ -90,7 +90,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
   const { edits, onEdited, buildItems } = useEditedItems(items);
   const close = (): void => void navigate({ to: '.', search: {} });
   const save = useChange(
-    (isConfirmed: boolean, header) => {
+    (isConfirmed: boolean, header, query) => {
       const { changeItems, hasEdits } = buildItems();
       // With other content it is no longer the server's undo plan, but an ordinary change.
       const reverts = hasEdits ? null : request.reverts;
@@ -104,7 +104,7 @@ export function EditRequest({ request }: { request: ChangeRequestDetail }) {
         ...(plan && fromPlan(plan)),
         ...((isConfirmed || isStillConfirmed) && { confirm: true }),
       };
-      return editRequest(id, { title, note: note || null, items: changeItems, ...options }, header);
+      return editRequest(id, { title, note: note || null, items: changeItems, ...options }, header, query);
     },
     {
       invalidates: [],

@@ -4,6 +4,7 @@ import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';
 import { formatPointer } from '../../json/pointer-labels';
 import { useIsPlainData } from '../../ui/plain-data-context';
+import { useMaskedSides } from '../../ui/masked-values';
 import { UserText } from '../../ui/user-text';
 
 const wordings: Readonly<Record<PatchOperation['op'], readonly [verb: string, beforeValue: string]>> = {
@@ -29,13 +30,24 @@ export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
           {value && (
             <>
               {` ${wordings[op][1]} `}
-              {summarizeText(value.text, isPlainData) ?? (
-                <UserText isCode>{truncate(formatSecretReferences(value.text, isPlainData), maxValueLength)}</UserText>
-              )}
+              <PatchValue pointer={path} json={value.text} />
             </>
           )}
         </li>
       ))}
     </ul>
+  );
+}
+
+function PatchValue({ pointer, json }: { readonly pointer: string; readonly json: string }) {
+  const isPlainData = useIsPlainData();
+  const { sides, revealButton } = useMaskedSides({ after: json }, { pointer });
+  return (
+    summarizeText(json, isPlainData) ?? (
+      <>
+        <UserText isCode>{truncate(formatSecretReferences(sides.after ?? '', isPlainData), maxValueLength)}</UserText>
+        {revealButton}
+      </>
+    )
   );
 }

@@ -180,8 +180,8 @@ function useDecision({ request: { id, projectIds }, hash, onReviewed }: RequestA
   const [isDecided, setIsDecided] = useState(false);
   const edit = (): void => void navigate({ to: '.', search: { edit: true } });
   const decide = useChange(
-    ({ decision, note = '' }: { readonly decision: Decision; readonly note?: string }, header) =>
-      decideRequest(id, { decision, hash, note }, header),
+    ({ decision, note = '' }: { readonly decision: Decision; readonly note?: string }, header, query) =>
+      decideRequest(id, { decision, hash, note }, header, query),
     {
       invalidates: [],
       showsErrorsInline: true,

@@ -193,6 +193,7 @@ function FullDiff({ item: { projectId, key, expectedVersion, content } }: { read
     <QueryView query={useQuery(revisionQuery(projectId, key, expectedVersion))}>
       {(before) => (
         <DiffView
+          configKey={key}
           areChangesListed
           before={pretty(before.content.text)}
           after={pretty(content.text)}

@@ -116,9 +116,9 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
     else if (successMessage !== undefined) notifySuccess(successMessage);
   };
   const keep = useChange(
-    async (intent: WriteIntent, header) => {
+    async (intent: WriteIntent, header, query) => {
       const body = { ...buildChangeset(), ...intent };
-      await dataOf(api.POST('/v1/changesets', { params: { header }, body }));
+      await dataOf(api.POST('/v1/changesets', { params: { header, query }, body }));
       await checkResult(`“${request.title}” is now permanent.`);
     },
     { invalidates: queryKeysOf(request), showsErrorsInline: true, onDone: onClose },

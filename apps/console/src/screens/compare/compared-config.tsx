@@ -9,6 +9,7 @@ import { shortenSides } from '../../ui/change-list';
 import { TextDiff } from '../../ui/line-diff';
 import { TextLink } from '../../ui/links';
 import { MissingChanges } from '../../ui/removed-content';
+import { useMaskedSides } from '../../ui/masked-values';
 import { UserText } from '../../ui/user-text';
 import type { ComparedValue } from './compared-values';
 import { differsOnlyInSecrets, listDifferingValues } from './compared-values';
@@ -107,20 +108,20 @@ function ValueRow({ value, config }: { value: ComparedValue; config: Compared })
     () => (value.left && value.right ? textChangeOf(value.left, value.right, isPlainData) : undefined),
     [value.left, value.right, isPlainData],
   );
-  const { before, after, ...location } = formatSecretChange(
-    { ...value, before: value.left, after: value.right },
-    isPlainData,
-  );
+  const valueLocation = { key: config.key, pointer: value.pointer };
+  const { sides, revealButton } = useMaskedSides({ before: value.left, after: value.right }, valueLocation);
+  const { before, after, ...location } = formatSecretChange({ ...value, ...sides }, isPlainData);
   const [leftText, rightText] = texts ? [] : shortenSides(before, after, maxValueLength);
   return (
     <tr>
       <th scope="row">
         <UserText>{formatChangePath(location)}</UserText>
+        {!texts && revealButton}
       </th>
       {texts ? (
         <td colSpan={2} className="compared-text">
           <span className="hint">− left, + right</span>
-          <TextDiff {...texts} />
+          <TextDiff {...texts} location={valueLocation} />
         </td>
       ) : (
         <>

@@ -76,7 +76,12 @@ function ChangeSchemaDialog({ current, editSession, onClose }: ChangeSchemaProps
         {text !== base.text && (
           <>
             <Text>Your draft will be published with it:</Text>
-            <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
+            <DiffView
+              configKey={current.key}
+              before={base.text}
+              after={text}
+              labels={[`Version ${base.version}`, 'Your draft']}
+            />
           </>
         )}
         {!parsed.root && <ErrorAlert error={new Error('Your draft is not valid JSON. Fix it first.')} />}

@@ -182,7 +182,9 @@ function RevisionSummary({ revision: entry, before }: { revision: Revision; befo
           <UserText>{entry.note}</UserText>
         </span>
       )}
-      {(changes.length > 0 || isSchemaChanged(...schemas)) && <ChangeList changes={changes} schemas={schemas} />}
+      {(changes.length > 0 || isSchemaChanged(...schemas)) && (
+        <ChangeList configKey={entry.key} changes={changes} schemas={schemas} />
+      )}
       {entry.contentRemoved && (
         <div className="hint">Content {removalLabels[entry.contentRemoved]}. It cannot be compared or restored.</div>
       )}
@@ -217,6 +219,7 @@ function VersionDiff({ projectId, configKey, versions: [older, newer] }: Version
                 </div>
               )}
               <DiffView
+                configKey={configKey}
                 before={pretty(oldRevision.content.text)}
                 after={pretty(newRevision.content.text)}
                 labels={[`Version ${older}`, `Version ${newer}`]}

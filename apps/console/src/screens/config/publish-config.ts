@@ -1,6 +1,6 @@
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
-import { retryWrite } from '../../api/retry-write';
+import { type AcceptQuery, type IdempotencyHeader, retryWrite } from '../../api/retry-write';
 import { configQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import type { ChangeRequestInput } from '../../api/change-requests';
 import type { BaseVersion } from '../../editing/document/edit-session';
@@ -65,12 +65,21 @@ export async function publishText(
 ): Promise<Config> {
   const optionalFields = { ...(schemaId && { schemaId }), ...(note && { note }), ...intent };
   const body = { content: new JsonText(text), expectedVersion, ...optionalFields };
-  const write = (header: { readonly 'Idempotency-Key': string }) =>
-    dataOf(api.PUT('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key }, header }, body }));
+  const write = (header: IdempotencyHeader, query: AcceptQuery) =>
+    dataOf(
+      api.PUT('/v1/projects/{projectId}/configs/{key}', { params: { path: { projectId, key }, header, query }, body }),
+    );
   return cacheConfig(await retryWrite(write, onRetry));
 }
 
 const formatRestoreNote = (version: number): string => `Restored from version ${version}`;
+
+/** Only a changeset can state that its content is a rollback, which the server never refuses as risky. */
+async function publishRollback(config: DraftKey, changeset: ApiSchemas['CreateChangesetDto']): Promise<Config> {
+  const body = { ...changeset, isRollback: true };
+  await retryWrite((header) => dataOf(api.POST('/v1/changesets', { params: { header }, body })));
+  return reloadConfig(config);
+}
 
 /** Republishes an earlier version. For administrators this includes its schema; for editors, only the values. */
 export async function rollBack(
@@ -82,9 +91,10 @@ export async function rollBack(
   const { projectId, key, version: expectedVersion } = current;
   const access = await queryClient.fetchQuery(projectPermissionsQuery(projectId));
   if (!access.permissions.includes('config.rollback'))
-    return publishText(current, expectedVersion, {
-      text,
+    return publishRollback(current, {
+      title: truncateTitle(`Roll back ${key} to version ${version}`),
       note: note || `Rolled back to version ${version}`,
+      items: [{ projectId, key, operation: 'update', expectedVersion, content: new JsonText(text) }],
       ...intent,
     });
   const optionalFields = { ...(note && { note }), ...intent };
@@ -103,22 +113,13 @@ export async function rollBack(
 
 type DeletedConfig = Pick<Config, 'projectId' | 'key' | 'schemaId' | 'version' | 'content'>;
 
-export const buildRestoreRequest = ({
-  projectId,
-  key,
-  schemaId,
-  version,
-  content,
-}: DeletedConfig): ChangeRequestInput => ({
+export const buildRestoreRequest = ({ projectId, key, schemaId, version, content }: DeletedConfig) => ({
   title: truncateTitle(`Restore ${key}`),
   note: formatRestoreNote(version),
-  items: [{ projectId, key, operation: 'create', schemaId, content: new JsonText(content.text) }],
+  items: [{ projectId, key, operation: 'create' as const, schemaId, content: new JsonText(content.text) }],
+  isRollback: true,
 });
 
 /** Recreates a deleted config with its last content. Its history continues. */
-export async function recreateConfig({ projectId, key, schemaId, version, content }: DeletedConfig): Promise<Config> {
-  const body = { key, schemaId, content: new JsonText(content.text), note: formatRestoreNote(version) };
-  const write = (header: { readonly 'Idempotency-Key': string }) =>
-    dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header }, body }));
-  return cacheConfig(await retryWrite(write));
-}
+export const recreateConfig = (deleted: DeletedConfig): Promise<Config> =>
+  publishRollback(deleted, buildRestoreRequest(deleted));

@@ -83,7 +83,12 @@ export function PublishWithSchema({ current, editSession, generated, text, base,
       {text !== base.text && (
         <>
           <Text>Your draft will be published with it:</Text>
-          <DiffView before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
+          <DiffView
+            configKey={key}
+            before={base.text}
+            after={text}
+            labels={[`Version ${base.version}`, 'Your draft']}
+          />
         </>
       )}
       {savedSchema && !publish.isPending && (

@@ -12,6 +12,7 @@ import { useDryRun } from '../../api/dry-run';
 import { JsonText } from '../../json/json-text';
 import { formatSecretChange } from '../../json/secret-references';
 import { PublishActions } from '../../editing/publishing/publish-actions';
+import { OfferSecrets } from '../../editing/secret-inputs/offer-secrets';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { formatChangePath, referenceSuffix } from '../../json/pointer-labels';
 import { ChangeList, schemaOf } from '../../ui/change-list';
@@ -60,12 +61,17 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
   const { data: latestSchema } = useQuery(schemaQuery(current.schemaId));
   const currentSchema = schemaOf(current);
   const [note, setNote] = useState('');
-  // Captured once, so that exactly what the user saw is published.
-  const [{ text, base, changes }] = useState(() => ({
+  const captureDraft = () => ({
     text: editSession.document.text,
     base: editSession.base.get(),
     changes: editSession.changes() ?? [],
-  }));
+  });
+  // Only an edit in this dialog captures the draft again, so that exactly what the user saw is published.
+  const [{ text, base, changes }, setDraft] = useState(captureDraft);
+  const replace = (editedText: string): void => {
+    editSession.document.replace(editedText);
+    setDraft(captureDraft());
+  };
   const { publish, retryReason } = usePublish(current, editSession, onClose);
   const { projectId, key } = current;
   const item = {
@@ -81,12 +87,20 @@ export function ReviewDialog({ current, editSession, onClose }: ReviewDialogProp
     <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`}>
       <Stack>
         <ChangeList
+          configKey={key}
           changes={changes}
           schemas={latestSchema && [currentSchema, { ...currentSchema, version: latestSchema.version }]}
         />
-        <DiffView areChangesListed before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
+        <DiffView
+          configKey={key}
+          areChangesListed
+          before={base.text}
+          after={text}
+          labels={[`Version ${base.version}`, 'Your draft']}
+        />
         <NoteInput value={note} onChange={setNote} autoFocus />
         {retryReason && <Text role="status">{retryReason} Retrying…</Text>}
+        <OfferSecrets contentOf={() => ({ text, replace })} />
         <PublishActions
           dryRun={dryRun}
           projectId={current.projectId}

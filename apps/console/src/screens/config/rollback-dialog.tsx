@@ -86,8 +86,13 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         <Text>This version has the same content as the current one.</Text>
       ) : (
         <PlainDataContext value={[current, targetRevision].some(holdsPlainData)}>
-          <ChangeList changes={changes} schemas={includesSchema ? [currentSchema, pastSchema] : undefined} />
+          <ChangeList
+            configKey={key}
+            changes={changes}
+            schemas={includesSchema ? [currentSchema, pastSchema] : undefined}
+          />
           <DiffView
+            configKey={key}
             areChangesListed
             before={before.text}
             after={after.text}
@@ -116,7 +121,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         error={publish.error}
         disabled={isIdentical || access === undefined}
         changes={[{ projectId, operation: 'update', changesSchema: schemaId !== null }]}
-        buildRequest={() => request}
+        buildRequest={() => ({ ...request, isRollback: true })}
         onRequested={onClose}
         onBack={onClose}
       />

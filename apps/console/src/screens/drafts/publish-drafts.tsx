@@ -7,7 +7,7 @@ import { hasCode, messageOf } from '../../api/problem';
 import { configQuery, queryClient, revisionQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
 import type { Draft, DraftKey } from '../../editing/document/drafts';
-import { draftOf, deleteDraft } from '../../editing/document/drafts';
+import { draftOf, deleteDraft, saveDraft } from '../../editing/document/drafts';
 import { rebaseDraft } from '../../editing/document/rebase-draft';
 import { changesBetween } from '../../json/json-changes';
 import { patchBetween } from '../../api/json-patches';
@@ -16,6 +16,7 @@ import { JsonText } from '../../json/json-text';
 import { parseJson } from '../../json/json-tree';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
+import { type EditableContent, OfferSecrets } from '../../editing/secret-inputs/offer-secrets';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import type { ProjectFamily } from '../../ui/project-family';
 import { holdsPlainData } from '../../ui/plain-data-context';
@@ -48,6 +49,11 @@ const deletePublishedDrafts = (submittedDrafts: readonly Draft[]): void =>
 /** `NewerVersionMerge` then merges any newer version into the draft. */
 const refetchConfig = ({ projectId, key }: DraftKey): void =>
   void queryClient.invalidateQueries({ ...configQuery(projectId, key), exact: true });
+
+function editableDraftOf(draftKey: DraftKey): EditableContent | undefined {
+  const draft = draftOf(draftKey);
+  return draft && { text: draft.text, replace: (text) => void saveDraft({ ...draft, text }) };
+}
 
 const idOf = ({ projectId, key }: DraftKey): string => `${projectId} ${key}`;
 
@@ -138,6 +144,7 @@ export function PublishDrafts({ family, drafts }: PublishDraftsProps) {
             onChange={(event) => setNote(event.currentTarget.value)}
           />
         </Group>
+        <OfferSecrets contentOf={editableDraftOf} />
         <PublishActions
           // A confirmation of the size guard must not carry over to other drafts.
           key={`${drafts.length} ${[...excludedIds].join()}`}
@@ -190,9 +197,9 @@ function useChangeset(family: ProjectFamily, selectedDrafts: readonly Draft[]) {
   };
   const queryKeys = family.accessible.map(({ id }) => ['project', id]);
   const publish = useChange(
-    ({ submittedDrafts, intent }: PublishInput, header) => {
+    ({ submittedDrafts, intent }: PublishInput, header, query) => {
       const body = { ...buildChangeset(submittedDrafts), ...intent };
-      return dataOf(api.POST('/v1/changesets', { params: { header }, body }));
+      return dataOf(api.POST('/v1/changesets', { params: { header, query }, body }));
     },
     {
       invalidates: queryKeys,
@@ -278,7 +285,9 @@ function DraftRow({ family, review, previews, isSelected, onToggle }: DraftRowPr
       )}
       {!isBaseGone && newerVersion !== undefined && <NewerVersionMerge draft={draft} version={newerVersion} />}
       {after ? (
-        before && <ChangeList changes={changesBetween(before, after)} isPlainData={holdsPlainData(base)} />
+        before && (
+          <ChangeList configKey={key} changes={changesBetween(before, after)} isPlainData={holdsPlainData(base)} />
+        )
       ) : (
         <span className="error">Invalid JSON: {syntaxErrors[0]?.message}</span>
       )}

@@ -41,6 +41,7 @@ type ConfigRef = Pick<Item, 'projectId' | 'key'>;
 export type Proposal = ApiSchemas['ProposedChangesDto'] &
   Partial<Pick<UndoPlan, 'reverts' | 'leftAlone' | 'newOverrides'>> &
   Pick<ApiSchemas['ProposedReplacementDto'], 'warnings'> &
+  Partial<Pick<ApiSchemas['RestorationDto'], 'isRollback'>> &
   Pick<ApiSchemas['RestorationDto'], 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'> & {
     /** For each item, the patch that a change request gets in its place, if there is one. */
     readonly patches?: readonly ChangeItem['patch'][];
@@ -156,7 +157,9 @@ async function publishInOrder(bodies: readonly ApiSchemas['CreateChangesetDto'][
   const publishedItems: ConfigRef[] = [];
   try {
     for (const body of bodies) {
-      const created = await retryWrite((header) => dataOf(api.POST('/v1/changesets', { params: { header }, body })));
+      const created = await retryWrite((header, query) =>
+        dataOf(api.POST('/v1/changesets', { params: { header, query }, body })),
+      );
       if ('index' in created) changes.push({ index: created.index, title: body.title });
       publishedItems.push(...body.items);
     }
@@ -187,7 +190,8 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   // The footer handles the stages of a single project.
   const stagedIds = affectedProjectIds.length > 1 ? findStagedProjects(selectedItems) : [];
   const isSplit = stagedIds.length > 0 && !isUndo;
-  const summary = { title: truncateTitle(title), note: note || truncate(title, 500), ...(reverts && { reverts }) };
+  const recovery = { ...(reverts && { reverts }), ...((isUndo || proposal.isRollback) && { isRollback: true }) };
+  const summary = { title: truncateTitle(title), note: note || truncate(title, 500), ...recovery };
   const buildChangesets = () => selectedBatches.map((batch) => ({ ...summary, items: batch }));
   const buildRequests = () => {
     const patchOf = new Map(items.map((item, position) => [idOf(item), patches?.[position]]));

@@ -5,6 +5,7 @@ import type { ApiSchemas } from '../../api/client';
 import { importConfigs } from '../../api/import';
 import type { ImportOptions } from '../../api/import';
 import { hasCode, Problem } from '../../api/problem';
+import { applyEdits, setValue } from '../../json/json-edits';
 import { JsonText } from '../../json/json-text';
 import { findSchemaId, mentionsTemplate } from './project-file';
 import type { ProjectFile } from './project-file';
@@ -49,6 +50,14 @@ export async function planImport(input: ImportInput): Promise<ImportPlan> {
     configCount: Object.keys(parseFile(json).configs).length,
   };
 }
+
+/** Returns the content of one config as JSON text. */
+export const importedText = ({ json }: ImportPlan, key: string): string =>
+  jsonText(fieldsOf(parseFile(json).configs[key])['content'] ?? null);
+
+/** Previews the import with other content for one config. */
+export const planEditedImport = (plan: ImportPlan, key: string, text: string): Promise<ImportPlan> =>
+  planImport({ ...plan, json: applyEdits(plan.json, setValue(plan.json, ['configs', key, 'content'], text)) });
 
 /** Sends only the configs that the preview lists, each with the version that the user has seen. */
 export async function applyImport(plan: ImportPlan, options: ImportOptions): Promise<ApiSchemas['ImportDto']> {

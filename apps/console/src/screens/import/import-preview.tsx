@@ -6,14 +6,15 @@ import { Problem } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
+import { type EditableContent, OfferSecrets } from '../../editing/secret-inputs/offer-secrets';
 import { undoChangesets } from '../../editing/publishing/undo-changes';
 import { canRollOut, ConfigPreview, needsApproval, wouldBeRejected } from '../promotion/config-preview';
 import { OmittedCopies } from '../sharing/omitted-copies';
 import { NoteInput } from '../../ui/note-input';
-import { notifySuccess, notifyWarning } from '../../ui/notices';
+import { notifyError, notifySuccess, notifyWarning } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
 import { FileWarnings } from './file-warnings';
-import { applyImport, prepareRequestItems } from './import-plan';
+import { applyImport, importedText, planEditedImport, prepareRequestItems } from './import-plan';
 import type { ImportPlan } from './import-plan';
 
 const pageSize = 20;
@@ -25,7 +26,17 @@ interface ImportPreviewProps {
   readonly onClose: () => void;
 }
 
-export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
+export function ImportPreview({ plan: initialPlan, onBack, onClose }: ImportPreviewProps) {
+  const [plan, setPlan] = useState(initialPlan);
+  const edit = useMutation({
+    mutationFn: ({ key, text }: { readonly key: string; readonly text: string }) => planEditedImport(plan, key, text),
+    onSuccess: setPlan,
+    onError: (error) => notifyError(error),
+  });
+  const contentOf = ({ key }: { readonly key: string }): EditableContent => ({
+    text: importedText(plan, key),
+    replace: (text) => edit.mutate({ key, text }),
+  });
   const { projectId, batches, newSchemas, configCount, onConflict, warnings, linkedConfigs } = plan;
   const [note, setNote] = useState('');
   const [visibleCount, setVisibleCount] = useState(pageSize);
@@ -83,8 +94,10 @@ export function ImportPreview({ plan, onBack, onClose }: ImportPreviewProps) {
         <Text size="sm">These configs are published as {batches.length} changesets, one after another.</Text>
       )}
       <NoteInput value={note} onChange={setNote} />
+      {!edit.isPending && <OfferSecrets contentOf={contentOf} />}
       <PublishActions
         dryRun={{ previews: items, warnings: plan.writeWarnings }}
+        disabled={edit.isPending}
         projectId={projectId}
         label="Import"
         onPublish={publish.mutate}

@@ -14,6 +14,7 @@ import { deleteDraft, saveDraft, useDraftText } from '../../editing/document/dra
 import { ImportButton, importInto } from '../import/import-button';
 import type { ImportedFile } from '../import/read-file';
 import { JsonText } from '../../json/json-text';
+import { OfferSecrets } from '../../editing/secret-inputs/offer-secrets';
 import { truncateTitle } from '../../editing/publishing/request-notices';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
@@ -218,8 +219,8 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
   const create = useMutation({
     mutationFn: (intent: WriteIntent) => {
       const body = { ...buildConfig(), ...intent };
-      return retryWrite((header) =>
-        dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header }, body })),
+      return retryWrite((header, query) =>
+        dataOf(api.POST('/v1/projects/{projectId}/configs', { params: { path: { projectId }, header, query }, body })),
       );
     },
     onSuccess: (created) => {
@@ -244,6 +245,7 @@ function CreateActions({ form, ...buttonRowProps }: { readonly form: NewConfig }
   const dryRun = useDryRun(content ? [{ projectId, key, operation: 'create', schemaId, content }] : []);
   return (
     <>
+      <OfferSecrets contentOf={() => editSession?.document} />
       <Stack {...buttonRowProps}>
         <PublishActions
           dryRun={dryRun}

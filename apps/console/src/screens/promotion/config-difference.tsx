@@ -48,7 +48,13 @@ export function ConfigDifference({ scope, difference, choice, preview, onChange,
     return { checked, onChange: () => onChange(pointers.length > 0 ? { type, pointers } : undefined) };
   };
   const changeLine = ({ pointer, before, after }: Omit<ApiSchemas['ChangeDto'], 'kind'>) => (
-    <ChangeLine pointer={pointer} before={before?.text} after={after?.text} isPlainData={isPlainData} />
+    <ChangeLine
+      configKey={difference.key}
+      pointer={pointer}
+      before={before?.text}
+      after={after?.text}
+      isPlainData={isPlainData}
+    />
   );
   const olderBadge = <StatusBadge tone="orange">Older than in {to}</StatusBadge>;
   const overriddenInBoth = fields.filter(isOverriddenInBoth);

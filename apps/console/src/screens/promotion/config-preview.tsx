@@ -63,7 +63,7 @@ function toDisplayChanges({ operation, changes }: Pick<Item, 'operation' | 'chan
 }
 
 interface ItemChangesProps {
-  readonly item: Pick<Item, 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema' | 'isPlainData'>;
+  readonly item: Pick<Item, 'key' | 'operation' | 'changes' | 'errors' | 'previousSchema' | 'schema' | 'isPlainData'>;
   readonly isSelected?: boolean;
 }
 
@@ -75,6 +75,7 @@ export function ItemChanges({ item, isSelected = true }: ItemChangesProps) {
     <>
       {operation !== 'delete' && (
         <ChangeList
+          configKey={item.key}
           schemas={[previousSchema, schema]}
           changes={toDisplayChanges(item)}
           isPlainData={item.isPlainData}

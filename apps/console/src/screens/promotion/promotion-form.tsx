@@ -149,10 +149,13 @@ function usePublishPromotion(props: PromotionFormProps, plan: ReturnType<typeof 
   // The screens of the base project and the other environments also show the target's configs.
   const queryKeys = [['project']];
   const publish = useChange(
-    async (intent: WriteIntent, header) => {
-      if (promotion) return promote(target.id, { ...promotion, ...(note && { note }), ...intent }, header);
+    async (intent: WriteIntent, header, query) => {
+      if (promotion) return promote(target.id, { ...promotion, ...(note && { note }), ...intent }, header, query);
       const body = { title, note: note || title, items, ...intent };
-      return { changesets: [await dataOf(api.POST('/v1/changesets', { params: { header }, body }))], unmerged: [] };
+      return {
+        changesets: [await dataOf(api.POST('/v1/changesets', { params: { header, query }, body }))],
+        unmerged: [],
+      };
     },
     {
       invalidates: queryKeys,

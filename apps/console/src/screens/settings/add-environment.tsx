@@ -19,7 +19,7 @@ import { EditorsCreateConfigs } from '../delegation/editors-create-configs';
 import { CreatedCopy, isCopy } from '../projects/created-copy';
 
 async function copyConfigs(projectId: string): Promise<void> {
-  const { skipped } = await retryWrite((header) => promote(projectId, {}, header));
+  const { skipped } = await retryWrite((header, query) => promote(projectId, {}, header, query));
   if (skipped.length > 0) throw new Error(`Base has temporary values in ${skipped.map(({ key }) => key).join(', ')}.`);
 }
 

@@ -116,7 +116,7 @@ function ConfigDiffDialog({ configKey: key, sides, onClose }: ConfigDiffDialogPr
           changes.length === 0 ? (
             <p>The published values are the same.</p>
           ) : (
-            <ChangeList changes={changes} isPlainData={isPlainData} />
+            <ChangeList configKey={key} changes={changes} isPlainData={isPlainData} />
           )
         }
       </QueryView>

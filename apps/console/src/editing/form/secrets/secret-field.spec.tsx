@@ -80,7 +80,7 @@ describe('secret references in a form', () => {
     expect(JSON.parse(document.text)).toEqual({ password: 'open' });
   });
 
-  it('warns about a missing secret, and treats the reference as ordinary content if secrets are unsupported', () => {
+  it('warns about a missing secret, and treats the reference as ordinary content in a project without secrets', () => {
     open('{"password": {"$secret": "none"}}');
     expect(screen.getByRole('alert').textContent).toContain('This secret does not exist');
     screen.getByRole('button', { name: 'Create secret: none' });

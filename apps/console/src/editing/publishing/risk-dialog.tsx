@@ -1,0 +1,31 @@
+import { pluralize } from '@config-guardian/values';
+import { Button, Group, Stack, Text } from '@mantine/core';
+import type { RiskQuestion } from '../../api/risk-questions';
+import { StackedModal } from '../../ui/stacked-modal';
+import { WriteWarnings } from './write-warnings';
+
+/** Above the dialog that has sent the write. */
+const zIndex = 250;
+
+/** Asks whether to accept the risks for which the server has refused a write. */
+export function RiskDialog({ question: { risks, answer } }: { readonly question: RiskQuestion }) {
+  const decline = (): void => answer(false);
+  const title = risks.length === 1 ? 'Accept this risk?' : 'Accept these risks?';
+  return (
+    <StackedModal title={title} size="lg" zIndex={zIndex} onClose={decline}>
+      <Stack>
+        <WriteWarnings warnings={risks} onRemedy={decline} />
+        <Text size="sm">The change is saved only if you accept.</Text>
+        <Group justify="flex-end" gap="sm">
+          {/* It has the focus, so that a second Enter accepts nothing. */}
+          <Button variant="default" onClick={decline} data-autofocus>
+            Cancel
+          </Button>
+          <Button color="red" onClick={() => answer(true)}>
+            Accept {pluralize(risks.length, 'risk')}
+          </Button>
+        </Group>
+      </Stack>
+    </StackedModal>
+  );
+}
