@@ -147,13 +147,16 @@ service:
   type: ClusterIP
   port: 8080
   annotations: {}
+# The Ingress requires config.TRUST_PROXY, and tlsSecret or externalTls.
 ingress:
   enabled: false
   className: ''
   host: ''
-  # Paths to expose. /metrics and /docs can stay private.
+  # Paths to expose. / stands for all except /metrics.
   paths: [/]
   tlsSecret: ''
+  # Set instead of tlsSecret if the controller, or a load balancer in front of it, has the certificate.
+  externalTls: false
   annotations: {}
 podDisruptionBudget:
   enabled: true

@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { parse } from 'yaml';
 import { parseSettings } from '../../apps/server/src/common/settings/settings';
 import { describeUnless } from '../support/runner/skip-reasons';
 import type { Container } from './chart';
@@ -53,12 +54,15 @@ describeUnless(withoutHelm, 'the chart, rendered by Helm', () => {
     return join(folder, name);
   }
 
+  const ingress = { enabled: true, host: 'config.example.com' };
   const shared = { database: { mode: 'shared' }, secret: { existingSecret: 'x' } };
   it.each([
     [
       'terminationGracePeriodSeconds is 15, but must be at least drainSeconds (10)',
       { terminationGracePeriodSeconds: 15, drainSeconds: 10 },
     ],
+    ['ingress.enabled requires config.TRUST_PROXY', { ingress: { ...ingress, tlsSecret: 'x' } }],
+    ['ingress.enabled requires ingress.tlsSecret', { ingress, config: { TRUST_PROXY: 1 } }],
     ['redis.mirror requires redis.existingSecret', { redis: { mirror: true } }],
     ['replicas.min is 9, but must not exceed replicas.max (2)', { replicas: { enabled: true, min: 9, max: 2 } }],
     ['replicas.enabled cannot be used with database.mode shared', { ...shared, replicas: { enabled: true } }],
@@ -81,6 +85,23 @@ describeUnless(withoutHelm, 'the chart, rendered by Helm', () => {
     ['enabled is false, which works only in a parent chart', { enabled: false }],
   ])('rejects conflicting values: %s', (message, values) => {
     expect(render(values).error).toContain(message);
+  });
+
+  it('routes every path except /metrics through the Ingress, however that is spelled', () => {
+    const extraEnv = [{ name: 'TRUST_PROXY', value: '1' }];
+    const { objects } = render({ ingress: { ...ingress, externalTls: true }, extraEnv });
+    const { rules } = onlyOfKind(objects, 'Ingress').spec as {
+      rules: readonly { http: { paths: readonly { path: string; pathType: string }[] } }[];
+    };
+    // Some controllers compare a prefix as a string, which matches more than the specification demands.
+    const isRouted = (requested: string): boolean =>
+      rules[0]!.http.paths.some(({ path, pathType }) =>
+        pathType === 'Exact' ? requested === path : requested.startsWith(path),
+      );
+    const { paths } = parse(readFileSync(join(root, 'openapi', 'openapi.yaml'), 'utf8')) as { paths: object };
+    const pages = ['/', '/console/', '/docs', '/openapi.json', '/openapi.yaml', '/downloads/'];
+    expect([...Object.keys(paths), ...pages].filter((path) => !isRouted(path))).toEqual(['/metrics']);
+    expect(['/Metrics', '/METRICS', '/metrics/', '//metrics'].filter(isRouted)).toEqual([]);
   });
 
   it('starts no nodes and has no probes in maintenance mode', () => {

@@ -19,7 +19,7 @@ ingress:
   enabled: true
   className: nginx
   host: config.example.com
-  # Keep /metrics private, and /docs too, because it does not mask passwords.
+  # Expose only the API. /docs does not mask passwords.
   paths: [/v1, /problems]
   tlsSecret: config-example-com
   # Reject plain HTTP instead of redirecting, so that clients notice when they send credentials unencrypted.

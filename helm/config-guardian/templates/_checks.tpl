@@ -27,6 +27,18 @@
 {{- if and .Values.redis.mirror (not .Values.redis.existingSecret) -}}
 {{- fail "redis.mirror requires redis.existingSecret, a Secret with a redis-url key" -}}
 {{- end -}}
+{{- if .Values.ingress.enabled -}}
+{{- $variables := keys .Values.config -}}
+{{- range .Values.extraEnv -}}
+{{- $variables = append $variables .name -}}
+{{- end -}}
+{{- if not (has "TRUST_PROXY" $variables) -}}
+{{- fail "ingress.enabled requires config.TRUST_PROXY, or all clients share the controller's address and its limits. Set it to the controller's network, or to the number of proxies in front of the nodes: --set config.TRUST_PROXY=1" -}}
+{{- end -}}
+{{- if not (or .Values.ingress.tlsSecret .Values.ingress.externalTls) -}}
+{{- fail "ingress.enabled requires ingress.tlsSecret, or passwords, tokens and secrets travel unencrypted. If the controller or a load balancer already has the certificate, set ingress.externalTls=true" -}}
+{{- end -}}
+{{- end -}}
 {{- if gt (int .Values.replicas.min) (int .Values.replicas.max) -}}
 {{- fail (printf "replicas.min is %d, but must not exceed replicas.max (%d)" (int .Values.replicas.min) (int .Values.replicas.max)) -}}
 {{- end -}}

@@ -1,4 +1,16 @@
 {{- if .Values.ingress.enabled }}
+{{- /*
+An Ingress cannot exclude a path, and nodes also serve /Metrics and /metrics/, so / stands for a list of all other
+paths. Some controllers accept a dot only in a path of the type ImplementationSpecific.
+*/}}
+{{- $paths := list }}
+{{- range .Values.ingress.paths }}
+{{- if eq . "/" }}
+{{- $paths = concat $paths (list "/" "/v1" "/spring" "/console" "/docs" "/openapi.json" "/openapi.yaml" "/problems" "/downloads" "/health" "/ready") }}
+{{- else }}
+{{- $paths = append $paths . }}
+{{- end }}
+{{- end }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -24,9 +36,9 @@ spec:
     - host: {{ required "ingress.host is required" .Values.ingress.host | quote }}
       http:
         paths:
-          {{- range .Values.ingress.paths }}
+          {{- range uniq $paths }}
           - path: {{ . }}
-            pathType: Prefix
+            pathType: {{ if eq . "/" }}Exact{{ else if contains "." . }}ImplementationSpecific{{ else }}Prefix{{ end }}
             backend:
               service:
                 name: {{ include "config-guardian.fullname" $ }}
