@@ -19745,6 +19745,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ProjectRoleDto"
+        groupsWarning:
+          type: string
+          description: Present while your SSO groups cannot be read, and so grant nothing. It says why.
       required:
         - modIndex
         - createdAt

@@ -1,6 +1,7 @@
 import { changeGroups } from '../../apps/server/src/access/sso/commands/change-groups.command';
 import { grantLogin } from '../../apps/server/src/access/cli-login/commands/grant-login.command';
 import { linkAccount } from '../../apps/server/src/access/sso/commands/link-account.command';
+import { setGroupsProblem } from '../../apps/server/src/access/sso/commands/set-groups-problem.command';
 import { setAccountName } from '../../apps/server/src/access/sso/commands/set-account-name.command';
 import { refuseAccount } from '../../apps/server/src/access/sso/commands/refuse-account.command';
 import { renewAccount } from '../../apps/server/src/access/sso/commands/renew-account.command';
@@ -132,6 +133,13 @@ export const accountNameSteps: readonly GoldenStep[] = [
   step('account-name-gone', setAccountName, { ...kim, name: null }),
   step('account-name-again', setAccountName, { ...kim, name: 'Kim' }),
   step('account-name-of-nobody', setAccountName, { issuer, subject: 'nobody', name: 'Nobody' }),
+];
+
+export const groupsProblemSteps: readonly GoldenStep[] = [
+  step('groups-problem', setGroupsProblem, { userId: 'mia', problem: 'too-many' }),
+  step('groups-problem-gone', setGroupsProblem, { userId: 'mia', problem: null }),
+  step('groups-problem-again', setGroupsProblem, { userId: 'mia', problem: 'not-sent' }),
+  step('groups-problem-of-nobody', setGroupsProblem, { userId: 'nobody', problem: 'unavailable' }),
 ];
 
 /** `kim` is a new SSO user and `mia` an existing user. Both are in a group that is granted a role. */

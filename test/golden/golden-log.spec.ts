@@ -29,6 +29,7 @@ const neverRejected = new Set([
   'project.remove-part@1',
   'retention.prune@1',
   'account.name@1',
+  'account.set-groups-problem@1',
   'account.renew@1',
   'account.change-groups@1',
   'account.refuse@1',

@@ -36,7 +36,7 @@ import { createErasableUser, createUser } from '../../apps/server/src/access/use
 import { hardDeleteUser } from '../../apps/server/src/access/users/commands/hard-delete-user.command';
 import { resetPassword } from '../../apps/server/src/access/users/commands/reset-password.command';
 import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
-import { accountNameSteps, accountSteps } from './golden-account-steps';
+import { accountNameSteps, accountSteps, groupsProblemSteps } from './golden-account-steps';
 import { changeRequestSteps, valueChangeSteps } from './golden-change-request-steps';
 import { chatEncryptionSteps, chatSteps, teamsSteps } from './golden-chat-steps';
 import { clusterSteps } from './golden-cluster-steps';
@@ -453,4 +453,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...repeatedSecretSteps,
   ...passwordChangeSteps,
   ...inheritanceSteps,
+  ...groupsProblemSteps,
 ];

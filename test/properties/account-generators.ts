@@ -2,6 +2,7 @@ import { changeGroups } from '../../apps/server/src/access/sso/commands/change-g
 import { grantLogin } from '../../apps/server/src/access/cli-login/commands/grant-login.command';
 import { linkAccount } from '../../apps/server/src/access/sso/commands/link-account.command';
 import { setAccountName } from '../../apps/server/src/access/sso/commands/set-account-name.command';
+import { setGroupsProblem } from '../../apps/server/src/access/sso/commands/set-groups-problem.command';
 import { noteFailedCheck } from '../../apps/server/src/access/sso/commands/note-failed-check.command';
 import { refuseAccount } from '../../apps/server/src/access/sso/commands/refuse-account.command';
 import { renewAccount } from '../../apps/server/src/access/sso/commands/renew-account.command';
@@ -96,6 +97,10 @@ export const accountGenerators: readonly ProposalGenerator[] = [
   generatorFor(setAccountName, (context) => ({
     ...anAccount(context),
     name: context.orNull(() => text(context.pick, 'name')),
+  })),
+  generatorFor(setGroupsProblem, (context) => ({
+    userId: context.userId(),
+    problem: context.orNull(() => context.pick.of(['too-many', 'not-sent', 'unavailable'] as const)),
   })),
   generatorFor(renewAccount, (context) => ({ ...aSession(context), token: context.newId('sealed') })),
   generatorFor(changeGroups, (context) => ({ ...aSession(context), ...providerClaims(context) })),

@@ -37,16 +37,50 @@ describe('with a provider that never issues refresh tokens', () => {
   });
 });
 
+describe('without OIDC_REQUIRE', () => {
+  useProvider(providerProfiles.okta, { OIDC_REQUIRE: '' });
+
+  it('creates no user, and names the setting', async () => {
+    const { login, email } = sso.sso.anAccount();
+    const redirect = await sso.sso.signIn(new PlainBrowser(), login);
+    expect(redirect.searchParams.get('why')).toMatch(
+      /^Only existing users can sign in, because OIDC_REQUIRE is not set/,
+    );
+    expect((await sso.world.asAdmin('get', `/v1/users?q=${email}`)).body.items).toEqual([]);
+  });
+
+  it('lets an existing user link their account and sign in', async () => {
+    const { login, email } = sso.sso.anAccount();
+    const { userId, password } = await sso.world.aUser({ email });
+    const browser = new PlainBrowser();
+    await sso.sso.signIn(browser, login);
+    expect((await sso.sso.link(browser, password)).status).toBe(200);
+    expect((await sso.sso.newSession(login)).user).toMatchObject({ id: userId });
+  });
+});
+
 describe('with Entra', () => {
   useProvider(providerProfiles.entra, { OIDC_REQUIRE: 'roles=user' });
 
-  it('keeps the groups of a user who has too many for the token', async () => {
-    const { login, email, ...user } = await sso.aUser({ roles: ['user'], groups: ['operators'] });
-    const groups = ['operators', ...Array.from({ length: 200 }, (_, index) => `group-${index}`)];
-    sso.provider.accounts.set(login, { email, roles: ['user'], groups });
-    await sso.advanceClock(20);
-    await sso.sso.newSession(login);
-    expect(await sso.isAdmin({ login, email, ...user })).toBe(true);
+  it('grants nothing for groups that are too many for the token, and tells the user why', async () => {
+    const user = await sso.aUser({ roles: ['user'], groups: ['operators'] });
+    const setGroups = (groups: readonly string[]) =>
+      sso.provider.accounts.set(user.login, { email: user.email, roles: ['user'], groups });
+    const me = async () => (await sso.world.as(user.cli, 'get', '/v1/auth/me').expect(200)).body;
+    const withoutGroups = { isAdmin: false, groupsWarning: expect.stringContaining('You are in more groups') };
+    const tooMany = Array.from({ length: 201 }, (_, index) => `group-${index}`);
+    setGroups(tooMany);
+    await sso.advanceClock(12);
+    expect(await me()).toMatchObject(withoutGroups);
+
+    setGroups(['operators']);
+    await sso.advanceClock(12);
+    expect(await me()).toMatchObject({ isAdmin: true });
+    expect(await me()).not.toHaveProperty('groupsWarning');
+
+    setGroups(tooMany);
+    await sso.sso.newSession(user.login);
+    expect(await me()).toMatchObject(withoutGroups);
   });
 
   it('suspends a user whose required claim is no longer sent', async () => {

@@ -179,7 +179,7 @@ const otherCases: readonly InvalidCase[] = [
     what: 'a public issuer without a required claim',
     variables: () => ({ ...provider, OIDC_ISSUER: 'https://accounts.google.com' }),
     expectedOutput: () => [
-      'OIDC_REQUIRE: got no value; expected a claim such as hd=example.com, because anyone can create an account ' +
+      'OIDC_REQUIRE: got no value; expected a claim such as hd=example.com or groups=example, because anyone can create an account ' +
         'at https://accounts.google.com',
     ],
   },

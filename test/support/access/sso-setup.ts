@@ -53,6 +53,7 @@ export class SsoSetup<Provider extends TestProvider = IdentityProvider> {
       OIDC_CLIENT_ID: providerClient.id,
       OIDC_CLIENT_SECRET: providerClient.secret,
       OIDC_NAME: 'Example',
+      OIDC_REQUIRE: 'none',
       PUBLIC_URL: this.url,
     };
   }

@@ -93,6 +93,7 @@ export const commandsWithoutEvents: readonly string[] = [
   'account.name',
   'account.renew',
   'account.change-groups',
+  'account.set-groups-problem',
   'account.refuse',
   'login-grant.give',
   'account.note-failed-check',

@@ -1,12 +1,13 @@
 import { Center, Loader, Alert } from '@mantine/core';
 import { useDisclosure, useHotkeys, useFocusReturn, useDidUpdate } from '@mantine/hooks';
+import { useQuery } from '@tanstack/react-query';
 import { Outlet, useLocation, useRouterState } from '@tanstack/react-router';
 import { type ReactNode, useEffect, useState, lazy, Suspense } from 'react';
 import { formatCount } from '@config-guardian/values';
 import type { User } from '../api/login';
 import { login } from '../api/login';
 import { watchHealth, health } from '../api/node-health';
-import { queryClient } from '../api/queries';
+import { currentUserQuery, queryClient } from '../api/queries';
 import { useSubject } from '../api/subject';
 import { ssoResult, ssoUrl } from './sign-in/sso-result';
 import { SignInScreen } from './sign-in/sign-in-screen';
@@ -68,6 +69,7 @@ function Shell({ alerts, expiredUser }: { alerts: ReactNode; expiredUser: User |
       <main id="content" tabIndex={-1}>
         <NodeBanner />
         <ShortSessions />
+        <GroupsWarning />
         {alerts}
         <SettingsFrame>
           <Outlet />
@@ -120,6 +122,17 @@ function NodeBanner() {
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status" mb="md">
       {message}
+    </Alert>
+  );
+}
+
+/** Explains why the projects and roles of the user's SSO groups are missing. */
+function GroupsWarning() {
+  const { data: currentUser } = useQuery(currentUserQuery());
+  if (!currentUser?.groupsWarning) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" mb="md">
+      {currentUser.groupsWarning}
     </Alert>
   );
 }

@@ -13,5 +13,6 @@ export const whoamiCommand = (): Command =>
       const url = env['CG_TOKEN'] ? env['CG_URL'] : sessions.get(profile)?.url;
       const suffix = me.isAdmin ? ' (system administrator)' : '';
       out.object({ ...me, url, profile }, `${me.email}${suffix} on ${url}`);
+      if (me.groupsWarning) out.message(`Warning: ${me.groupsWarning}`);
     }),
   );

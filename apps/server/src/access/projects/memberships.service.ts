@@ -13,6 +13,8 @@ import { publicUser, requireUser } from '../users/user.rules';
 import { requireActor } from '../users/users.permissions';
 import { parseProjectName } from './environment.rules';
 import { requireProject } from './project.rules';
+import { groupsProblemOf } from '../users/accounts.table';
+import { describeGroupsProblem } from '../users/groups-warning';
 import type { MeDto, ProjectRoleDto } from './projects.dto';
 
 type Membership = Pick<RoleEntity, 'projectId' | 'role'>;
@@ -37,7 +39,12 @@ export class MembershipsService {
       projectId,
       role: roleOf(state, context, projectId),
     }));
-    return { ...publicUser(user), roles: candidates.filter(hasRole).map(this.#withName) };
+    const groupsProblem = groupsProblemOf(state, user.id);
+    return {
+      ...publicUser(user),
+      roles: candidates.filter(hasRole).map(this.#withName),
+      ...(groupsProblem && { groupsWarning: describeGroupsProblem(groupsProblem) }),
+    };
   }
 
   list(userId: string, { limit, cursor }: PageQuery): Page<ProjectRoleDto> {

@@ -326,4 +326,9 @@ export class ProjectRoleDto {
 export class MeDto extends UserDto {
   @ApiProperty({ type: [ProjectRoleDto] })
   readonly roles: readonly ProjectRoleDto[];
+
+  @ApiPropertyOptional({
+    description: 'Present while your SSO groups cannot be read, and so grant nothing. It says why.',
+  })
+  readonly groupsWarning?: string;
 }

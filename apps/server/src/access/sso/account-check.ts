@@ -7,6 +7,7 @@ import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { tokens } from '../tokens/tokens.table';
+import type { GroupsProblem } from '../users/account.entity';
 import { hasSsoAccount } from '../users/accounts.table';
 import { SecurityNotices } from '../users/security-notices';
 import { isSuspended } from '../users/suspension.rules';
@@ -117,14 +118,14 @@ export class AccountCheck {
 
   async #confirm(
     { userId, askedAt, refusedAt: failingSince }: ProviderSessionEntity,
-    { refreshToken, groups, failure, areGroupsUnreadable }: Extract<Renewal, { outcome: 'confirmed' }>,
+    { refreshToken, groups, failure }: Extract<Renewal, { outcome: 'confirmed' }>,
   ): Promise<ProviderFailure | undefined> {
     this.#confirmedAt = this.consensus.now;
     // Re-encrypt even an unchanged token, so that old encryption keys can be retired.
     const renewalPayload = { userId, askedAt, token: this.ssoService.encryptToken(refreshToken) };
     const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewalPayload));
     if (result.askedAt === null) return failure;
-    if (areGroupsUnreadable) {
+    if (groups === 'unavailable') {
       const failurePayload = {
         ...renewalPayload,
         askedAt: result.askedAt,
@@ -132,17 +133,22 @@ export class AccountCheck {
       };
       await retry(() => this.consensus.executeAsSystem(noteFailedCheck, failurePayload));
     }
-    const isOverdue = areGroupsUnreadable && this.#isGraceOver(failingSince);
-    const providerGroups = { groups: isOverdue ? [] : groups, adminGroup: this.settings.oidcAdminGroup };
-    if (isOverdue && !hasGroups(this.consensus.state, userId, providerGroups))
-      this.logger.warn({ userId, ...failure }, "removing the user's groups until they can be read again");
-    if (groups === null && !failure && !hasGroups(this.consensus.state, userId, { ...providerGroups, groups: [] }))
-      this.logger.warn({ userId }, "the identity provider did not list the user's groups, so they are unchanged");
-    if (!hasGroups(this.consensus.state, userId, providerGroups))
-      await this.consensus.executeAsSystem(changeGroups, { userId, askedAt: result.askedAt, ...providerGroups });
+    // A short failure of the provider must not take every user's roles away.
+    if (groups !== 'unavailable' || this.#isGraceOver(failingSince))
+      await this.#updateGroups(userId, result.askedAt, groups);
     if (!failure && isSuspended(this.consensus.state, userId))
       await this.consensus.executeAsSystem(resumeAccount, { userId });
     return failure;
+  }
+
+  /** Groups that cannot be read grant nothing. Only a user who loses groups is told, because some providers have none. */
+  async #updateGroups(userId: string, askedAt: string, reported: readonly string[] | GroupsProblem): Promise<void> {
+    const isReadable = typeof reported !== 'string';
+    const providerGroups = { groups: isReadable ? reported : [], adminGroup: this.settings.oidcAdminGroup };
+    const isChanged = !hasGroups(this.consensus.state, userId, providerGroups);
+    if (isChanged) await this.consensus.executeAsSystem(changeGroups, { userId, askedAt, ...providerGroups });
+    if (isReadable) await this.ssoService.noteGroupsProblem(userId, null);
+    else if (isChanged) await this.ssoService.noteGroupsProblem(userId, reported);
   }
 
   #isGraceOver(failingSince: string | null): boolean {

@@ -5,7 +5,7 @@ import { providerSessions } from './provider-sessions.table';
 
 /** A user's current groups according to the identity provider. */
 export interface ProviderGroups {
-  /** Null if the groups are unknown, in which case the stored groups are left unchanged. */
+  /** Null leaves the stored groups unchanged. */
   readonly groups: readonly string[] | null;
   /** Members of this group are system administrators. */
   readonly adminGroup: string | null;
@@ -37,8 +37,11 @@ export function syncGroups(
 }
 
 /** Returns true if `syncGroups` would change nothing. */
-export function hasGroups(state: StateView, userId: string, { groups, adminGroup }: ProviderGroups): boolean {
-  if (groups === null) return true;
+export function hasGroups(
+  state: StateView,
+  userId: string,
+  { groups, adminGroup }: ProviderGroups & { readonly groups: readonly string[] },
+): boolean {
   const providerGroups = new Set(groups);
   const stored = [...state.of(userGroups).list('byUser', [userId])];
   return (

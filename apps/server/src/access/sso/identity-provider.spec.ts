@@ -144,7 +144,7 @@ describe('an account check', () => {
 
   it('treats a missing groups claim as no groups only if there is an ID token', async () => {
     respondWith(undefined, { refresh_token: 'next' });
-    await expect(renew()).resolves.toEqual({ outcome: 'confirmed', groups: null, refreshToken: 'next' });
+    await expect(renew()).resolves.toEqual({ outcome: 'confirmed', groups: 'not-sent', refreshToken: 'next' });
     respondWith(openId.idToken(claims({ groups: undefined })));
     await expect(renew()).resolves.toMatchObject({ outcome: 'confirmed', groups: [] });
   });
@@ -156,6 +156,13 @@ describe('an account check', () => {
       respondWith(openId.idToken(claims({ hd })));
       await expect(renew({ oidcRequire: [['hd', 'example.com']] })).resolves.toMatchObject({ outcome: 'rejected' });
     }
+  });
+
+  it('does not let groups that cannot be read satisfy a required claim', async () => {
+    const settings = { oidcRequire: [['groups', 'shop']] } as const;
+    respondWith(openId.idToken(claims({ groups: undefined, _claim_names: { groups: 'src1' } })));
+    await expect(renew(settings)).resolves.toMatchObject({ outcome: 'rejected' });
+    await expect(aProvider(settings).finish(callbackQuery, attempt)).rejects.toThrow(/groups cannot be read/);
   });
 
   it('does not require claims about how the user authenticated', async () => {
@@ -190,18 +197,18 @@ describe('an account check', () => {
     async (path, _label, overrides, refreshToken) => {
       openId.unavailablePath = path;
       respondWith(openId.idToken(claims({ groups: undefined })), overrides);
-      const expected = { outcome: 'confirmed', refreshToken, groups: null, areGroupsUnreadable: true };
+      const expected = { outcome: 'confirmed', refreshToken, groups: 'unavailable' };
       await expect(renew()).resolves.toMatchObject(expected);
     },
   );
 
   it.each([
     ['the groups', { email: undefined }, ['shop/developers']],
-    ['an overage pointer', { groups: undefined, _claim_names: { groups: 'src1' } }, null],
+    ['an overage pointer', { groups: undefined, _claim_names: { groups: 'src1' } }, 'too-many'],
   ])('relies on an ID token with %s if userinfo is unavailable', async (_label, overrides, groups) => {
     openId.unavailablePath = '/me';
     respondWith(openId.idToken(claims(overrides)));
-    await expect(renew()).resolves.toMatchObject({ outcome: 'confirmed', groups, areGroupsUnreadable: false });
+    await expect(renew()).resolves.toMatchObject({ outcome: 'confirmed', groups });
   });
 
   it('does not treat a 404 or a different issuer in discovery as an outage', async () => {

@@ -6,6 +6,8 @@ import { reject } from '../../common/problems/rejected';
 import type { ProxySettings } from '../../common/settings/proxy-settings';
 import { SETTINGS } from '../../common/settings/settings';
 import type { Settings } from '../../common/settings/settings';
+import type { GroupsProblem } from '../users/account.entity';
+import { describeGroupsProblem } from '../users/groups-warning';
 import type { Claims } from './claims';
 import { parseEmail, parseGroups, findMissingClaim, parseName } from './claims';
 import type { ProviderFailure } from './provider-errors';
@@ -26,7 +28,7 @@ export interface SsoIdentity {
   readonly subject: string;
   readonly email: string;
   readonly name: string | null;
-  /** Null if the groups are unknown. */
+  /** Null if the user has too many groups for the provider to list. */
   readonly groups: readonly string[] | null;
   readonly refreshToken: string | null;
 }
@@ -36,12 +38,10 @@ export type Renewal =
   | {
       readonly outcome: 'confirmed';
       readonly refreshToken: string;
-      /** Null if the groups are unknown. */
-      readonly groups: readonly string[] | null;
+      /** The groups, or why they cannot be read. */
+      readonly groups: readonly string[] | GroupsProblem;
       /** Set if the account exists, but its claims could not be read. */
       readonly failure?: ProviderFailure;
-      /** Set if the groups are unknown because of `failure`, and not because Entra omitted a list that was too long. */
-      readonly areGroupsUnreadable?: boolean;
     }
   | { readonly outcome: 'failed'; readonly refreshToken: string; readonly failure: ProviderFailure }
   | { readonly outcome: 'rejected'; readonly failure: ProviderFailure };
@@ -118,6 +118,8 @@ export class IdentityProvider {
     const idToken = tokens.claims() ?? reject('sign-in-refused', 'The identity provider returned no ID token.');
     const claims = await this.#withUserInfo(connection, tokens.access_token, idToken).catch(this.#rejectSignIn);
     const [name, expected] = findMissingClaim(claims, this.settings.oidcRequire ?? []) ?? [];
+    if (name !== undefined && parseGroups(claims, name) === null)
+      reject('sign-in-refused', describeGroupsProblem('too-many'));
     if (name !== undefined)
       reject('sign-in-refused', `Your account must have the claim ${name} with the value ${expected} to sign in.`);
     return {
@@ -150,7 +152,12 @@ export class IdentityProvider {
       const failure = await describeFailure(error);
       // The provider accepted the token, and then its signing keys or userinfo endpoint were unavailable.
       if (this.#nextTokens.has(presentedToken) && failure.isOutage)
-        return { outcome: 'confirmed', refreshToken: refreshToken(), failure, ...this.#groupsWithoutUserInfo(idToken) };
+        return {
+          outcome: 'confirmed',
+          refreshToken: refreshToken(),
+          failure,
+          groups: this.#groupsIn(idToken ?? {}, 'unavailable'),
+        };
       if (failure.error === 'invalid_grant') return { outcome: 'rejected', failure };
       return { outcome: 'failed', refreshToken: refreshToken(), failure };
     } finally {
@@ -169,11 +176,11 @@ export class IdentityProvider {
     }
   }
 
-  #groupsWithoutUserInfo(idToken: Claims = {}): { groups: readonly string[] | null; areGroupsUnreadable: boolean } {
+  #groupsIn(claims: Claims, ifMissing: readonly string[] | GroupsProblem): readonly string[] | GroupsProblem {
     const claim = this.settings.oidcGroupsClaim;
-    const groups = parseGroups(idToken, claim);
-    const areGroupsUnreadable = idToken[claim] === undefined && groups !== null;
-    return { groups: areGroupsUnreadable ? null : groups, areGroupsUnreadable };
+    const groups = parseGroups(claims, claim);
+    if (groups === null) return 'too-many';
+    return claims[claim] === undefined ? ifMissing : groups;
   }
 
   /**
@@ -182,17 +189,14 @@ export class IdentityProvider {
    * tokens.
    */
   #evaluateClaims(claims: Claims, hasIdToken: boolean, refreshToken: string): Renewal {
-    const { oidcGroupsClaim, oidcRequire } = this.settings;
-    const isKnown = (name: string): boolean =>
-      claims[name] !== undefined || (hasIdToken && parseGroups(claims, name) !== null);
-    const required = (oidcRequire ?? []).filter(([name]) => !signInClaims.has(name) && isKnown(name));
+    const isKnown = (name: string): boolean => hasIdToken || claims[name] !== undefined;
+    const required = (this.settings.oidcRequire ?? []).filter(([name]) => !signInClaims.has(name) && isKnown(name));
     const missing = findMissingClaim(claims, required);
     if (missing) {
       const message = `the account no longer has the claim ${missing.join('=')} required by OIDC_REQUIRE`;
       return { outcome: 'rejected', failure: { message, isOutage: false } };
     }
-    const groups = isKnown(oidcGroupsClaim) ? parseGroups(claims, oidcGroupsClaim) : null;
-    return { outcome: 'confirmed', refreshToken, groups };
+    return { outcome: 'confirmed', refreshToken, groups: this.#groupsIn(claims, hasIdToken ? [] : 'not-sent') };
   }
 
   async #connect(): Promise<Connection> {

@@ -3,6 +3,7 @@ import { providerSessionOfUser, providerSessions } from './provider-sessions.tab
 import { changeGroups } from './commands/change-groups.command';
 import { linkAccount } from './commands/link-account.command';
 import { setAccountName } from './commands/set-account-name.command';
+import { setGroupsProblem } from './commands/set-groups-problem.command';
 import { noteFailedCheck } from './commands/note-failed-check.command';
 import { refuseAccount } from './commands/refuse-account.command';
 import { renewAccount } from './commands/renew-account.command';
@@ -19,6 +20,7 @@ export const ssoFeature: Feature = {
     setAccountName,
     renewAccount,
     changeGroups,
+    setGroupsProblem,
     refuseAccount,
     noteFailedCheck,
     suspendAccount,

@@ -18,9 +18,11 @@ import { PasswordHasher } from '../users/password-hasher';
 import { isSuspended } from '../users/suspension.rules';
 import type { UserEntity } from '../users/user.entity';
 import { users } from '../users/users.table';
-import { accounts, hasSsoAccount } from '../users/accounts.table';
+import type { GroupsProblem } from '../users/account.entity';
+import { accounts, groupsProblemOf, hasSsoAccount } from '../users/accounts.table';
 import { linkAccount } from './commands/link-account.command';
 import { setAccountName } from './commands/set-account-name.command';
+import { setGroupsProblem } from './commands/set-groups-problem.command';
 import { resumeAccount } from './commands/resume-account.command';
 import { signIn } from './commands/sign-in.command';
 import { tokenPurpose } from './encrypted-tokens';
@@ -40,6 +42,9 @@ export interface ShortSessions {
 }
 
 const renewAfterMs = 5 * 60_000;
+const noNewUsersDetail =
+  'Only existing users can sign in, because OIDC_REQUIRE is not set. Ask an administrator to create your user, or to ' +
+  'set OIDC_REQUIRE to a claim of your organization, or to none if every account of the identity provider may sign in.';
 
 /** Signs users in with an identity that the provider has verified, links accounts, and encrypts refresh tokens. */
 @Injectable()
@@ -66,6 +71,7 @@ export class SsoService {
     const { state } = this.consensus;
     const isKnown = state.withDeleted(accounts).get(issuer, subject) !== undefined;
     if (!isKnown && state.of(users).find('email', email)) return reject('account-not-linked');
+    if (!isKnown && this.settings.oidcRequire === null) return reject('sign-in-refused', noNewUsersDetail);
     const token = mintRefreshToken();
     const { familyId, tokenHash } = token;
     const payload = {
@@ -76,7 +82,7 @@ export class SsoService {
       familyId,
       tokenHash,
       ttlMs: sessionTtlMs(this.settings),
-      groups,
+      groups: groups ?? [],
       adminGroup: this.settings.oidcAdminGroup,
       token: refreshToken === null ? this.#storedToken(issuer, subject) : this.encryptToken(refreshToken),
       newUserId: randomUUID(),
@@ -85,8 +91,7 @@ export class SsoService {
     const { userId } = (await this.consensus.execute(signIn, payload, context)).result;
     if (isSuspended(this.consensus.state, userId)) await this.consensus.executeAsSystem(resumeAccount, { userId });
     await this.#updateName(identity);
-    if (groups === null)
-      this.logger.warn({ userId }, "the identity provider did not list the user's groups, so they are unchanged");
+    await this.noteGroupsProblem(userId, groups === null ? 'too-many' : null);
     if (payload.token === '')
       this.logger.warn(
         { userId },
@@ -128,6 +133,17 @@ export class SsoService {
     const nextPasswordHash = await this.#randomPasswordHash(context);
     const payload = { issuer, subject, userId: user.id, checkedPasswordHash: user.passwordHash, nextPasswordHash };
     await this.consensus.execute(linkAccount, payload, context);
+  }
+
+  /** Records why the user's groups grant nothing, or with null that they can be read again. */
+  async noteGroupsProblem(userId: string, problem: GroupsProblem | null): Promise<void> {
+    const { state } = this.consensus;
+    if (groupsProblemOf(state, userId) === problem) return;
+    if (problem !== null)
+      this.logger.warn({ userId, problem }, "the user's groups cannot be read, so they grant nothing");
+    // During a rolling upgrade, only the log explains the missing groups.
+    if (state.clusterVersion >= (setGroupsProblem.since ?? 1))
+      await this.consensus.executeAsSystem(setGroupsProblem, { userId, problem });
   }
 
   async #updateName({ issuer, subject, name }: SsoIdentity): Promise<void> {

@@ -1,6 +1,7 @@
 import { defineTable } from '../../storage/consensus/state/table-definition';
 import type { StateView } from '../../storage/consensus/state/state';
 import { AccountEntity } from './account.entity';
+import type { GroupsProblem } from './account.entity';
 import { deletedWithUser } from './users.table';
 
 export const accounts = defineTable<AccountEntity>()({
@@ -23,4 +24,9 @@ export function hasSsoAccount(state: StateView, userId: string): boolean {
 export function ssoNameOf(state: StateView, userId: string): string | undefined {
   for (const { name } of state.of(accounts).list('byUser', [userId])) if (name) return name;
   return undefined;
+}
+
+export function groupsProblemOf(state: StateView, userId: string): GroupsProblem | null {
+  for (const { groupsProblem } of state.of(accounts).list('byUser', [userId])) if (groupsProblem) return groupsProblem;
+  return null;
 }

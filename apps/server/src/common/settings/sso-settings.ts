@@ -18,6 +18,7 @@ function parseIssuer(value: string): string | undefined {
 export type RequiredClaims = readonly (readonly [name: string, value: string])[];
 
 function parseClaims(value: string): RequiredClaims | undefined {
+  if (value === 'none') return [];
   const claims = value.split(',').map((part) => {
     const equals = part.indexOf('=');
     return [part.slice(0, Math.max(0, equals)).trim(), part.slice(equals + 1).trim()] as const;
@@ -76,11 +77,11 @@ export const ssoSettings = {
   }),
   oidcRequire: optional({
     name: 'OIDC_REQUIRE',
-    expected: 'a comma-separated list of claim=value pairs, such as hd=example.com',
+    expected: 'a comma-separated list of claim=value pairs, such as hd=example.com, or none',
     parse: parseClaims,
     description:
-      'Claims that an account must have to sign in. Required for public issuers such as Google, where anyone can ' +
-      'create an account.',
+      'Claims that an account must have to sign in. `none` admits every account of the identity provider. If unset, ' +
+      'only existing users can sign in. Public issuers such as Google and gitlab.com need a claim.',
   }),
   oidcAdminGroup: optional({
     name: 'OIDC_ADMIN_GROUP',
@@ -111,9 +112,24 @@ type SsoSettings = ValuesOf<typeof ssoSettings> & { readonly publicUrl: string |
 
 /** Issuers where anyone can create an account. Without a required claim, anyone could sign in. */
 const publicIssuers = [
-  /^https:\/\/accounts\.google\.com\/?$/,
-  /^https:\/\/login\.microsoftonline\.com\/(common|organizations|consumers)(\/|$)/,
+  'https://accounts.google.com',
+  'https://appleid.apple.com',
+  'https://codeberg.org',
+  'https://gitlab.com',
+  'https://login.live.com',
+  'https://login.microsoftonline.com/common',
+  'https://login.microsoftonline.com/consumers',
+  'https://login.microsoftonline.com/organizations',
+  // The tenant of all personal Microsoft accounts.
+  'https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad',
+  'https://login.salesforce.com',
+  'https://slack.com',
 ];
+
+function isPublicIssuer(issuer: string): boolean {
+  const url = `${new URL(issuer).href.toLowerCase()}/`;
+  return publicIssuers.some((prefix) => url.startsWith(`${prefix}/`));
+}
 
 /** Browsers keep the session cookie only over HTTPS, except on localhost. */
 function isValidConsoleUrl(publicUrl: string): boolean {
@@ -141,10 +157,10 @@ export function validateSsoSettings(settings: SsoSettings): void {
       JSON.stringify(publicUrl),
       'an https URL without a path, because OIDC_ISSUER is set (http only for localhost)',
     );
-  if (oidcRequire === null && publicIssuers.some((issuer) => issuer.test(oidcIssuer)))
+  if (!oidcRequire?.length && isPublicIssuer(oidcIssuer))
     throw new InvalidSettingError(
       'OIDC_REQUIRE',
-      'no value',
-      `a claim such as hd=example.com, because anyone can create an account at ${oidcIssuer}`,
+      oidcRequire === null ? 'no value' : '"none"',
+      `a claim such as hd=example.com or groups=example, because anyone can create an account at ${oidcIssuer}`,
     );
 }
