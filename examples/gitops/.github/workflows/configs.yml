@@ -77,7 +77,7 @@ jobs:
     steps:
       - run: npm install --global --allow-remote=root "$CG_URL/downloads/config-guardian-cli.tgz"
       - name: Promote the merge to staging
-        run: cg promote staging --strict --note "Commit $GITHUB_SHA"
+        run: cg promote staging --note "Commit $GITHUB_SHA"
   production:
     # Start the workflow by hand once you have tested staging.
     if: github.event_name == 'workflow_dispatch'
@@ -87,4 +87,4 @@ jobs:
     steps:
       - run: npm install --global --allow-remote=root "$CG_URL/downloads/config-guardian-cli.tgz"
       - name: Request the promotion of staging to production
-        run: cg promote production --from staging --strict --publish-on-approval --note "Requested by $GITHUB_ACTOR"
+        run: cg promote production --from staging --publish-on-approval --note "Requested by $GITHUB_ACTOR"

@@ -2,13 +2,18 @@
 
 /** The words that end the name of a password, so that `password-encoder` and `token-uri` do not count. */
 const passwordEnding =
-  /(?:pass(?:word|wd|phrase)|(?:^| )(?:pass|pwd)|secret|token|credentials?|(?:api|access|secret|private|encrypt|encryption|signing) ?key|secret key base)$/;
-/** Names with such an ending that hold something else: a target in nginx, a Kubernetes Secret's name, or a switch. */
+  /(?:pass(?:word|wd|phrase)|(?:^| )(?:pass|pwd)|secret|token|credentials?|(?:api|access|secret|private|encrypt|encryption|signing|master) ?key|(?:^| )(?:enc|crypto|service role|encryption \w+) key|^app key|secret key base)$/;
+/**
+ * Names with such an ending that hold something else: a target in nginx, a Kubernetes Secret's name, a switch, or a
+ * variable that a bundler ships to browsers.
+ */
 const otherName =
-  /(?:^| )(?:(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached|by|render) pass|(?:existing|pull|tls)(?: \w+)? secret)$|^(?:is|has|use|allow|require|enable|show|max|min) /;
+  /(?:^| )(?:(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached|by|render) pass|(?:existing|pull|tls)(?: \w+)? secret)$|^(?:is|has|use|allow|require|enable|show|max|min|next public|expo public|vite|react app) /;
 /** Empty values, switches, and placeholders without a default, such as `${DB_PASSWORD}`. */
 const harmlessValue =
-  /^(?:|true|false|yes|no|on|off|none|null|[01]|[|>][-+]?|[{[]|\$\{[^:}]*:?\}|\$\w+|\$?\{\{.*\}\}|\$\(\w+\)|#\{.*\}|%\w+%|<[^<>]*>)$/i;
+  /^(?:|true|false|yes|no|on|off|none|null|user_provided|[01]|[|>][-+]?|[{[]|\$\{[^:}]*:?\}|\$\w+|\$?\{\{.*\}\}|\$\(\w+\)|#\{.*\}#?|%\w+%|<[^<>]*>)$/i;
+/** The path of a file that holds the password. Base64 can start with a slash too, but has no dots. */
+const filePath = /^(?:(?:[.~]{0,2}\/|file:|classpath:)[\w./-]*\.\w+|(?:\/var)?\/run\/secrets\/[\w./-]+)$/;
 /** A private key, a URL with a password, or a password parameter in a connection string. */
 const embeddedSecret =
   /-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@$][^\s/@]*@|[?&;](?:password|pwd)=[^\s&;$]/i;
@@ -31,11 +36,11 @@ export function isPasswordName(name: string): boolean {
 
 /** Judges a field's value by its name and by well-known syntax. */
 export const looksLikePassword = (name: string, text: string): boolean =>
-  (isPasswordName(name) && !harmlessValue.test(text)) || embeddedSecret.test(text);
+  (isPasswordName(name) && !harmlessValue.test(text) && !filePath.test(text)) || embeddedSecret.test(text);
 
 /** Matches, in canonical JSON, every field that `passwordEnding` matches and every value that `embeddedSecret` does. */
 const possiblePassword =
-  /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|(?:api|access|secret|private|encrypt|encryption|signing)[^a-z\d]*key(?:[^a-z\d]*base)?)":[^{]|PRIVATE KEY-----|:\/\/[^ /:@]*:[^ /@]+@|(?:password|pwd)=/i;
+  /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|(?:api|access|secret|private|encrypt|signing|master|enc|crypto|role|app)[^a-z\d]*key(?:[^a-z\d]*base)?|encryption[^"]{0,40}key)":[^{]|PRIVATE KEY-----|:\/\/[^ /:@]*:[^ /@]+@|(?:password|pwd)=/i;
 
 /** Tests a config's canonical JSON without parsing it. A config's key is the name of its whole content. */
 export function mayHoldPassword(key: string, content: string): boolean {

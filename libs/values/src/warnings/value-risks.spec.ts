@@ -58,22 +58,46 @@ describe('a password in plain text', () => {
     expect(risksOf({ a: entries('a') }, { a: entries('b'), token: 'c' })).toContain('plain-password /token');
   });
 
-  it.each(['dbPass', 'SMTP_PASS', 'stripe.api-key', 'clientSecret', 'SECRET_KEY_BASE', 'PGPASSWORD'])(
-    'is recognized under the name %s',
-    (name) => expect(risksOf({}, { [name]: 'hunter2' })).toEqual([`plain-password /${name}`]),
+  it.each([
+    'dbPass',
+    'SMTP_PASS',
+    'stripe.api-key',
+    'clientSecret',
+    'SECRET_KEY_BASE',
+    'PGPASSWORD',
+    'APP_KEY',
+    'RAILS_MASTER_KEY',
+    'VAULT_ENC_KEY',
+    'SERVICE_ROLE_KEY',
+    'ENCRYPTION_SECONDARY_KEY',
+  ])('is recognized under the name %s', (name) =>
+    expect(risksOf({}, { [name]: 'hunter2' })).toEqual([`plain-password /${name}`]),
   );
 
-  it.each(['proxy_pass', 'existingSecret', 'imagePullSecret', 'bypass', 'maxToken', 'token-uri', 'passwordFile'])(
-    'is not suspected under the name %s',
-    (name) => expect(risksOf({}, { [name]: 'hunter2' })).toEqual([]),
-  );
+  it.each([
+    'proxy_pass',
+    'existingSecret',
+    'imagePullSecret',
+    'bypass',
+    'maxToken',
+    'token-uri',
+    'passwordFile',
+    'PUSHER_APP_KEY',
+    'NEXT_PUBLIC_MAPS_API_KEY',
+  ])('is not suspected under the name %s', (name) => expect(risksOf({}, { [name]: 'hunter2' })).toEqual([]));
 
-  it.each(['${DB_PASSWORD}', '${{ secrets.DB }}', '<your password>', false, 0])(
-    'is not suspected in %s',
-    (password) => {
-      expect(risksOf({}, { password })).toEqual([]);
-    },
-  );
+  it.each([
+    '${DB_PASSWORD}',
+    '${{ secrets.DB }}',
+    '<your password>',
+    '#{Password}#',
+    '/etc/gcp/account.json',
+    '/run/secrets/db',
+    false,
+    0,
+  ])('is not suspected in %s', (password) => {
+    expect(risksOf({}, { password })).toEqual([]);
+  });
 
   it('is recognized by the key if it is the whole config', () => {
     expect(risksOf(null, 'hunter2', 'db-password')).toEqual(['plain-password ']);
