@@ -2,7 +2,7 @@ import { ApiKey } from './options/api-key';
 import { AppliedIndex } from './values/applied-index';
 import { AppliedReports } from './connection/applied-reports';
 import { Backoff } from './common/backoff';
-import { CacheFile } from './values/cache-file';
+import { type CacheCheck, CacheFile } from './values/cache-file';
 import { CandidateFeed } from './rollouts/candidate-feed';
 import { ChangeStream } from './connection/change-stream';
 import type { Clock } from './common/clock';
@@ -55,6 +55,11 @@ export interface ExternalService {
   /** Whether this config has ever been passed on to the service. */
   hasReceived(key: string): boolean;
   onConnected(client: ServiceClient): void;
+  /** Whether a start fails if all nodes reject the API key. Otherwise that counts as an outage. */
+  readonly requiresValidKey?: boolean;
+  /** Whether the next start may use these published values. If not, the cache file keeps its old ones. */
+  readonly mayCache?: CacheCheck;
+  readonly onCacheRead?: (configs: readonly ReceivedConfig[]) => void;
   /** Whether the agent asks this project for turns. */
   readonly takesTurns?: boolean;
   /** Returns the configs, of any project, that wait for a turn. */
@@ -180,7 +185,8 @@ class Session implements ConfigSession {
       onNewKey,
     });
     this.#confirmations = new Confirmations(reads, nodes, values, this.#shutdown.signal);
-    this.#cache = cacheFile === null ? undefined : new CacheFile(cacheFile, keys, apiKey, clock, warn);
+    const mayCache = runtime.service?.mayCache;
+    this.#cache = cacheFile === null ? undefined : new CacheFile(cacheFile, keys, apiKey, clock, warn, mayCache);
   }
 
   async start(): Promise<void> {
@@ -194,7 +200,10 @@ class Session implements ConfigSession {
       waitController.signal.addEventListener('abort', () => resolve(undefined)),
     );
     const cached = await Promise.race([this.#cache?.read(), timedOut]);
-    if (cached) this.values.loadCached(cached);
+    if (cached) {
+      this.values.loadCached(cached);
+      this.runtime.service?.onCacheRead?.(cached.configs);
+    }
     const initialValues = await Promise.race([this.#initialRead.run(waitMs, waitController.signal), timedOut]);
     cancel();
     waitController.abort();
@@ -339,10 +348,11 @@ class Session implements ConfigSession {
     const reasons =
       [...this.#initialRead.errorsByNode.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
     const detail = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
-    const { partial, isForbidden } = this.#initialRead;
+    const { partial, isForbidden, isRejected } = this.#initialRead;
     // Unlike an outage, this never ends by itself, and a fallback would present the forbidden config as a missing one.
     if (isForbidden) throw new ConfigError('invalid-option', detail);
-    const { fallback } = this.runtime;
+    const { fallback, service } = this.runtime;
+    if (isRejected && service?.requiresValidKey) throw new ConfigError('invalid-option', detail);
     if (fallback && source !== 'cache') {
       this.values.loadFallback(fallback.configs.filter(({ key }) => keys?.includes(key) ?? true));
       return warn(`Started with the values in ${fallback.path}, which may be stale: ${detail}`);

@@ -8,7 +8,7 @@ export interface AgentConfig {
   /** Set if `text` is the candidate of a rollout. */
   readonly isCandidate?: true;
   /** For a candidate, the text of the value beneath it. */
-  readonly publishedText?: string;
+  readonly publishedText?: string | undefined;
 }
 
 /** The current configs of all projects that the agent watches. */
@@ -33,6 +33,8 @@ export interface AgentValues {
     readonly index: number;
     readonly ageMs: number;
     readonly unavailable?: readonly string[];
+    /** The required configs of `--keys` that the agent has never had. */
+    readonly missing?: readonly string[];
   };
 }
 

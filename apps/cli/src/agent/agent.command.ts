@@ -16,13 +16,13 @@ const describeUnexpectedArgument = (word: string): string =>
 export function agentCommand(): Command {
   const command = defineCommand('agent', 'Run a sidecar that keeps config files and a service up to date', [
     '# Run a service with its configs as environment variables, and restart a quarter of its instances at a time',
-    'cg agent --cache-dir cache --safe-env --restart --max-unavailable 25% --health http://127.0.0.1:3000/health -- npm start',
+    'cg agent --cache-dir cache --keys shop --restart -- npm start',
     '# Keep a file up to date, and signal a process after each change',
-    'cg agent --cache-dir cache --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop',
+    'cg agent --cache-dir cache --write checkout=/etc/shop/checkout.json --signal HUP:shop',
     '# Halt rollouts that make the requests of a service fail or slow down',
-    'cg agent --cache-dir cache --safe-env --restart --max-unavailable 25% --health http://127.0.0.1:3000/health --metrics http://127.0.0.1:3000/metrics -- ./shop',
+    'cg agent --cache-dir cache --keys shop --restart --health http://127.0.0.1:3000/health --metrics http://127.0.0.1:3000/metrics -- ./shop',
     '# Write all configs once, as in an init container',
-    'cg agent --safe-env --once --write-dir /configs --cache-dir /cache',
+    'cg agent --once --write-dir /configs --cache-dir /cache',
     '# Serve configs and feature flags over HTTP',
     'cg agent --cache-dir cache --listen 127.0.0.1:8016',
     '# Serve configs to Consul KV clients, and pass everything else to Consul',

@@ -18,6 +18,7 @@ import { HealthCheck } from './health-check';
 import type { OpenPort } from './http/listener';
 import { openPort } from './http/open-port';
 import { ServiceMetrics } from './metrics/service-metrics';
+import { refuseUnnamedConfigs } from './refuse-unnamed-configs';
 import { CommandAction } from './reload/command-action';
 import { describeMissingProc } from './reload/processes';
 import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
@@ -59,7 +60,10 @@ const noTurnsWarning =
   'A change restarts all instances within seconds. To restart a few at a time, add --max-unavailable 25% and --health URL.';
 
 /** Runs the agent and resolves with its exit code. */
-export const runAgent = (settings: AgentSettings): Promise<number> => new Agent(settings).run();
+export async function runAgent(settings: AgentSettings): Promise<number> {
+  await refuseUnnamedConfigs(settings);
+  return new Agent(settings).run();
+}
 
 /** Values that are written to the files but not yet reported to the server as applied. */
 interface UnreportedWrite {
@@ -102,6 +106,8 @@ class Agent {
   #mayRunStaleCandidate = false;
   #hasReportedFailedProbe = false;
   #hasFailedValidation = false;
+  /** Why the last write held back a change, if it did. */
+  #rejection: string | undefined;
   /** Whether a config has changed since the last write began. */
   #hasUpdates = false;
   #hasSpringClient = false;
@@ -116,9 +122,7 @@ class Agent {
     this.#projects = new WatchedProjects(settings, log, (keys) => this.#onChange(keys), findUnreadKeys);
     this.#served = new ServedValues(this.#projects);
     const variables = (): ServiceVariables =>
-      restart
-        ? buildServiceVariables(this.#served, this.#projects.failures, settings, log)
-        : toConfigVariables([], false);
+      restart ? buildServiceVariables(this.#served, this.#projects.failures, settings, log) : toConfigVariables([]);
     const onCrash = (reason: string, exitCode: number): void => {
       this.#turns?.onExit(exitCode);
       this.#projects.failures.onCrash();
@@ -193,7 +197,8 @@ class Agent {
   async #openReadyPort(): Promise<OpenPort | undefined> {
     const listen = this.settings.turns?.readyListen;
     if (listen === undefined) return undefined;
-    const port = await openReadyPort(listen, () => this.#turns?.isReady === true && !this.#isStopping);
+    const isReady = (): boolean => this.#turns?.isReady === true && !this.#isStopping && !this.#awaitsConfig;
+    const port = await openReadyPort(listen, isReady);
     this.#log.info(`Serving /ready on ${port.address}.`);
     return port;
   }
@@ -288,7 +293,7 @@ class Agent {
       if (retryInMs === Infinity) backoff.reset();
       // After a rejected candidate, the next write has the values to start with.
       const awaitsValidValues = this.#hasFailedValidation && this.#hasUpdates;
-      if (!hasMissingConfig && !awaitsValidValues) this.#startServiceOnce();
+      if (!hasMissingConfig && !this.#awaitsConfig && !awaitsValidValues) this.#startServiceOnce();
     }
   }
 
@@ -311,12 +316,14 @@ class Agent {
     const changedKeys = this.#unwrittenKeys;
     this.#unwrittenKeys = new Set();
     const wasMarked = this.#files.hasMarkedFile;
+    const { rejections } = this.#projects;
     const result = await this.#files.write(this.#projects, this.#validate);
     this.#mayRunStaleCandidate ||= wasMarked && result.hasChanged;
-    const { problems, validationError, rejectedKeys = [] } = result;
+    const { problems } = result;
+    const rejectedKeys = [...(result.rejectedKeys ?? []), ...rejections.keys()];
     const isComplete = problems.length === 0 && !result.hasKeptNewerFile;
     if (!isComplete) for (const key of changedKeys) this.#unwrittenKeys.add(key);
-    this.#reportWriteFailures(result);
+    this.#reportWriteFailures(result, rejections);
     if (this.#served.holdBack(this.#files.lastValidConfigs)) this.#consulPort?.notifyChange();
     const hasUpdates = wasUpdated && !rejectedKeys.some((key) => changedKeys.has(key));
     this.#scheduleReloadIfNeeded(result, changedKeys, hasUpdates);
@@ -327,9 +334,9 @@ class Agent {
       hasChangedFiles: result.hasChanged,
       hasReplacedCandidate: wasMarked && result.hasChanged,
       needsReload: !this.#reloads.isDone(),
-      hasFailedValidation: this.#hasFailedValidation,
+      hasRejectedChange: this.#rejection !== undefined,
     });
-    if (isComplete && validationError === undefined) {
+    if (isComplete && this.#rejection === undefined && !this.#awaitsConfig) {
       const write = { positions, startedAt, reload: this.#reloads.latestSequence };
       this.#unreportedWrites = [...this.#unreportedWrites, write];
       this.#reportApplied();
@@ -337,17 +344,23 @@ class Agent {
     return result;
   }
 
-  #reportWriteFailures(result: WriteResult): void {
+  #reportWriteFailures(result: WriteResult, rejections: ReadonlyMap<string, string>): void {
     const { problems, validationError, rejectedKeys = [] } = result;
     const [problem] = problems;
-    if (!this.#isStopping) this.#projects.failures.onWrite([...rejectedKeys, ...result.unrenderableKeys]);
+    const invalidKeys = [...rejectedKeys, ...result.unrenderableKeys, ...rejections.keys()];
+    if (!this.#isStopping) this.#projects.failures.onWrite(invalidKeys);
     this.#hasFailedValidation = validationError !== undefined;
     if (validationError !== undefined) {
       // Stopping the agent terminates a validation, which says nothing about the candidate.
       if (!this.#isStopping) this.#projects.rejectCandidates(validationError, [...rejectedKeys]);
       this.#log.warn(validationError, { keys: rejectedKeys });
-      this.#projects.reportFailure(validationFailure);
     }
+    for (const [key, rejection] of rejections) this.#projects.rejectCandidates(rejection, [key]);
+    const [firstRejection] = rejections.values();
+    this.#rejection = this.#hasFailedValidation ? validationFailure : firstRejection;
+    if (this.#rejection !== undefined) this.#projects.reportFailure(this.#rejection);
+    const warnings = [...rejections].map(([key, rejection]) => `Rejected the change of ${key}: ${rejection}`);
+    this.#log.warnIfNew('rejections', warnings);
     if (problem !== undefined && !this.#isStopping) this.#projects.rejectCandidates(problem, [...this.#unwrittenKeys]);
   }
 
@@ -400,6 +413,10 @@ class Agent {
     return this.#projects.candidatesInUse.filter((key) => !this.#turns?.running.isUntried(key));
   }
 
+  get #awaitsConfig(): boolean {
+    return this.#projects.status.missing !== undefined;
+  }
+
   get #isStopping(): boolean {
     return this.#shutdown.signal.aborted || (this.#service?.isEnding ?? false);
   }
@@ -417,7 +434,7 @@ class Agent {
     // The report also keeps a service that was never healthy out of rollouts.
     const isWaiting =
       !this.#appliedPositions || this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
-    if (this.#hasFailedValidation || (!isWaiting && this.#triedCandidates.length === 0)) return;
+    if (this.#rejection !== undefined || (!isWaiting && this.#triedCandidates.length === 0)) return;
     this.#hasReportedFailedProbe = true;
     this.#projects.reportFailure(`--health fails with ${error}`);
   }
@@ -452,7 +469,7 @@ class Agent {
     this.#appliedPositions = positions;
     this.#hasReportedFailedProbe = false;
     this.#projects.reportApplied(positions);
-    if (this.#hasFailedValidation) this.#projects.reportFailure(validationFailure);
+    if (this.#rejection !== undefined) this.#projects.reportFailure(this.#rejection);
   }
 
   #createActions(): readonly ReloadAction[] {

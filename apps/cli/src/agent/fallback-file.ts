@@ -10,10 +10,11 @@ import type { ProjectSettings } from './settings/agent-settings';
  * unusable file is reported before an outage. Such a file is never an error, because the agent can wait for a node.
  */
 export async function readFallback(project: ProjectSettings, log: AgentLog): Promise<Fallback | undefined> {
-  const { fallbackFile: path, keys = [] } = project;
+  const { fallbackFile: path, keys = [], optionalKeys = [] } = project;
+  const requiredKeys = keys.filter((key) => !optionalKeys.includes(key));
   if (path === undefined) return undefined;
   try {
-    return { path, configs: parseFallback(await readFile(path), keys) };
+    return { path, configs: parseFallback(await readFile(path), requiredKeys) };
   } catch (error) {
     log.warnIfNew(path, [`Ignoring the fallback file ${path}: ${systemErrorReason(error as Error)}.`]);
     return undefined;

@@ -38,17 +38,19 @@ export class FileSync {
   /** Whether such content was replaced by files that then failed validation, so that the reload is still due. */
   #hasDeferredChange = false;
   #hasWarnedAboutReload = false;
+  readonly #optionalKeys: readonly string[];
   readonly #edits: EditCheck;
   readonly #validated = new ValidatedValues();
   /** The published value beneath each candidate that may be in a file. */
   readonly #published = new Map<string, AgentConfig>();
 
   constructor(
-    settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'fileMode'>,
+    settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'fileMode'> & Partial<Pick<AgentSettings, 'projects'>>,
     private readonly needsReload: boolean,
     private readonly log: AgentLog,
   ) {
-    const { files, folder, app, fileMode } = settings;
+    const { files, folder, app, fileMode, projects = [] } = settings;
+    this.#optionalKeys = projects.flatMap(({ optionalKeys = [] }) => optionalKeys);
     this.#edits = new EditCheck(log);
     this.#outputs = [
       ...files.map((file) => new WrittenFile(file, fileMode, needsReload, log)),
@@ -231,6 +233,7 @@ export class FileSync {
           'the rollout passes without having tried it.',
       );
     }
+    if (outcome === 'missing' && [...missingKeys].every((key) => this.#optionalKeys.includes(key))) return 'same';
     if (!this.#inherited.has(output)) return outcome;
     this.#hasDeferredChange ||= outcome === 'changed';
     if (missingKeys.size > 0 && output.exists)

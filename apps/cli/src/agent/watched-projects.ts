@@ -19,8 +19,9 @@ import { isKey } from '../api/config-path';
 import { abortCommand } from '../terminal/command-error';
 import { decodeFile } from '../files/file-text';
 import { systemErrorReason } from '../files/system-error';
+import { AcceptedConfigs, type Verdict } from './accepted-configs';
 import type { AgentLog } from './agent-log';
-import type { AgentConfig, AgentValues } from './agent-values';
+import { type AgentConfig, type AgentValues, findFinishedAfter } from './agent-values';
 import { sleep, formatSeconds } from './delays';
 import { readFallback } from './fallback-file';
 import { ServiceFailures } from './service-failures';
@@ -52,6 +53,9 @@ export class WatchedProjects implements AgentValues {
   /** The projects whose candidates the agent has passed on to the service, by key. Only these can be at fault. */
   readonly #usedCandidates = new Map<string, LiveConfigs>();
   readonly #springChecks = new WeakMap<LiveConfigs, SpringAccessCheck>();
+  readonly #accepted: AcceptedConfigs;
+  /** The required configs that have never existed for this agent. */
+  #missingKeys: readonly string[];
   readonly #readTls: () => PemTexts;
   #wasDisconnected = false;
   #runtime = systemRuntime;
@@ -68,6 +72,8 @@ export class WatchedProjects implements AgentValues {
     private readonly findUnreadKeys: () => readonly string[] = () => [],
   ) {
     this.#readTls = createTlsReader(settings.tls, log);
+    this.#accepted = new AcceptedConfigs(settings);
+    this.#missingKeys = findAwaitedKeys(settings);
   }
 
   get(key: string): AgentConfig | undefined {
@@ -78,6 +84,30 @@ export class WatchedProjects implements AgentValues {
 
   /** Like `get`, for a config that may turn out not to reach the service. */
   peek(key: string): AgentConfig | undefined {
+    return this.#judge(key).config;
+  }
+
+  /** Why the service does not get the current values of these configs, by key. */
+  get rejections(): ReadonlyMap<string, string> {
+    const rejections = new Map<string, string>();
+    for (const key of this.#accepted.checkedKeys) {
+      const { rejection } = this.#judge(key);
+      if (rejection !== undefined) rejections.set(key, rejection);
+    }
+    return rejections;
+  }
+
+  #judge(key: string): Verdict {
+    const verdict = this.#accepted.judge(key, this.#findCurrent(key));
+    if (verdict.rejection === undefined) return verdict;
+    // Publishing a candidate changes no content, so it may have become the last accepted value without an event.
+    const finished = findFinishedAfter(this, key, verdict.config);
+    if (!finished) return verdict;
+    this.#accepted.remember(key, finished);
+    return this.#accepted.judge(key, this.#findCurrent(key));
+  }
+
+  #findCurrent(key: string): AgentConfig | undefined {
     // A config that cannot be served still hides the one with the same key in a later project.
     const live = this.#projects.find((project) => project.has(key) || project.status.unavailable?.includes(key));
     if (!live?.has(key)) return undefined;
@@ -94,6 +124,11 @@ export class WatchedProjects implements AgentValues {
     for (const client of this.settings.projects.flatMap((project) => this.#clients.get(project) ?? []))
       for (const [key, { text, version }] of client.values.configs)
         if (!configs.has(key)) configs.set(key, { text, version, ...findCandidate(client, key) });
+    for (const key of this.rejections.keys()) {
+      const lastAccepted = this.peek(key);
+      if (lastAccepted) configs.set(key, lastAccepted);
+      else configs.delete(key);
+    }
     return configs;
   }
 
@@ -137,7 +172,8 @@ export class WatchedProjects implements AgentValues {
   }
 
   keys(): readonly string[] {
-    return [...new Set(this.#projects.flatMap((project) => project.keys()))].sort();
+    const existingKeys = this.#projects.flatMap((project) => project.keys());
+    return [...new Set([...existingKeys, ...this.rejections.keys()])].sort();
   }
 
   get status(): AgentValues['status'] {
@@ -153,13 +189,14 @@ export class WatchedProjects implements AgentValues {
       }),
       first,
     );
-    return { ...combined, ...(unavailable.length > 0 && { unavailable }) };
+    const missing = this.#missingKeys;
+    return { ...combined, ...(unavailable.length > 0 && { unavailable }), ...(missing.length > 0 && { missing }) };
   }
 
   /** The `--keys` of each project in which none of them exists. */
   get unmatchedKeys(): readonly string[] {
-    return this.settings.projects.flatMap(({ keys = [] }, n) =>
-      keys.every((key) => this.#isUnknown(key, n)) ? keys : [],
+    return this.settings.projects.flatMap(({ keys = [], optionalKeys = [] }, n) =>
+      keys.every((key) => this.#isUnknown(key, n)) ? keys.filter((key) => !optionalKeys.includes(key)) : [],
     );
   }
 
@@ -195,17 +232,19 @@ export class WatchedProjects implements AgentValues {
     this.#projects = connectedProjects;
     try {
       this.#overrides?.check((key) => connectedProjects.find((project) => project.has(key))?.text(key));
+      this.#requireAcceptedValues();
     } catch (error) {
       await this.close();
       throw error;
     }
-    this.#warnAboutUnknownKeys();
+    this.#updateMissingKeys();
     this.#warnAboutDuplicateKeys();
     for (const project of connectedProjects)
       project.on(
         (changes) => {
           this.#warnAboutDuplicateKeys();
           this.forgetEndedCandidates();
+          this.#updateMissingKeys();
           this.onChange(changes.map(({ key }) => key));
         },
         { passive: true },
@@ -263,8 +302,8 @@ export class WatchedProjects implements AgentValues {
   async #connectOnce(project: ProjectSettings): Promise<LiveConfigs> {
     const { service, folder, once, cacheDir } = this.settings;
     const options = this.#optionsFor({ ...project, keys: project.keys ?? findDeliveredKeys(this.settings) });
-    // An earlier release, or an agent with other options, may have cached the whole project.
-    if (cacheDir && options.cacheFile && !project.keys)
+    // An agent with other options may have cached the whole project.
+    if (cacheDir && options.cacheFile)
       await copyIfNewer(join(cacheDir, cacheFileName(project.apiKeyFile)), options.cacheFile);
     // The check needs the key that the values were read with, although the file may already hold a wider one.
     let apiKey = '';
@@ -290,6 +329,12 @@ export class WatchedProjects implements AgentValues {
       ...service,
       takesTurns: takesTurns && project === this.settings.projects[0],
       findUnreadKeys: takesTurns ? this.findUnreadKeys : undefined,
+      requiresValidKey: this.settings.once,
+      mayCache: (configs) => this.#accepted.mayCache(project, configs),
+      onCacheRead: (configs) => {
+        for (const { key, text, version } of configs)
+          if (text !== null) this.#accepted.remember(key, { text, version });
+      },
       onConnected: (client) => {
         this.#clients.set(project, client);
         service.onConnected(client);
@@ -327,10 +372,25 @@ export class WatchedProjects implements AgentValues {
     return live?.version(key) === undefined && !live?.status.unavailable?.includes(key);
   }
 
-  #warnAboutUnknownKeys(): void {
-    for (const [n, { keys = [] }] of this.settings.projects.entries())
-      for (const key of keys)
-        if (this.#isUnknown(key, n)) this.log.warn(`--keys includes ${key}, but the project has no such config.`);
+  /** Without an earlier value, nothing can take the place of a rejected one. `--once` could not report it later. */
+  #requireAcceptedValues(): void {
+    const fatal = [...this.rejections].filter(([key]) => this.settings.once || !this.peek(key));
+    if (fatal.length > 0) abortCommand('failed', fatal.map(([, rejection]) => rejection).join('\n'));
+  }
+
+  #updateMissingKeys(): void {
+    // Reading a config would count its candidate as used.
+    const existingKeys = new Set([
+      ...this.#projects.flatMap((live) => live.keys()),
+      ...(this.status.unavailable ?? []),
+    ]);
+    const isAvailable = (key: string): boolean =>
+      this.#accepted.checkedKeys.has(key) ? this.peek(key) !== undefined : existingKeys.has(key);
+    this.#missingKeys = this.#missingKeys.filter((key) => !isAvailable(key));
+    const describe = (key: string): string =>
+      `Waiting for the config ${key}, which does not exist. Correct --keys, or add --optional-keys ${key} to go on without it.`;
+    const absentKeys = this.#missingKeys.filter((key) => !existingKeys.has(key));
+    this.log.warnIfNew('missing configs', absentKeys.map(describe));
   }
 
   #warnAboutDuplicateKeys(): void {
@@ -344,6 +404,20 @@ export class WatchedProjects implements AgentValues {
       seen.add(key);
     }
   }
+}
+
+/** Returns the required configs. Unless it supplies variables, the config of a listed file is awaited with that file. */
+function findAwaitedKeys({
+  projects = [],
+  files = [],
+  folder,
+  restart,
+  once,
+}: Partial<AgentSettings>): readonly string[] {
+  const optionalKeys = projects.flatMap((project) => project.optionalKeys ?? []);
+  const writtenKeys = restart ? [] : [...files, ...(folder?.files ?? [])].map(({ key }) => key);
+  const keys = once ? [] : [...new Set(projects.flatMap((project) => project.keys ?? []))];
+  return keys.filter((key) => !optionalKeys.includes(key) && !writtenKeys.includes(key));
 }
 
 function findCandidate({ values, trials }: ServiceClient, key: string): Partial<DeliveredConfig> {

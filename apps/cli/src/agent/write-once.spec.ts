@@ -65,20 +65,34 @@ it.each([
   expect(node.requestsTo('/v1/read')[0]?.path).toBe(`/v1/read${query}`);
 });
 
-it('starts from the cache of an agent that watched the whole project', async () => {
-  await run({ cacheDir: folder, writeDir: pathOf('all') });
-  node.acceptedKey = 'cfg_other';
-  expect(await run({ cacheDir: folder, write: [`b=${pathOf('b.json')}`] })).toBe(0);
-  expect(readFileSync(pathOf('b.json'), 'utf8')).toBe('2\n');
-});
+it.each([{}, { keys: 'b' }])(
+  'starts with %j from the cache of an agent that watched the whole project',
+  async (keys) => {
+    await run({ cacheDir: folder, writeDir: pathOf('all') });
+    node.mode = 'stopping';
+    expect(await run({ cacheDir: folder, wait: '500ms', ...keys, write: [`b=${pathOf('b.json')}`] })).toBe(0);
+    expect(readFileSync(pathOf('b.json'), 'utf8')).toBe('2\n');
+  },
+);
 
 it('keeps an existing file in an outage, although the cache lacks its config', async () => {
   await run({ cacheDir: folder, writeDir: pathOf('all') });
-  node.acceptedKey = 'cfg_other';
-  const flags = { cacheDir: folder, write: [`c=${pathOf('c.json')}`] };
+  node.mode = 'stopping';
+  const flags = { cacheDir: folder, wait: '500ms', write: [`c=${pathOf('c.json')}`] };
   expect(await run(flags)).toBe(2);
   writeFileSync(pathOf('c.json'), '3');
   expect(await run(flags)).toBe(0);
+});
+
+it('fails with a revoked API key, although files and cached values exist', async () => {
+  await run({ cacheDir: folder });
+  node.acceptedKey = 'cfg_other';
+  for (const flags of [{ cacheDir: folder }, {}]) await expect(run(flags)).rejects.toThrow('HTTP 401');
+});
+
+it('does not require the configs of --optional-keys', async () => {
+  const write = [`a=${pathOf('a.json')}`, `c=${pathOf('c.json')}`];
+  expect(await run({ write, keys: 'a', optionalKeys: 'c' })).toBe(0);
 });
 
 it('fails if the API key forbids a config, although files and cached values exist', async () => {

@@ -45,7 +45,9 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   if (!settings.folder?.files) requestedKeys.push(...(settings.folder?.keys ?? []));
   // The cache may be older than a config, so only a node can show that a key is wrong.
   const isLive = projects.status.source === 'live';
-  const missingKeys = [...new Set(requestedKeys)].filter((key) => isLive && !projects.get(key));
+  const isOptional = (key: string): boolean =>
+    settings.projects.some(({ optionalKeys }) => optionalKeys?.includes(key));
+  const missingKeys = [...new Set(requestedKeys)].filter((key) => isLive && !projects.get(key) && !isOptional(key));
   if (missingKeys.length > 0)
     log.warn(`Config not found or not permitted: ${missingKeys.join(', ')}. Check --write and --keys.`);
   await projects.close();

@@ -31,7 +31,7 @@ function quoteForPython(text: string): string {
 
 const quoters: Readonly<Record<EnvDialect, (text: string, name: string) => string>> = {
   // Other readers do not understand the shell's quoting. Empty quotes after each line break keep them from parsing the
-  // rest of the value as more variables, which would bypass --safe-env.
+  // rest of the value as more variables, which would bypass the check for unsafe variables.
   env: (text) => quotePortably(text) ?? quoteForShell(text).replace(/[\n\r\u2028\u2029]/g, "$&''"),
   sh: (text) => quotePortably(text) ?? quoteForShell(text),
   dotenv: (text) => (isChangedByPython(text) ? undefined : quotePortably(text)) ?? quoteForPython(text),
@@ -49,14 +49,13 @@ const quoters: Readonly<Record<EnvDialect, (text: string, name: string) => strin
  */
 export function envText(value: JsonValue, dialect: EnvDialect, warn: (message: string) => void): string {
   if (!isJsonObject(value)) throw new FormatError('Only an object can be written as NAME=value.');
-  const { texts, nested, invalidNames } = toEnvVariables(value);
+  const { texts, invalidNames } = toEnvVariables(value);
   const report = (message: string, names: readonly string[]): void => {
     if (names.length > 0) warn(`${message}: ${names.map((name) => `/${name}`).join(', ')}.`);
   };
   const namesWhere = (matches: (text: string, name: string) => boolean): readonly string[] =>
     Object.entries(texts).flatMap(([name, text]) => (matches(text, name) ? [name] : []));
   const nonShellNames = namesWhere((_, name) => !isShellName(name));
-  report('Skipped fields because they are nested', nested);
   report('Skipped fields because their names are invalid', [
     ...invalidNames,
     ...(dialect === 'sh' ? nonShellNames : []),

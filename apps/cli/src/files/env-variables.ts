@@ -2,6 +2,7 @@
 import {
   getOwnField,
   isJsonObject,
+  jsonText,
   referencedSecretName,
   scalarToString,
   setOwnField,
@@ -38,7 +39,7 @@ export function toVariables(value: JsonValue): Readonly<Record<string, string>> 
 
 /** The fields of a config that can be environment variables, and the names of those that cannot. */
 export interface EnvVariables {
-  /** The values by variable name. */
+  /** The values by variable name. Objects and arrays are JSON. */
   readonly texts: Readonly<Record<string, string>>;
   /** Fields whose values are objects or arrays. */
   readonly nested: readonly string[];
@@ -46,14 +47,16 @@ export interface EnvVariables {
   readonly invalidNames: readonly string[];
 }
 
+export const toVariableText = (value: JsonValue): string => scalarToString(value) ?? jsonText(value);
+
 export function toEnvVariables(value: JsonObject): EnvVariables {
   const texts: Record<string, string> = {};
   const nested: string[] = [];
   const invalidNames: string[] = [];
   for (const name of Object.keys(value)) {
-    const text = scalarToString(getOwnField(value, name) ?? null);
-    if (text === undefined) nested.push(name);
-    else if (/^[A-Za-z_][\w.-]*$/.test(name)) setOwnField(texts, name, text);
+    const field = getOwnField(value, name) ?? null;
+    if (scalarToString(field) === undefined) nested.push(name);
+    if (/^[A-Za-z_][\w.-]*$/.test(name)) setOwnField(texts, name, toVariableText(field));
     else invalidNames.push(name);
   }
   return { texts, nested, invalidNames };

@@ -4,17 +4,22 @@ import { describeTakeover, toConfigVariables } from './config-variables';
 it('omits the variables that must keep their values, even empty ones', () => {
   const content = { DB_HOST: 'config', EMPTY: 'config', PORT: 80, JAVA_OPTS: '-Xmx1g' };
   const existing = { DB_HOST: 'pod', EMPTY: '', JAVA_OPTS: '-Xmx2g' };
-  const { variables, unsafe, overridden } = toConfigVariables([{ key: 'web', content }], true, existing);
+  const { variables, unsafe, overridden } = toConfigVariables([{ key: 'web', content }], [], existing);
   expect([variables, unsafe]).toEqual([{ PORT: '80' }, []]);
   expect(overridden).toEqual(['web#/DB_HOST', 'web#/EMPTY', 'web#/JAVA_OPTS']);
 });
 
+it('passes lists and objects as JSON', () => {
+  const configs = [
+    { key: 'web', content: { HOSTS: ['a', 'b'], LIMITS: { burst: 5 } } },
+    { key: 'ports', content: [80] },
+  ];
+  expect(toConfigVariables(configs).variables).toEqual({ HOSTS: '["a","b"]', LIMITS: '{"burst":5}', ports: '[80]' });
+});
+
 describe('a variable that two configs define', () => {
   const convert = ([common, env]: readonly JsonObject[]) =>
-    toConfigVariables(
-      Object.entries({ common, env }).map(([key, content = {}]) => ({ key, content })),
-      true,
-    );
+    toConfigVariables(Object.entries({ common, env }).map(([key, content = {}]) => ({ key, content })));
 
   it.each<[string, JsonObject[], JsonObject[]]>([
     ['an earlier config adds it', [{}, { T: 5 }], [{ T: 30 }, { T: 5 }]],

@@ -11,11 +11,10 @@ export interface ConfigVariables {
   readonly variables: Readonly<Record<string, string>>;
   /** The config that supplies each of `variables`. */
   readonly keyByVariable: ReadonlyMap<string, string>;
-  readonly nested: readonly string[];
   readonly invalidNames: readonly string[];
   readonly tooLong: readonly string[];
   readonly fieldsWithNul: readonly string[];
-  /** Fields that control how programs start. They are in `variables` unless `safeEnv` is set. */
+  /** Fields that control how programs start. They are never in `variables`. */
   readonly unsafe: readonly string[];
   /** Fields that are omitted because an existing variable wins. */
   readonly overridden: readonly string[];
@@ -30,15 +29,14 @@ const isTooLong = (name: string, text: string): boolean =>
   text.length * 3 > maxVariableBytes - 1_000 &&
   Buffer.byteLength(name) + Buffer.byteLength(text) + 2 > maxVariableBytes;
 
-/** Turns each top-level field into a variable of the same name. A scalar config uses its key as the name. */
+/** Turns each top-level field into a variable of the same name. A config that is not an object uses its key as the name. */
 export function toConfigVariables(
   configs: Iterable<{ readonly key: string; readonly content: JsonValue }>,
-  safeEnv: boolean,
+  allowedNames: readonly string[] = [],
   keptVariables: NodeJS.ProcessEnv = {},
 ): ConfigVariables {
   const variables: Record<string, string> = {};
   const keyByVariable = new Map<string, string>();
-  const nested: string[] = [];
   const invalidNames: string[] = [];
   const tooLong: string[] = [];
   const fieldsWithNul: string[] = [];
@@ -47,7 +45,6 @@ export function toConfigVariables(
   const clashes: { name: string; firstKey: string; secondKey: string }[] = [];
   for (const { key, content } of configs) {
     const converted = toEnvVariables(isJsonObject(content) ? content : { [key]: content });
-    nested.push(...converted.nested.map((name) => `${key}#/${name}`));
     invalidNames.push(...converted.invalidNames.map((name) => `${key}#/${name}`));
     for (const [name, text] of Object.entries(converted.texts)) {
       if (Object.hasOwn(keptVariables, name)) {
@@ -55,11 +52,8 @@ export function toConfigVariables(
         continue;
       }
       const firstKey = keyByVariable.get(name);
-      if (isUnsafeVariable(name)) {
-        unsafe.push(`${key}#/${name}`);
-        if (safeEnv) continue;
-      }
-      if (isTooLong(name, text)) tooLong.push(`${key}#/${name}`);
+      if (isUnsafeVariable(name, text) && !allowedNames.includes(name)) unsafe.push(`${key}#/${name}`);
+      else if (isTooLong(name, text)) tooLong.push(`${key}#/${name}`);
       else if (text.includes('\0')) fieldsWithNul.push(`${key}#/${name}`);
       else if (firstKey === undefined) {
         setOwnField(variables, name, text);
@@ -67,7 +61,7 @@ export function toConfigVariables(
       } else if (variables[name] !== text) clashes.push({ name, firstKey, secondKey: key });
     }
   }
-  return { variables, keyByVariable, nested, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes };
+  return { variables, keyByVariable, invalidNames, tooLong, fieldsWithNul, unsafe, overridden, clashes };
 }
 
 /** Explains which config would replace a running variable that another config has supplied and still defines. */

@@ -1,6 +1,8 @@
 import { toConfigVariables } from './config-variables';
 import { isUnsafeVariable } from './unsafe-variables';
 
+const splitLine = (line: string) => line.split('=') as [name: string, text: string];
+
 describe('unsafe variables', () => {
   it.each([
     'BASH_ENV',
@@ -18,16 +20,32 @@ describe('unsafe variables', () => {
     'CG_API_KEY_FILE',
     'CG_CA',
     'CG_CERT_KEY',
-  ])('include %s', (name) => expect(isUnsafeVariable(name)).toBe(true));
+    'CG_FALLBACK',
+    'ENV',
+  ])('include %s', (name) => expect(isUnsafeVariable(name, '/tmp/x')).toBe(true));
 
   it.each(['PORT', 'NODE_ENV', 'LD_SDK_KEY', 'GIT_COMMIT', 'BASE_PATH', 'path', 'PYTHONUNBUFFERED'])(
     'do not include %s',
-    (name) => expect(isUnsafeVariable(name)).toBe(false),
+    (name) => expect(isUnsafeVariable(name, '/tmp/x')).toBe(false),
+  );
+
+  it.each([
+    'ENV=prod',
+    'ENV=eu-west_1',
+    'PYTHONWARNINGS=ignore',
+    'BROWSER=none',
+    'NODE_OPTIONS=',
+    'PIP_NO_CACHE_DIR=1',
+  ])('do not include %s, which cannot load code', (line) => expect(isUnsafeVariable(...splitLine(line))).toBe(false));
+
+  it.each(['ENV=$(id)', 'ENV=a.sh', 'NODE_OPTIONS=-r', 'BASH_ENV=hook', 'PERL5OPT=Mhook', 'EDITOR=sh', 'PATH='])(
+    'include %s, although its value is short',
+    (line) => expect(isUnsafeVariable(...splitLine(line))).toBe(true),
   );
 
   it('include a config with a single value whose key is such a name', () => {
     const configs = [{ key: 'PATH', content: '/tmp' }];
-    expect(toConfigVariables(configs, false)).toMatchObject({ variables: { PATH: '/tmp' }, unsafe: ['PATH#/PATH'] });
-    expect(toConfigVariables(configs, true).variables).toEqual({});
+    expect(toConfigVariables(configs).unsafe).toEqual(['PATH#/PATH']);
+    expect(toConfigVariables(configs, ['PATH'])).toMatchObject({ variables: { PATH: '/tmp' }, unsafe: [] });
   });
 });

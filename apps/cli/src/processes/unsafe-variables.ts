@@ -1,5 +1,14 @@
 import { isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { toVariableText } from '../files/env-variables';
+
+/** What happens to unsafe variables. By default, they block a start and reject a change. */
+export interface EnvPolicy {
+  /** The names of `--allow-env`, which count as safe. */
+  readonly allowedNames: readonly string[];
+  /** With `--safe-env`, the others are omitted instead. */
+  readonly omitsUnsafe: boolean;
+}
 
 /**
  * Variables that allow code execution through a loader, shell, runtime or common tool, or that redirect an SDK.
@@ -25,24 +34,52 @@ const unsafeNames = {
   // A nested agent would run CG_AGENT_RELOAD.
   cg: 'CG_AGENT_* CG_INIT_* CG_OVERRIDES CG_TREE_*',
   // With these, an editor could send the service's API key to another server, which then supplies its configs.
-  sdks: 'CG_URL CG_API_KEY* CG_CA CG_CERT*',
+  sdks: 'CG_URL CG_API_KEY* CG_CA CG_CERT* CG_FALLBACK',
 } as const;
 
-const pattern = Object.values(unsafeNames).join(' ').replaceAll(' ', '|').replaceAll('*', '.*');
-const unsafeNamePattern = new RegExp(`^(?:${pattern})$`, process.platform === 'win32' ? 'i' : '');
+function toPattern(lists: readonly string[]): RegExp {
+  const alternatives = lists.join(' ').replaceAll(' ', '|').replaceAll('*', '.*');
+  return new RegExp(`^(?:${alternatives})$`, process.platform === 'win32' ? 'i' : '');
+}
+
+const unsafeName = toPattern(Object.values(unsafeNames));
 /** Package managers read their settings, such as the script shell, case-insensitively. */
 const packageManagerSetting = /^(?:p?npm_config|yarn)_/i;
+/** Even an empty value changes where these look for programs or configs. */
+const alwaysUnsafeName = toPattern([unsafeNames.system, unsafeNames.cg, unsafeNames.sdks]);
+/** These need a path, a module's full name or shell syntax to load code. In the others, a word can name a program. */
+const nameThatTakesWords = toPattern(['ENV PS0 PS1 PS2 PS4 GLOBIGNORE PYTHONWARNINGS NODE_OPTIONS']);
+const plainWord = /^\w[\w-]*$/;
+/** Values that only turn something on or off, as in `BROWSER=none`. */
+const switchValue = /^(?:|\d+|true|false|none)$/i;
 
-export const isUnsafeVariable = (name: string): boolean =>
-  unsafeNamePattern.test(name) || packageManagerSetting.test(name);
+export function isUnsafeVariable(name: string, text: string): boolean {
+  if (!unsafeName.test(name) && !packageManagerSetting.test(name)) return false;
+  if (alwaysUnsafeName.test(name)) return true;
+  const isHarmless = switchValue.test(text) || (nameThatTakesWords.test(name) && plainWord.test(text));
+  return !isHarmless;
+}
 
-export function withoutUnsafeVariables(content: JsonValue): JsonValue {
+/** Returns the fields of an object that would be unsafe as variables. */
+export function findUnsafeNames(content: JsonValue, allowedNames: readonly string[]): readonly string[] {
+  const fields = isJsonObject(content) ? Object.entries(content) : [];
+  const unsafeFields = fields.filter(([name, value]) => isUnsafeVariable(name, toVariableText(value)));
+  return unsafeFields.map(([name]) => name).filter((name) => !allowedNames.includes(name));
+}
+
+export function withoutFields(content: JsonValue, names: readonly string[]): JsonValue {
   if (!isJsonObject(content)) return content;
-  return Object.fromEntries(Object.entries(content).filter(([name]) => !isUnsafeVariable(name)));
+  return Object.fromEntries(Object.entries(content).filter(([name]) => !names.includes(name)));
 }
 
 /** `fields` are paths such as `checkout#/PATH`. */
-export const describeUnsafeVariables = (fields: readonly string[], safeEnv: boolean): string =>
-  safeEnv
-    ? `--safe-env omits these variables because they control how programs start: ${fields.join(', ')}.`
-    : `Anyone who can edit these variables can run commands on this machine: ${fields.join(', ')}. Use --safe-env to omit them.`;
+export const describeOmittedVariables = (fields: readonly string[]): string =>
+  `--safe-env omits these variables because they control how programs start: ${fields.join(', ')}.`;
+
+export function describeBlockedVariables(fields: readonly string[]): string {
+  const names = new Set(fields.map((field) => field.slice(field.lastIndexOf('/') + 1)));
+  return (
+    `${fields.join(', ')} can make a program run other code. Add --allow-env ${[...names].join(',')} to let the ` +
+    "config's editors decide that, or --safe-env to omit such variables."
+  );
+}

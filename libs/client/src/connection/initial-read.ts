@@ -30,6 +30,8 @@ export class InitialRead {
   partial: PartialValues | undefined;
   /** Whether the last error was that the API key does not permit all requested configs. */
   isForbidden = false;
+  /** Whether the attempts ended because every node rejected the API key. */
+  isRejected = false;
 
   constructor(
     private readonly reads: ProjectReads,
@@ -48,7 +50,8 @@ export class InitialRead {
       if (newest) return newest;
       const hasNewKey = rejectionCount > 0 && (await this.apiKey.reload());
       const isRejected = rejectionCount === this.nodes.count;
-      if (isRejected && (wasRejected || !hasNewKey)) return undefined;
+      this.isRejected = isRejected && (wasRejected || !hasNewKey);
+      if (this.isRejected) return undefined;
       wasRejected = isRejected;
       // If a rejected key has just been replaced, retry immediately.
       if (!isRejected) await sleep(this.clock, this.backoff.nextDelayMs(), signal);

@@ -24,6 +24,8 @@ interface CacheHeader {
 
 type Owner = Required<Pick<CacheHeader, 'apiKey' | 'project'>>;
 
+export type CacheCheck = (configs: LiveValues['configs']) => boolean;
+
 const writeDelayMs = 1_000;
 const retryDelayMs = 10_000;
 /** A temporary file older than this is abandoned: no write takes that long. */
@@ -49,6 +51,7 @@ export class CacheFile {
     private readonly apiKey: ApiKey,
     private readonly clock: Clock,
     private readonly warn: (message: string) => void,
+    private readonly mayCache: CacheCheck = () => true,
   ) {}
 
   /** Returns undefined if there is no usable file. */
@@ -159,7 +162,7 @@ export class CacheFile {
     // The next start would mistake a partial state for a complete one.
     if (values.unavailable.length > 0) return undefined;
     // A value that the service cannot parse would fail the next start.
-    if (values.failures.hasInvalidValue) return undefined;
+    if (values.failures.hasInvalidValue || !this.mayCache(values.configs)) return undefined;
     const items = [...values.configs].map(
       ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
     );

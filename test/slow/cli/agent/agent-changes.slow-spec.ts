@@ -14,6 +14,7 @@ let shell: CommandLine;
 
 const start = (...args: readonly string[]): Supervisor => Supervisor.start(shell, args);
 const pathOf = (name: string): string => join(shell.folder, name);
+const restart = ['agent', '--restart', '--keys', 'app'];
 const service = ['--', '/bin/sh', '-c', 'echo "started $VALUE"; exec sleep 600'];
 
 async function appliedIndex(): Promise<number> {
@@ -48,7 +49,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     await fixture.create('page', 'good');
     const turns = ['--max-unavailable', '1', '--health', `${world.url}/health`];
     const file = ['--write', 'page=page.txt', '--validate', 'grep -q good page.txt'];
-    const cg = start('agent', '--restart', ...turns, ...file, ...service);
+    const cg = start('agent', '--restart', '--keys', 'app,page', ...turns, ...file, ...service);
     await cg.waitForOutput('started 1');
     const update = { projectId: project.id, operation: 'update', expectedVersion: 1 };
     const items = [
@@ -62,49 +63,91 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
   });
 
   describe('a field that controls how programs start', () => {
-    beforeEach(async () => {
+    const addHook = (): Promise<{ readonly modIndex: number }> => {
       shell.write('hook.sh', 'echo hook');
-      await fixture.update('app', { VALUE: 1, BASH_ENV: './hook.sh' });
-    });
-    const warning = like(/app#\/BASH_ENV.*--safe-env/);
+      return fixture.update('app', { VALUE: 2, BASH_ENV: './hook.sh' });
+    };
+    const refusal = like(/app#\/BASH_ENV .* Add --allow-env BASH_ENV .* or --safe-env/);
     const notice = like(/--safe-env.*app#\/BASH_ENV/);
+    const command = ['--', 'bash', '--norc', '-c', 'echo $VALUE'];
 
-    it.each([['run'], ['agent', '--restart']])(
-      'is passed by %s with a warning, and omitted with --safe-env',
-      async (...cg) => {
-        const command = ['--', 'bash', '--norc', '-c', 'echo $VALUE'];
-        expect(await shell.cg(...cg, ...command)).toEqual({ code: 0, out: 'hook\n1\n', err: warning });
-        expect(await shell.cg(...cg, '--safe-env', ...command)).toEqual({ code: 0, out: '1\n', err: notice });
-      },
-    );
+    it.each([['run', 'app'], restart])('blocks the start of cg %s, unless it is allowed or omitted', async (...cg) => {
+      await addHook();
+      expect(await shell.cg(...cg, ...command)).toEqual({ code: 2, out: '', err: refusal });
+      expect(await shell.cg(...cg, '--allow-env', 'BASH_ENV', ...command)).toMatchObject({ code: 0, out: 'hook\n2\n' });
+      expect(await shell.cg(...cg, '--safe-env', ...command)).toEqual({ code: 0, out: '2\n', err: notice });
+    });
+
+    it('rejects a change, and the next start has the last accepted values from the cache', async () => {
+      const cg = start(...restart, '--cache-dir', 'cache', ...service);
+      await cg.waitForOutput('started 1');
+      const { modIndex } = await addHook();
+      await cg.waitForOutput('Rejected the change of app');
+      expect(await appliedIndex()).toBeLessThan(modIndex);
+      expect([await cg.stop(), cg.out]).toEqual([0, 'started 1\n']);
+
+      const next = start(...restart, '--cache-dir', 'cache', ...service);
+      await next.waitForOutput('started 1');
+      await waitUntilApplied(await fixture.update('app', { VALUE: 3 }));
+      await next.waitForOutput('started 3');
+    });
 
     it.each([
       [['agent', '--once', '--write', 'app=app.env'], 'app.env'],
       [['agent', '--once', '--write-dir', 'etc', '--write', 'app=app.env'], 'etc/app.env'],
-    ])('is written to a .env file by %j with a warning, and omitted with --safe-env', async (cg, file) => {
-      expect(await shell.cg(...cg)).toMatchObject({ code: 0, err: warning });
-      expect(shell.read(file)).toBe('VALUE=1\nBASH_ENV=./hook.sh\n');
-      expect(await shell.cg(...cg, '--safe-env')).toMatchObject({ code: 0, err: notice });
+    ])('is not written to a .env file by %j, unless it is allowed', async (cg, file) => {
+      await shell.cg(...cg);
+      await addHook();
+      expect(await shell.cg(...cg)).toMatchObject({ code: 2, err: refusal });
       expect(shell.read(file)).toBe('VALUE=1\n');
+      expect(await shell.cg(...cg, '--allow-env', 'BASH_ENV')).toMatchObject({ code: 0 });
+      expect(shell.read(file)).toBe('VALUE=2\nBASH_ENV=./hook.sh\n');
+      expect(await shell.cg(...cg, '--safe-env')).toMatchObject({ code: 0, err: notice });
+      expect(shell.read(file)).toBe('VALUE=2\n');
     });
 
     it('is omitted from the .env file of cg run --mount with --safe-env', async () => {
+      await addHook();
       const run = await shell.cg('run', 'app', '--safe-env', '--mount', 'app.env', '--', 'cat', 'app.env');
-      expect(run).toEqual({ code: 0, out: 'VALUE=1\n', err: notice });
+      expect(run).toEqual({ code: 0, out: 'VALUE=2\n', err: notice });
     });
+  });
+
+  it.each([
+    [['agent', '--restart'], /Add --keys app,billing,/],
+    [['agent', '--restart', '--write', 'app=app.json'], /Add --keys app,billing,/],
+    [['run'], /cg run app billing -- COMMAND/],
+  ])('%j passes no variables from configs that nobody named, and lists them', async (cg, advice) => {
+    await fixture.create('billing', { DATABASE_URL: 'postgres://billing' });
+    expect(await shell.cg(...cg, '--', 'echo', 'started')).toEqual({ code: 2, out: '', err: like(advice) });
+  });
+
+  it('the agent waits for a missing config, and the service keeps its values after a deletion', async () => {
+    const listen = ['--listen', 'unix:agent.sock'];
+    const args = ['agent', '--restart', '--keys', 'env', '--optional-keys', 'local', '--cache-dir', 'cache', ...listen];
+    const cg = start(...args, ...service);
+    await cg.waitForOutput('Waiting for the config env');
+    expect([(await shell.cg('agent', '--check', ...listen)).code, cg.out]).toEqual([2, '']);
+    await waitUntilApplied(await fixture.create('env', { VALUE: 5 }));
+    await cg.waitForOutput('started 5');
+    await eventually('the values are cached', () =>
+      readdirSync(pathOf('cache')).some((name) => name.endsWith('.json')),
+    );
+
+    await fixture.world.asAdmin('delete', `${fixture.path('configs/env')}?expectedVersion=1`).expect(204);
+    await cg.waitForOutput('env was deleted');
+    expect((await shell.cg('agent', '--check', ...listen)).code).toBe(0);
+    expect([await cg.stop(), cg.out]).toEqual([0, 'started 5\n']);
+    await start(...args, ...service).waitForOutput('started 5');
   });
 
   it.each([
     ['run', 'app', '--mount', 'vars:sh'],
     ['agent', '--write', 'app=vars:sh'],
-  ])('starts the command of %s with a file for the named reader, without the nested fields', async (...cg) => {
+  ])('starts the command of %s with a file for the named reader', async (...cg) => {
     await fixture.update('app', { password: "it's$5", limits: { burst: 5 } });
-    const run = await shell.cg(...cg, '--', 'sh', '-c', 'unset password; . ./vars; echo "$password"');
-    expect(run).toEqual({
-      code: 0,
-      out: "it's$5\n",
-      err: like(/vars: Skipped fields because they are nested: \/limits/),
-    });
+    const run = await shell.cg(...cg, '--', 'sh', '-c', 'unset password limits; . ./vars; echo "$password" "$limits"');
+    expect(run).toMatchObject({ code: 0, out: `it's$5 {"burst":5}\n` });
   });
 
   describe('values that cannot be passed to a program', () => {
@@ -117,7 +160,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
       ['too many bytes in total', oversizedFields, 'The environment variables are too large'],
     ])('keep the service running, and the next valid change is applied (%s)', async (_, fields, reason) => {
       // Linux allows a quarter of the stack size for arguments and variables.
-      const cg = Supervisor.start(shell, ['agent', '--restart', ...service], ['prlimit', '--stack=2097152']);
+      const cg = Supervisor.start(shell, [...restart, ...service], ['prlimit', '--stack=2097152']);
       await cg.waitForOutput('started 1');
       const { modIndex } = await fixture.update('app', { VALUE: 2, ...fields });
       await cg.waitForOutput('Retrying in');
@@ -135,7 +178,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     it('name the field but not its value if it contains a NUL character at startup', async () => {
       await fixture.update('app', { VALUE: 1, PASSWORD: 'hunter2\0' });
       const command = ['--', 'sh', '-c', 'echo $VALUE'];
-      const [agent, run] = [await shell.cg('agent', '--restart', ...command), await shell.cg('run', ...command)];
+      const [agent, run] = [await shell.cg(...restart, ...command), await shell.cg('run', 'app', ...command)];
       expect(agent).toEqual({ code: 0, out: '1\n', err: like(/NUL character: app#\/PASSWORD/) });
       expect(run).toEqual({ code: 2, out: '', err: like(/NUL character: app#\/PASSWORD/) });
       expect(agent.err + run.err).not.toContain('hunter2');
@@ -143,7 +186,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
   });
 
   it('a change by which another config takes over a variable is not applied until one of them gives it up', async () => {
-    const cg = start('agent', '--restart', ...service);
+    const cg = start(...restart, '--optional-keys', 'a-common', ...service);
     await cg.waitForOutput('started 1');
     const { modIndex } = await fixture.create('a-common', { VALUE: 30 });
     await cg.waitForOutput('keeps running with its current values. a-common#/VALUE would replace');
@@ -154,18 +197,18 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
 
   it('a change that affects no variable and no file is applied without a restart', async () => {
     await fixture.create('page', { title: { en: 'a' } });
-    const cg = start('agent', '--restart', '--write', 'page=page.json', ...service);
+    const cg = start('agent', '--restart', '--keys', 'app,page', '--write', 'page=page.json', ...service);
     await cg.waitForOutput('started 1');
-    await waitUntilApplied(await fixture.update('app', { VALUE: 1, limits: { burst: 5 } }));
+    await waitUntilApplied(await fixture.update('app', { VALUE: 1, 'no variable': 5 }));
     expect(cg.err.match(/Started \S+ \(/g)).toHaveLength(1);
     await waitUntilApplied(await fixture.update('page', { title: { en: 'b' } }));
     await eventually('a changed file restarts the service', () => cg.out === 'started 1\nstarted 1\n');
   });
 
-  it('with --listen, a change of a nested field restarts the service, which may have read it from the port', async () => {
-    const cg = start('agent', '--restart', '--listen', 'unix:agent.sock', ...service);
+  it('with --listen, a change of any field restarts the service, which may have read it from the port', async () => {
+    const cg = start(...restart, '--listen', 'unix:agent.sock', ...service);
     await cg.waitForOutput('started 1');
-    await waitUntilApplied(await fixture.update('app', { VALUE: 1, limits: { burst: 5 } }));
+    await waitUntilApplied(await fixture.update('app', { VALUE: 1, 'no variable': 5 }));
     await eventually('the service has restarted', () => cg.out === 'started 1\nstarted 1\n');
   });
 
@@ -200,7 +243,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     const args = ['agent', '--once', '--write', 'app=app.json', '--signal', `HUP:${name}`];
     expect(await shell.cg(...args)).toMatchObject({ code: 0, err: like(/no process is named/) });
     shell.write(name, 'trap "echo reloaded" HUP; echo ready; while :; do sleep 0.05; done');
-    const running = start('run', '--', 'sh', name);
+    const running = start('run', 'app', '--', 'sh', name);
     await running.waitForOutput('ready');
     await fixture.update('app', 2);
     expect(await shell.cg(...args)).toMatchObject({ code: 0, err: like(/Sent SIGHUP/) });

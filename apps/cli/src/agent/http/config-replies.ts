@@ -53,9 +53,9 @@ function* serializeConfigs(configs: readonly ServedConfig[]): Generator<string> 
 
 /** Reports the source and age of the values. The status code is 200 or 503, for health probes. */
 export function healthReply(values: AgentValues): Reply {
-  const { index, ageMs, unavailable } = values.status;
+  const { index, ageMs, unavailable, missing } = values.status;
   const source = unavailable ? 'partial' : values.status.source;
   // The age of defaults is Infinity, which JSON serializes as null.
-  const body = JSON.stringify({ source, index, ageMs: Math.round(ageMs), unavailable });
-  return { status: hasValues(values) && !unavailable ? 200 : 503, body };
+  const body = JSON.stringify({ source, index, ageMs: Math.round(ageMs), unavailable, missing });
+  return { status: hasValues(values) && !unavailable && !missing ? 200 : 503, body };
 }

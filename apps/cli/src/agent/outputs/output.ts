@@ -1,12 +1,11 @@
 import { chmod, stat } from 'node:fs/promises';
-import { isJsonObject, jsonText, parseStored, pointerOf, valueAt } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { jsonText, parseStored, pointerOf, valueAt } from '@config-guardian/values';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { FormatError } from '../../files/file-format';
 import { describeTextOutput, isEnvFormat, outputFormats } from '../../files/output-formats';
 import { systemErrorReason } from '../../files/system-error';
-import { describeUnsafeVariables, isUnsafeVariable, withoutUnsafeVariables } from '../../processes/unsafe-variables';
+import { describeOmittedVariables, findUnsafeNames, withoutFields } from '../../processes/unsafe-variables';
 import type { FileSettings } from '../settings/agent-settings';
 import type { Marker } from './marker';
 
@@ -55,7 +54,7 @@ export class RenderError extends Error {
 
 /** Renders the file's content, or returns undefined if the config does not exist. */
 export function renderFile(file: FileSettings, values: AgentValues, log: AgentLog): string | undefined {
-  const { key, tokens, path, format, safeEnv, isUnlisted } = file;
+  const { key, tokens, path, format, allowedNames = [], isUnlisted } = file;
   const config = values.get(key);
   if (!config) return undefined;
   const source = tokens ? `${key}#${pointerOf(tokens)}` : key;
@@ -66,10 +65,12 @@ export function renderFile(file: FileSettings, values: AgentValues, log: AgentLo
     const value = valueAt(parseStored(json), tokens ?? []);
     if (value === undefined)
       throw new RenderError(key, `Cannot write ${source} to ${path}: the config has no such value.`);
-    // A .env file becomes the environment of the program that loads it.
-    const unsafe = isEnvFormat(format) ? findUnsafeFields(value, `${key}#${pointerOf(tokens ?? [])}`) : [];
-    if (unsafe.length > 0) warn(describeUnsafeVariables(unsafe, safeEnv === true));
-    json = jsonText(safeEnv ? withoutUnsafeVariables(value) : value);
+    // A .env file becomes the environment of the program that loads it. Without --safe-env, `AcceptedConfigs` has
+    // already rejected a config with such a field.
+    const unsafeNames = isEnvFormat(format) ? findUnsafeNames(value, allowedNames) : [];
+    const unsafeFields = unsafeNames.map((name) => `${key}#${pointerOf([...(tokens ?? []), name])}`);
+    if (unsafeFields.length > 0) warn(describeOmittedVariables(unsafeFields));
+    json = jsonText(withoutFields(value, unsafeNames));
   }
   const textHint = isUnlisted ? undefined : describeTextOutput(json, path, format);
   try {
@@ -86,9 +87,6 @@ export function renderFile(file: FileSettings, values: AgentValues, log: AgentLo
     if (!isUnlisted) log.warnIfNew(`content of ${path}`, warnings);
   }
 }
-
-const findUnsafeFields = (value: JsonValue, parentPath: string): readonly string[] =>
-  (isJsonObject(value) ? Object.keys(value) : []).filter(isUnsafeVariable).map((name) => `${parentPath}/${name}`);
 
 /**
  * Whether a file from an earlier run may be newer than the agent's current values. A partitioned node and the cache

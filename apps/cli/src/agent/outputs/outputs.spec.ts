@@ -175,9 +175,9 @@ describe('WrittenFile', () => {
     expect(read('tls.key')).toBe('\ufeffa\r\nb');
   });
 
-  it('applies --safe-env to the selected value in every dialect', async () => {
+  it('omits unsafe variables from the selected value in every dialect', async () => {
     const path = join(folder, 'vars');
-    const settings = { key: 'app', tokens: ['env'], path, format: 'docker', safeEnv: true } as const;
+    const settings = { key: 'app', tokens: ['env'], path, format: 'docker' } as const;
     await new WrittenFile(settings, 0o600, false, log).write(valuesOf({ app: '{"env":{"A":"b c","PATH":"."}}' }));
     expect([read('vars'), logged[0]]).toEqual(['A=b c\n', expect.stringContaining('app#/env/PATH')]);
   });

@@ -36,7 +36,12 @@ export const agentOptions = {
   keys: {
     flag: '--keys <keys>',
     variable: 'CG_AGENT_KEYS',
-    help: 'Comma-separated config keys to watch; defaults to all that the agent can deliver',
+    help: 'Comma-separated config keys to watch and wait for. Required with --restart; otherwise defaults to all that the agent can deliver',
+  },
+  optionalKeys: {
+    flag: '--optional-keys <keys>',
+    variable: 'CG_AGENT_OPTIONAL_KEYS',
+    help: 'Like --keys, for configs that need not exist',
   },
   cacheDir: {
     flag: '--cache-dir <folder>',
@@ -117,12 +122,18 @@ export const agentOptions = {
   restart: {
     flag: '--restart',
     variable: 'CG_AGENT_RESTART',
-    help: 'Pass the configs to COMMAND as environment variables, and restart it after a change',
+    help: 'Pass the configs of --keys to COMMAND as environment variables, and restart it after a change',
+  },
+  allowEnv: {
+    flag: '--allow-env <names>',
+    variable: 'CG_AGENT_ALLOW_ENV',
+    help: 'Let configs set these variables although they control how programs start, such as JAVA_OPTS; repeatable',
+    isList: true,
   },
   safeEnv: {
     flag: '--safe-env',
     variable: 'CG_AGENT_SAFE_ENV',
-    help: 'Omit variables that control how programs start, such as PATH, from the environment and .env files',
+    help: 'Omit other such variables from the environment and .env files, instead of rejecting their config',
   },
   keepEnv: {
     flag: '--keep-env',

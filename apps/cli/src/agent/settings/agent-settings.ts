@@ -1,6 +1,7 @@
 import type { LogFormat } from '../agent-log';
 import type { ConsulSettings } from '../consul/consul-port';
 import type { OutputFormat } from '../../files/output-formats';
+import type { EnvPolicy } from '../../processes/unsafe-variables';
 import type { PortSettings } from '../http/listener';
 import type { Selector } from '../metrics/selector';
 
@@ -9,6 +10,8 @@ export interface ProjectSettings {
   readonly apiKeyFile: string;
   /** The configs to watch, or undefined for all that the agent can deliver. */
   readonly keys: readonly string[] | undefined;
+  /** Those of `keys` that need not exist. */
+  readonly optionalKeys?: readonly string[];
   /** The values to start with if neither a node nor the cache has any. */
   readonly fallbackFile?: string | undefined;
 }
@@ -20,8 +23,8 @@ export interface FileSettings {
   readonly tokens?: readonly string[];
   readonly path: string;
   readonly format: OutputFormat;
-  /** Set for a .env file that omits unsafe variables. */
-  readonly safeEnv?: true;
+  /** The unsafe variables that a .env file may hold. */
+  readonly allowedNames?: readonly string[];
   /** Set if the user did not list this file: it is a KEY.json in a directory that holds all configs. */
   readonly isUnlisted?: true;
 }
@@ -98,8 +101,8 @@ export interface AgentSettings {
   readonly service: readonly string[] | undefined;
   /** Whether the service gets the configs as environment variables and is restarted when they change. */
   readonly restart: boolean;
-  /** Whether variables that control how programs start are left out of the environment and of .env files. */
-  readonly safeEnv: boolean;
+  /** Applies to the environment and to .env files. */
+  readonly envPolicy: EnvPolicy;
   /** Whether the agent's own environment variables win over the configs. */
   readonly keepEnv: boolean;
   /** How long the service may take to exit before it is killed; undefined if the option is not set. */

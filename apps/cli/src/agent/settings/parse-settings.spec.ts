@@ -21,9 +21,9 @@ function parseFile(
 
 describe('parseSettings', () => {
   it('reads pointers and formats from a config file, also for a directory', () => {
-    const text = 'safeEnv: true\nwriteDir: /etc/shop\nwrite:\n  tls#/a~1b: tls.key\n  db: /etc/db.env:sh\n';
+    const text = 'allowEnv: [JAVA_OPTS]\nwriteDir: /etc/shop\nwrite:\n  tls#/a~1b: tls.key\n  db: /etc/db.env:sh\n';
     const { files, folder: directory } = parseFile(text, { ...valid, write: undefined });
-    expect(files).toEqual([{ key: 'db', path: '/etc/db.env', format: 'sh', safeEnv: true }]);
+    expect(files).toEqual([{ key: 'db', path: '/etc/db.env', format: 'sh', allowedNames: ['JAVA_OPTS'] }]);
     expect(directory?.files).toEqual([{ key: 'tls', tokens: ['a/b'], path: 'tls.key', format: 'text' }]);
   });
 

@@ -29,10 +29,8 @@ export function parseSettings(
   service: readonly string[] | undefined,
 ): AgentSettings {
   const input = mergeOptions(flags, variables);
-  const safeEnv = parseBoolean(input.safeEnv);
-  const files = parseFiles(input.write).map((file) =>
-    safeEnv && isEnvFormat(file.format) ? { ...file, safeEnv } : file,
-  );
+  const allowedNames = parseList(input.allowEnv);
+  const files = parseFiles(input.write).map((file) => (isEnvFormat(file.format) ? { ...file, allowedNames } : file));
   const folder = parsePath(input.writeDir);
   const isInFolder = ({ path }: FileSettings): boolean => folder !== undefined && !/[\\/]/.test(path);
   const folderFiles = files.filter(isInFolder);
@@ -70,7 +68,7 @@ export function parseSettings(
     waitMs: parseDuration(input.wait) ?? 30_000,
     service,
     restart: parseBoolean(input.restart),
-    safeEnv,
+    envPolicy: { allowedNames, omitsUnsafe: parseBoolean(input.safeEnv) },
     keepEnv: parseBoolean(input.keepEnv),
     stopTimeoutMs: parseDuration(input.stopTimeout),
     log: oneOf(input.log, ['text', 'json']) ?? 'text',
@@ -111,7 +109,7 @@ function validateCombination(settings: AgentSettings): void {
 function parseProjects(input: RawOptions): readonly ProjectSettings[] {
   const { projects } = input;
   if (!projects) return [parseProject(input)];
-  const topLevelOption = input.apiKeyFile ?? input.keys ?? input.fallback;
+  const topLevelOption = input.apiKeyFile ?? input.keys ?? input.optionalKeys ?? input.fallback;
   if (topLevelOption)
     abortCommand('failed', `${topLevelOption.source} must be set for each project when projects is used.`);
   return (projects.value as readonly JsonValue[]).map((_, n) => {
@@ -120,15 +118,19 @@ function parseProjects(input: RawOptions): readonly ProjectSettings[] {
       url: field('url') ?? input.url,
       apiKeyFile: field('apiKeyFile'),
       keys: field('keys'),
+      optionalKeys: field('optionalKeys'),
       fallback: field('fallback'),
     };
     return parseProject(options, `${projects.source}: entry ${n + 1}`);
   });
 }
 
-type ProjectOptions = { readonly [Name in 'url' | 'apiKeyFile' | 'keys' | 'fallback']?: RawOption | undefined };
+type ProjectOptions = {
+  readonly [Name in 'url' | 'apiKeyFile' | 'keys' | 'optionalKeys' | 'fallback']?: RawOption | undefined;
+};
 
-function parseProject({ url, apiKeyFile, keys, fallback }: ProjectOptions, source?: string): ProjectSettings {
+function parseProject(options: ProjectOptions, source?: string): ProjectSettings {
+  const { url, apiKeyFile, keys, optionalKeys, fallback } = options;
   const prefix = source === undefined ? '' : `${source}: `;
   if (!url) return abortCommand('failed', `${prefix}Specify the server with --url https://cg-1.example.com`);
   const urls = parseList(url);
@@ -141,9 +143,22 @@ function parseProject({ url, apiKeyFile, keys, fallback }: ProjectOptions, sourc
   // Do not echo the value, which is a secret.
   if (/^(?:cfg_|cgt_)/.test(file))
     abortCommand('failed', `${apiKeyFile.source} must be the path of a file, not the API key itself.`);
-  const invalidKey = parseList(keys).find((text) => !isKey(text));
-  if (keys && invalidKey !== undefined) rejectOption({ ...keys, value: invalidKey }, 'a list of config keys');
-  return { urls, apiKeyFile: resolve(file), keys: keys && parseList(keys), fallbackFile: parsePath(fallback) };
+  const [required, optional] = [parseKeys(keys), parseKeys(optionalKeys)];
+  const allKeys = [...required, ...optional.filter((key) => !required.includes(key))];
+  return {
+    urls,
+    apiKeyFile: resolve(file),
+    keys: (keys ?? optionalKeys) && allKeys,
+    ...(optionalKeys && { optionalKeys: optional }),
+    fallbackFile: parsePath(fallback),
+  };
+}
+
+function parseKeys(input: RawOption | undefined): readonly string[] {
+  const keys = parseList(input);
+  const invalidKey = keys.find((text) => !isKey(text));
+  if (input && invalidKey !== undefined) rejectOption({ ...input, value: invalidKey }, 'a list of config keys');
+  return keys;
 }
 
 function parseFiles(input: RawOption | undefined): readonly FileSettings[] {

@@ -11,7 +11,7 @@ import { agentOptions } from './agent-options';
 import type { RawOption, RawOptions } from './raw-option';
 import { rejectOption } from './raw-option';
 
-const projectOptions: readonly OptionName[] = ['url', 'apiKeyFile', 'keys', 'fallback'];
+const projectOptions: readonly OptionName[] = ['url', 'apiKeyFile', 'keys', 'optionalKeys', 'fallback'];
 
 /** Reads the options in the config file. The entries of `projects` are flattened to `projects/0/url` and so on. */
 export function readOptionsFile(path: string): RawOptions {

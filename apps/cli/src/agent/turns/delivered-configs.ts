@@ -37,10 +37,10 @@ export function selectDelivered(
 }
 
 /** Returns a string that changes whenever the config's environment variables do, or undefined if it has none. */
-function describeVariables(key: string, text: string, { safeEnv, keepEnv }: AgentSettings): string | undefined {
+function describeVariables(key: string, text: string, { envPolicy, keepEnv }: AgentSettings): string | undefined {
   const configs = [{ key, content: parseStored(text) }];
-  // `safeEnv` omits variables that control how programs start. With `keepEnv`, the agent's own variables win.
-  const { variables, fieldsWithNul } = toConfigVariables(configs, safeEnv, keepEnv ? process.env : {});
+  // With `keepEnv`, the agent's own variables win.
+  const { variables, fieldsWithNul } = toConfigVariables(configs, envPolicy.allowedNames, keepEnv ? process.env : {});
   // A field with a NUL character cannot be a variable. It counts as a change, so that the restart reports the error.
   const lines = [...Object.entries(variables).map(([name, value]) => `${name}=${value}`), ...fieldsWithNul];
   return lines.length > 0 ? lines.sort().join('\0') : undefined;

@@ -48,8 +48,8 @@ export interface WrittenValues {
   readonly hasReplacedCandidate: boolean;
   /** Whether a reload is scheduled or running, for this write or an earlier one. */
   readonly needsReload: boolean;
-  /** Whether a file is held back because its new content failed validation. */
-  readonly hasFailedValidation: boolean;
+  /** Whether a change is held back, for example because it failed validation. */
+  readonly hasRejectedChange: boolean;
 }
 
 /** A run of the reload actions. */
@@ -171,8 +171,8 @@ export class ServiceTurns implements ReloadGate {
   /** Call this when no reload is left to do. */
   onUpToDate(): void {
     // If a value still differs from the loaded one, the difference needs no reload, so the value counts as loaded. The
-    // exception is a value that a failed validation holds back.
-    if (!this.#lastWrite?.hasFailedValidation) this.running.recordLoad();
+    // exception is a value that arrived together with a rejected change.
+    if (!this.#lastWrite?.hasRejectedChange) this.running.recordLoad();
   }
 
   /** `error` is undefined if the health probe succeeded. */

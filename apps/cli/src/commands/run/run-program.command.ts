@@ -1,5 +1,13 @@
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
-import { jsonText, setOwnField, type JsonValue, tokensOf, parseStored, valueAt } from '@config-guardian/values';
+import {
+  isJsonObject,
+  jsonText,
+  setOwnField,
+  type JsonValue,
+  tokensOf,
+  parseStored,
+  valueAt,
+} from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Overrides } from '../../../../../libs/client/src/options/overrides';
 import { defineCommand, withContext } from '../shared/command';
@@ -23,29 +31,38 @@ import { waitForExitCode, startProgram } from '../../processes/child-program';
 import { toConfigVariables } from '../../processes/config-variables';
 import { initWarning } from '../../processes/init-process';
 import type { ProcessTree } from '../../processes/process-tree';
-import { describeUnsafeVariables, withoutUnsafeVariables } from '../../processes/unsafe-variables';
+import {
+  describeBlockedVariables,
+  describeOmittedVariables,
+  findUnsafeNames,
+  withoutFields,
+} from '../../processes/unsafe-variables';
+
+/** Returns the variable that would hold the reference. A config that is itself a reference has none. */
+function variableOf({ key, pointer }: SecretReference, configs: readonly StoredConfig[]): string | undefined {
+  const content = configs.find((config) => config.key === key)?.content;
+  const [field] = tokensOf(pointer) ?? [];
+  return field === undefined || isJsonObject(content) ? field : key;
+}
 
 /**
  * Fails if the program would get an unresolved secret reference, because users cannot read secret values. A variable
  * that the user has already set replaces the field of the same name.
  */
-function requireSecretValues(secrets: readonly SecretReference[], { name }: Project, hasMountFile: boolean): void {
-  const variableOf = ({ pointer }: SecretReference): string | undefined => tokensOf(pointer)?.[0];
-  const missing = secrets.filter((secret) => {
-    if (hasMountFile) return true;
-    // Nested values do not become variables.
-    return (tokensOf(secret.pointer)?.length ?? 0) < 2 && process.env[variableOf(secret) ?? ''] === undefined;
-  });
+function requireSecretValues({ configs, secrets }: ConfigsWithSecrets, { name }: Project, hasMountFile: boolean): void {
+  const missing = secrets.filter(
+    (secret) => hasMountFile || process.env[variableOf(secret, configs) ?? ''] === undefined,
+  );
   const [first] = missing;
   if (!first) return;
-  const variable = variableOf(first);
+  const variable = variableOf(first, configs);
   const [predicate, valuePhrase] =
     missing.length === 1 ? ['is a secret', 'its value'] : ['are secrets', 'their values'];
   abortCommand(
     'failed',
     hangingIndent([
       `${missing.map(formatReferencePath).join(', ')} ${predicate}. Only services can read ${valuePhrase}, using the API key of ${name}.`,
-      'To run a program with secrets resolved, use the agent: cg agent --safe-env --restart --max-unavailable 25% --health URL',
+      `To run a program with secrets resolved, use the agent: cg agent --keys ${first.key} --restart -- COMMAND`,
       ...(variable === undefined || hasMountFile
         ? ['Or use your own values with --overrides FILE, or select only configs without secrets.']
         : [`To use your own value, set the variable ${variable} before running cg run.`]),
@@ -56,53 +73,56 @@ function requireSecretValues(secrets: readonly SecretReference[], { name }: Proj
 interface Options {
   readonly mount?: string;
   readonly overrides?: string;
+  readonly allowEnv?: readonly string[];
   readonly safeEnv?: true;
   readonly keepEnv?: true;
 }
 
 /** How long the remaining processes may take to exit after a signal has terminated the command. */
 const stopTimeoutMs = 30_000;
-const tooManyVariablesHint = 'Select only the configs that it needs: cg run KEY --safe-env -- ...';
+const tooManyVariablesHint = 'Select only the configs that it needs: cg run KEY -- ...';
 
 export const runCommand = (): Command =>
   defineCommand('run', 'Run a command with configs as environment variables, and exit with its exit code', [
-    'cg run checkout --safe-env -- npm start',
-    '# Pass nested values in a file',
-    'cg run checkout --safe-env --mount checkout.json -- node server.js',
+    'cg run checkout -- npm start',
+    '# Also pass the config in a file',
+    'cg run checkout --mount checkout.json -- node server.js',
   ])
-    .usage('[KEY...] [--safe-env] [--keep-env] [--mount FILE] [--overrides FILE] -- COMMAND [ARGUMENT...]')
-    .argument('[words...]', 'Config keys (defaults to all), then -- and the command')
-    .option('--safe-env', 'Omit variables that control how programs start, such as PATH and NODE_OPTIONS')
+    .usage('KEY... [options] -- COMMAND [ARGUMENT...]')
+    .argument('[words...]', 'Config keys, then -- and the command')
+    .option(
+      '--allow-env <names>',
+      'Let configs set these variables although they control how programs start, such as NODE_OPTIONS; repeatable',
+      (text: string, previous: readonly string[] = []) => [...previous, ...text.split(',')],
+    )
+    .option('--safe-env', 'Omit other such variables, instead of failing')
     .option('--keep-env', 'Let environment variables that are already set win over the configs')
     .option(
       '--mount <file>',
       'Also write the configs to a file, which is removed when the command exits. Its name or FILE:FORMAT sets the format',
     )
     .option('--overrides <file>', 'JSON file with local changes to configs, for development (CG_OVERRIDES)')
-    .addHelpText('after', '\nEach top-level field becomes a variable of the same name. Use --mount for nested values.')
+    .addHelpText('after', '\nEach top-level field becomes a variable of the same name. Lists and objects are JSON.')
 
     .action(
       withContext(async ({ api, out, currentProject }, words: readonly string[], options: Options) => {
-        const { mount, safeEnv } = options;
+        const { mount } = options;
         const argv = process.argv.slice(2);
         const commandLine = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
         const [name, ...args] = commandLine;
         if (name === undefined)
-          abortCommand(
-            'failed',
-            'Specify the command after --, for example: cg run checkout --safe-env -- node server.js',
-          );
+          abortCommand('failed', 'Specify the command after --, for example: cg run checkout -- node server.js');
         const keys = words.slice(0, words.length - commandLine.length).map(requireKey);
         const overridesFile = options.overrides ?? process.env['CG_OVERRIDES'];
         const overrides = overridesFile ? new Overrides(overridesFile, (text) => out.message(text)) : undefined;
         const project = await currentProject();
         const stored = await readConfigs(api, project, keys);
+        if (keys.length === 0) refuseUnnamedConfigs(stored);
         const published = { configs: stored, secrets: await findActiveSecretReferences(api, project, stored) };
         const { configs, secrets } = overrides ? overrideConfigs(published, overrides) : published;
-        requireSecretValues(secrets, project, mount !== undefined);
+        requireSecretValues({ configs, secrets }, project, mount !== undefined);
         const variables = { ...process.env, ...buildVariables(configs, secrets, out, options) };
-        const mountPath =
-          mount === undefined ? undefined : writeMount(mount, configs, keys.length === 1, safeEnv === true, out);
+        const mountPath = mount === undefined ? undefined : writeMount(mount, configs, options, out);
         const warning = initWarning();
         if (warning !== undefined) out.message(warning);
         let result: ProgramResult;
@@ -118,24 +138,34 @@ export const runCommand = (): Command =>
       }),
     );
 
+/** Otherwise a config that is created for another service would reach this one, with its secrets. */
+function refuseUnnamedConfigs(existing: readonly StoredConfig[]): never {
+  const keys = existing.map(({ key }) => key).join(' ') || 'KEY';
+  return abortCommand('failed', `Name the configs that the command needs: cg run ${keys} -- COMMAND`);
+}
+
 function buildVariables(
   configs: readonly StoredConfig[],
   secrets: readonly SecretReference[],
   out: Output,
-  { mount, safeEnv, keepEnv }: Options,
+  { mount, allowEnv, safeEnv, keepEnv }: Options,
 ): Readonly<Record<string, string>> {
   const hasMountFile = mount !== undefined;
-  const { variables, nested, invalidNames, tooLong, fieldsWithNul, unsafe, clashes } = toConfigVariables(
+  // The user has set the variables that would hold secret references.
+  const replacedNames = secrets.flatMap((secret) => variableOf(secret, configs) ?? []);
+  const keptVariables = keepEnv ? process.env : Object.fromEntries(replacedNames.map((name) => [name, '']));
+  const { variables, invalidNames, tooLong, fieldsWithNul, unsafe, clashes } = toConfigVariables(
     configs,
-    safeEnv === true,
-    keepEnv ? process.env : {},
+    allowEnv,
+    keptVariables,
   );
+  if (unsafe.length > 0 && !safeEnv) abortCommand('failed', describeBlockedVariables(unsafe));
   const [clash] = clashes;
   if (clash)
     abortCommand(
       'failed',
       `${clash.firstKey} and ${clash.secondKey} define ${clash.name} with different values. Select one of them: cg run ` +
-        `${clash.secondKey} --safe-env -- ...`,
+        `${clash.secondKey} -- ...`,
     );
   if (tooLong.length > 0 && !hasMountFile)
     abortCommand(
@@ -151,21 +181,11 @@ function buildVariables(
     );
   if (fieldsWithNul.length > 0)
     out.message(`Written only to the file because they contain a NUL character: ${fieldsWithNul.join(', ')}.`);
-  if (unsafe.length > 0) out.message(describeUnsafeVariables(unsafe, safeEnv === true));
-  if (hasMountFile) return variables;
-  const reportSkipped = (reason: string, paths: readonly string[]): void => {
-    if (paths.length > 0)
-      out.message(
-        `Skipped environment variables because ${reason}: ${paths.join(', ')}. Use --mount FILE to pass them in a file.`,
-      );
-  };
-  // Do not report secret references: the user has already set those variables.
-  const secretPaths = new Set(secrets.map(formatReferencePath));
-  reportSkipped(
-    'they are nested',
-    nested.filter((path) => !secretPaths.has(path)),
-  );
-  reportSkipped('their names are invalid', invalidNames);
+  if (unsafe.length > 0) out.message(describeOmittedVariables(unsafe));
+  if (invalidNames.length > 0 && !hasMountFile)
+    out.message(
+      `Skipped environment variables because their names are invalid: ${invalidNames.join(', ')}. Use --mount FILE to pass them in a file.`,
+    );
   return variables;
 }
 
@@ -173,18 +193,21 @@ function buildVariables(
 function writeMount(
   mount: string,
   configs: readonly StoredConfig[],
-  isSingleConfig: boolean,
-  safeEnv: boolean,
+  { allowEnv = [], safeEnv }: Options,
   out: Output,
 ): string {
   const { path: file, format } =
     parseOutputPath(mount) ?? abortCommand('failed', `--mount must be ${outputPathSyntax}, not "${mount}".`);
   const contentByKey: Record<string, JsonValue> = {};
   for (const { key, content } of configs) setOwnField(contentByKey, key, content);
-  const value = isSingleConfig ? (configs[0]?.content ?? null) : contentByKey;
+  const onlyConfig = configs.length === 1 ? configs[0] : undefined;
+  const value = onlyConfig ? onlyConfig.content : contentByKey;
+  const unsafeNames = isEnvFormat(format) ? findUnsafeNames(value, allowEnv) : [];
+  if (unsafeNames.length > 0 && !safeEnv)
+    abortCommand('failed', describeBlockedVariables(unsafeNames.map((name) => `${onlyConfig?.key ?? name}#/${name}`)));
   let descriptor: number | undefined;
   try {
-    const json = jsonText(safeEnv && isEnvFormat(format) ? withoutUnsafeVariables(value) : value);
+    const json = jsonText(withoutFields(value, unsafeNames));
     out.message(describeTextOutput(json, file, format) ?? []);
     const text = outputFormats[format](json, (warning) => out.message(`${file}: ${warning}`));
     descriptor = openSync(file, 'wx', 0o600);

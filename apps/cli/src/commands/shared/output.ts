@@ -1,5 +1,6 @@
 import {
   indentJson,
+  isJsonArray,
   isJsonObject,
   jsonText,
   getOwnField,
@@ -69,13 +70,12 @@ export class Output {
   /** Prints the fields that `cg run` would pass as environment variables. */
   #printEnv(value: JsonValue): void {
     const object = isJsonObject(value) ? value : {};
-    const { texts, nested: nonScalarNames, invalidNames } = toEnvVariables(object);
-    const isSecret = (name: string): boolean => isSecretOrTemplate(getOwnField(object, name));
-    const [secrets, nested] = [nonScalarNames.filter(isSecret), nonScalarNames.filter((name) => !isSecret(name))];
+    const secrets = Object.keys(object).filter((name) => containsSecret(getOwnField(object, name)));
+    const fields = Object.entries(object).filter(([name]) => !secrets.includes(name));
+    const { texts, invalidNames } = toEnvVariables(Object.fromEntries(fields));
     // If no field is usable, pass the whole value to `writeEnv`, which rejects it and reports why.
     this.raw(writeEnv(Object.keys(texts).length === 0 ? value : texts));
     if (secrets.length > 0) this.message(`Skipped fields that are secret references: ${secrets.join(', ')}.`);
-    if (nested.length > 0) this.message(`Skipped nested fields: ${nested.join(', ')}.`);
     if (invalidNames.length > 0)
       this.message(`Skipped fields that are not valid variable names: ${invalidNames.join(', ')}.`);
   }
@@ -119,3 +119,9 @@ export const formatShortValuePair = (
   shortenPair(jsonText(left ?? null), jsonText(right ?? null), maxLengthOf(left), { keepDifference });
 
 const maxLengthOf = (value: JsonValue | undefined): number => (isJsonObject(value) ? 200 : 120);
+
+function containsSecret(value: JsonValue | undefined): boolean {
+  if (isSecretOrTemplate(value)) return true;
+  if (isJsonArray(value)) return value.some(containsSecret);
+  return isJsonObject(value) && Object.values(value).some(containsSecret);
+}

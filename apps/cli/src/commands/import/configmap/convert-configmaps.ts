@@ -124,14 +124,14 @@ export function convertConfigMaps(
     configs.push({ key, content, schema: untypedSchema(content), format: 'yaml', source: path });
     forms.set(key, 'variables');
     const names = variables.map(([entry]) => entry);
-    const message = "Not delivered with --safe-env, because it controls how programs start. Set it in the pod's env.";
-    for (const entry of names.filter(isUnsafeVariable))
-      notes.push({ kind: 'warning', subject: `${path}/${entry}`, message });
-    const delivered = names.filter((entry) => !isUnsafeVariable(entry));
-    if (delivered.length === 0) continue;
+    const unsafeNames = variables.filter(([entry, text]) => isUnsafeVariable(entry, text)).map(([entry]) => entry);
+    const message =
+      "It controls how programs start, so the agent needs --allow-env for it. To keep it from editors, move it to the pod's env.";
+    for (const entry of unsafeNames) notes.push({ kind: 'warning', subject: `${path}/${entry}`, message });
+    const allowFlag = unsafeNames.length > 0 ? ` --allow-env ${unsafeNames.join(',')}` : '';
     decide(
       path,
-      `Variables: ${delivered.map((entry) => `\`${entry}\``).join(', ')}. Deliver them with \`cg agent --keys ${key} --restart --max-unavailable 25% --health URL --safe-env --keep-env -- COMMAND\`.`,
+      `Variables: ${names.map((entry) => `\`${entry}\``).join(', ')}. Deliver them with \`cg agent --keys ${key} --restart --keep-env${allowFlag} -- COMMAND\`.`,
     );
   }
   return { configs, notes, forms, entryForms, namespaces };
