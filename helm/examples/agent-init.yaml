@@ -40,7 +40,6 @@ spec:
                 - --api-key-file=/run/secrets/config-guardian/api-key
                 - --app=report
                 - --cache-dir=/cache
-                - --safe-env
                 - --write=report=/configs/report.yaml
               securityContext:
                 allowPrivilegeEscalation: false

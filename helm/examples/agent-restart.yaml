@@ -45,11 +45,9 @@ spec:
             - --api-key-file=/run/secrets/config-guardian/api-key
             - --app=shop
             - --keys=env
-            - --safe-env
             # The pod's `env` wins, as it did over `envFrom`.
             - --keep-env
             - --restart
-            - --max-unavailable=25%
             # The service's liveness endpoint. A turn ends when it passes.
             - --health=http://127.0.0.1:3000/health
             - --ready-listen=0.0.0.0:8017

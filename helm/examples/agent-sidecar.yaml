@@ -35,7 +35,6 @@ spec:
             - --api-key-file=/run/secrets/config-guardian/api-key
             - --app=shop
             - --cache-dir=/cache
-            - --safe-env
             - --write-dir=/configs
             - --signal=HUP:shop
             # The service's liveness endpoint. A staged rollout halts if it fails.

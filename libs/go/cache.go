@@ -139,6 +139,7 @@ func replaceFile(path, text string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
 		return err
 	}
+	ignoreInGit(path)
 	file, err := os.OpenFile(path+"."+randomHex(6)+".new", os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
@@ -149,6 +150,21 @@ func replaceFile(path, text string) error {
 		return err
 	}
 	return os.Rename(file.Name(), path)
+}
+
+// ignoreInGit keeps the cache file's directory, which holds secrets, out of git. It leaves a directory alone that also
+// holds other files, because they may belong in the repository. A failure must not prevent caching.
+func ignoreInGit(path string) {
+	entries, err := os.ReadDir(filepath.Dir(path))
+	if err != nil {
+		return
+	}
+	for _, entry := range entries {
+		if !strings.HasPrefix(entry.Name(), filepath.Base(path)) {
+			return
+		}
+	}
+	_ = os.WriteFile(filepath.Join(filepath.Dir(path), ".gitignore"), []byte("*\n"), 0o666)
 }
 
 // removeLeftovers removes the temporary files of killed processes. Another process may still be writing a recent one.

@@ -77,7 +77,16 @@ describeUnless(withoutPortableBuild, 'the portable /cg, as PID 1 and an arbitrar
         ...variables,
       },
     });
-  const restartsService = ['/cg/cg', 'agent', '--cache-dir', '/data/cache', '--restart', '--', '/service'];
+  const restartsService = [
+    '/cg/cg',
+    'agent',
+    '--cache-dir',
+    '/data/cache',
+    '--keys=app',
+    '--restart',
+    '--',
+    '/service',
+  ];
 
   it('matches its checksum, and includes the licences of its shell and libraries', () => {
     execFileSync('sha256sum', ['--check', `${build.archive}.sha256`], { cwd: build.directory });

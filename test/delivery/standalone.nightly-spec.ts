@@ -70,7 +70,7 @@ describeUnless(skipReason, 'the standalone cg binary, without Node installed', (
   });
 
   it('forwards SIGUSR1 without opening a debugger, and stops every process of a service', async () => {
-    const run = Supervisor.start(shell, ['run', '--', 'sh', '-c', `${server} fork; exit $?`]);
+    const run = Supervisor.start(shell, ['run', 'app', '--', 'sh', '-c', `${server} fork; exit $?`]);
     await run.waitForOutput('worker has');
     run.child.kill('SIGUSR1');
     await run.waitForOutput('server SIGUSR1');

@@ -48,7 +48,6 @@ describe.each(workloads.map((object) => [object.kind, object] as const))('the ag
 
   it('uses only existing options', () => {
     expect(args.slice(0, 2)).toEqual(['cg', 'agent']);
-    expect(args).toContain('--safe-env');
     expect(args).toContain('--cache-dir=/cache');
     const usedFlags = args.slice(2).map((word) => word.replace(/=.*/s, ''));
     expect(usedFlags.filter((word) => !flags.includes(word))).toEqual([]);

@@ -37,6 +37,7 @@ import { WindowReports } from './change-health/window-reports';
 
 // The agent implements `ExternalService` with these.
 export type { FailureKind } from './values/failures';
+export { ignoreInGit } from './values/ignore-in-git';
 export { ReadKeys } from './values/read-keys';
 export { parseProject, parseUnavailable } from './values/received-config';
 export type { Clock };

@@ -101,9 +101,16 @@ class CacheFile:
         }
         return f"{to_json(header)}\n{body}".encode()
 
+    def _ignore_in_git(self) -> None:
+        """Keeps the directory, which holds secrets, out of git, unless it has other files that may belong there."""
+        with suppress(OSError):
+            if all(entry.name.startswith(self._path.name) for entry in self._path.parent.iterdir()):
+                (self._path.parent / ".gitignore").write_bytes(b"*\n")
+
     def _replace_file(self, content: bytes) -> None:
         """Readers see the old or the new content, even after a power loss or while several workers write."""
         self._path.parent.mkdir(parents=True, exist_ok=True)
+        self._ignore_in_git()
         temporary = Path(f"{self._path}.{os.urandom(6).hex()}.new")
         try:
             with open(temporary, "xb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:

@@ -132,7 +132,7 @@ export const publishedChangeDrills: readonly Drill[] = [
   drill('agent-health', 'payroll', 'fails `--health`', breakAndRollOutFix({ fault: 'errors' }, /reload|crash/)),
   drill('agent-reload', 'proxy', 'fails `--reload`', breakAndRollOutFix(invalidSize, /reload/)),
   drill('agent-validate', 'edge', 'fails `--validate`', breakAndRollOutFix(invalidSize, /parse/)),
-  drill('agent-deletion', 'reports', 'deletes the variables', deleteAndUndo(/losses|crash/)),
+  drill('agent-deletion', 'reports', 'deletes the variables', deleteAndUndo(/parse/)),
   drill('agent-password', 'invoices', 'rotates to a wrong password', rotateToWrongPassword),
   drill('agent-late', 'invoices', 'fails after its rollout', failAfterRollout),
   drill('agent-redeploy', 'invoices', 'is good, during a redeployment', redeploy),

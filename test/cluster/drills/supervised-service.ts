@@ -179,23 +179,24 @@ export class SupervisedService {
 
   #arguments(): readonly string[] {
     const { app, name, zone, port, dist, nodeUrls, apiKeyFile } = this.options;
-    // Without --keys, an agent also receives the changes of the other drills, as it would in a busy project.
     const agent = [
       [join(dist, 'apps', 'cli', 'cg.js'), 'agent', '--url', nodeUrls.join(), '--api-key-file', apiKeyFile],
-      ['--app', app, '--instance', name, '--cache-dir', 'cache', '--safe-env', '--spread', '1s'],
+      ['--app', app, '--instance', name, '--cache-dir', 'cache', '--spread', '1s'],
       ['--health', `http://127.0.0.1:${port}/`],
       apps[app].hasGroups ? ['--group', zone] : [],
       apps[app].hasMetrics ? ['--metrics', `http://127.0.0.1:${port}/metrics`] : [],
     ].flat();
     const nginx = program('nginx.sh');
+    const watchedFile = ['--write', `${app}=config/service.json`, '--watches-files'];
     switch (apps[app].runtime) {
       case 'node':
         return [program(apps[app].workload ? 'workload.cjs' : 'service.cjs')];
       case 'python':
-        if (apps[app].readsVariables) return [...agent, '--restart', '--', 'python3', program('service.py'), '--env'];
-        return [...agent, '--write', `${app}=config/service.json`, '--', 'python3', program('service.py')];
+        if (apps[app].readsVariables)
+          return [...agent, '--keys', app, '--restart', '--', 'python3', program('service.py'), '--env'];
+        return [...agent, ...watchedFile, '--', 'python3', program('service.py')];
       case 'pod':
-        return [...agent, '--keys', app, '--write', `${app}=config/service.json`];
+        return [...agent, '--keys', app, ...watchedFile];
       case 'nginx':
         return [
           [...agent, '--write', `${app}=config/service.env`],

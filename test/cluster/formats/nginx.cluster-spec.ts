@@ -81,7 +81,9 @@ describeUnless(withoutTools('nginx', 'openssl'), 'nginx under the agent', () => 
         const nginx = ['nginx', '-e', 'stderr', '-p', shell.folder, '-c', 'etc/nginx.conf'];
         const files = [`nginx.conf=${prefix}nginx.conf`, `tls#/cert=${prefix}tls.crt`, `tls#/key=${prefix}tls.key`];
         const agent = Supervisor.start(shell, [
-          ...`agent --url ${nodes[0]?.url} --api-key-file api-key --app edge --spread 0s`.split(' '),
+          ...`agent --url ${nodes[0]?.url} --api-key-file api-key --app edge --spread 0s --max-unavailable off`.split(
+            ' ',
+          ),
           ...flags,
           ...files.flatMap((file) => ['--write', file]),
           `--validate=${nginx.join(' ')} -t`,

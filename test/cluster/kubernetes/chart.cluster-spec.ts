@@ -378,7 +378,6 @@ describeUnless(skipReason, 'the chart on a real API server', () => {
         const agent = await cli.cg(
           'agent',
           '--once',
-          '--safe-env',
           url,
           '--api-key-file=api-key',
           '--app=shop',

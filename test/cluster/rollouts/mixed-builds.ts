@@ -52,7 +52,7 @@ export function startAgent(
   );
   writeFileSync(keyFile, project.apiKey, { mode: 0o600 });
   const options = ['--url', cluster.nodes.map(({ url }) => url).join(), '--api-key-file', keyFile, '--spread', '100ms'];
-  const identity = ['--app', 'released-agent', '--instance', instance];
+  const identity = ['--app', 'released-agent', '--instance', instance, '--keys', key];
   const child = ['sh', '-c', 'grep -o "initial\\|candidate" "$0" >> "$1"; exec sleep 600', file, log];
   const agent = spawn(
     process.execPath,

@@ -55,7 +55,15 @@ it('is written in the common format, with exact numbers, only for its owner, and
     hash: hashOf(body),
   });
   expect(statSync(cacheFile).mode & 0o777).toBe(0o600);
-  expect(readdirSync(pathOf('new-folder'))).toEqual(['cache']);
+  expect(readdirSync(pathOf('new-folder')).sort()).toEqual(['.gitignore', 'cache']);
+  expect(readFileSync(pathOf('new-folder/.gitignore'), 'utf8')).toBe('*\n');
+});
+
+it('does not make git ignore a directory that holds other files', async () => {
+  await startNode();
+  writeFile('main.txt', '');
+  await sdk.connect({ cacheFile: pathOf('cache') });
+  expect([existsSync(pathOf('cache')), existsSync(pathOf('.gitignore'))]).toEqual([true, false]);
 });
 
 it('is written before connect returns, so a process that is killed then can start during an outage', async () => {

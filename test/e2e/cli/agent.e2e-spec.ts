@@ -100,7 +100,7 @@ describe('cg agent', () => {
     expect(await shell.cg('agent', '--once', '--write-dir', 'etc')).toMatchObject({ code: 0, out: '' });
     expect(await shell.cg('agent', '--once', '--write-dir', 'etc', '--keys', 'ap')).toMatchObject({
       code: 2,
-      err: like(/--keys includes ap, but the project has no such config[^]*No files were changed/),
+      err: like(/No files were changed, because none of these configs exists: ap\./),
     });
     expect(shell.read('etc/app.json')).toContain('"burst": 5');
     expect(await shell.cg('agent', '--once', '--write', 'app=app.pem', '--write', 'other=other.json')).toMatchObject({

@@ -230,6 +230,14 @@ describe('a config with a secret reference', () => {
     expect(() => shell.read('app.json')).toThrow('ENOENT');
   });
 
+  it('is not passed to a program inside a list', async () => {
+    await setSecret('first', 'db');
+    await createLoginConfig(`{"logins":[${reference}]}`);
+    const run = ['run', 'app', '--', 'sh', '-c', 'echo "$logins"'];
+    expect(await shell.cg(...run)).toMatchObject({ code: 2, out: '', err: like(/set the variable logins/) });
+    expect(await shell.with({ logins: 'mine' }, '', ...run)).toEqual({ code: 0, out: 'mine\n', err: '' });
+  });
+
   it('is replaced for a program by a local override, whose values are literal', async () => {
     await setSecret('first', 'db');
     await createLoginConfig(`{"a":${reference},"b":${reference},"c":[${reference}],"d":1}`);

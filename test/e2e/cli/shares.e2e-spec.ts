@@ -45,7 +45,7 @@ it('two admins link a config with the commands that cg prints, and unsharing adv
   });
   const replaced = await shell.cg('set', 'kafka#/password', 'typed');
   expect(replaced).toMatchObject({ code: 2, err: like(new RegExp(owner.name)) });
-  const run = ['run', '--', 'sh', '-c', 'echo "$password"'];
+  const run = ['run', 'kafka', '--', 'sh', '-c', 'echo "$password"'];
   expect(await shell.cg(...run)).toMatchObject({ code: 2, out: '', err: like(/^kafka#\/password is a secret/) });
   expect(await shell.with({ password: 'mine' }, '', ...run)).toEqual({ code: 0, out: 'mine\n', err: '' });
 

@@ -16,7 +16,7 @@ export interface Service {
 const installPython = 'python3 -m venv venv; venv/bin/pip install --quiet -r requirements.txt';
 const buildGo = 'go vet .; go build -o greeter .';
 const restartingAgent =
-  'cg agent --url http://127.0.0.1:8080 --api-key-file api.key --app greeter --safe-env --restart';
+  'cg agent --url http://127.0.0.1:8080 --api-key-file api.key --app greeter --keys greeting --restart';
 
 /** Returns the page's `cg agent` command, to run in the foreground. */
 function documentedCommand(path: string): string {
@@ -38,7 +38,7 @@ function springServices({ boot, cloud }: SpringVersion): readonly Service[] {
     export SERVER_PORT=3000 AGENT_URL=http://127.0.0.1:8016 JAVA_TOOL_OPTIONS=-Xmx256m
     ${documentedCommand('docs/migrate/spring.md').replaceAll(':9000', ':3000')}`;
   // Several JVMs start at once on a small machine.
-  const restart = '--safe-env --restart --health-timeout 10m';
+  const restart = '--keys greeting --restart --health-timeout 10m';
   return [
     { name: `Spring Boot ${boot}, refresh`, protocol: 'http', build, script },
     {

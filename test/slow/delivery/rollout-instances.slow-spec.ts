@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { chmodSync, existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -115,6 +115,7 @@ describeUnless(withoutProc, 'the agent', () => {
       CG_AGENT_APP: 'shop',
       CG_AGENT_SPREAD: '0s',
       CG_AGENT_WRITE: 'menu=menu.json',
+      CG_AGENT_MAX_UNAVAILABLE: 'off',
     });
     shell.write('key', shop.apiKey);
   });
@@ -229,13 +230,46 @@ describeUnless(withoutProc, 'the agent', () => {
   });
 
   it('reports a crash of its child, restores the files and exits with the code of the child', async () => {
-    const agent = await start('--restart', '--', 'sh', '-c', '[ $discount = 200 ] && exit 7; exec sleep 600');
+    const agent = await start(
+      '--restart',
+      '--keys',
+      'menu',
+      '--',
+      'sh',
+      '-c',
+      '[ $discount = 200 ] && exit 7; exec sleep 600',
+    );
     await suite.rollouts.waitFor(await suite.roll(200), halted('sh exited with code 7'));
     expect([await agent.exited, written(), isMarked()]).toEqual([7, 10, false]);
   });
 
+  it('leaves a candidate pending in a file that nothing reloads, until the service starts with it', async () => {
+    const agent = await start('--', 'sleep', '600');
+    const id = await suite.roll(20, oneSecond);
+    await agent.waitForOutput('The candidate of menu is pending');
+    await eventually('the rollout waits for a restart', async (seen) =>
+      /Restart them/.test(JSON.stringify(seen(await suite.rollouts.get(id)))),
+    );
+    await agent.stop();
+    Supervisor.start(shell, ['agent', '--', 'sleep', '600']);
+    await suite.rollouts.waitFor(id, { state: 'finished' });
+  });
+
+  it.each([
+    ['an unsafe variable', { NODE_OPTIONS: '--inspect' }, ['--keys', 'menu', '--restart'], '--allow-env NODE_OPTIONS'],
+    ['a secret for a world-readable file', { login: { $secret: 'db' } }, [], 'holds secrets'],
+  ])('rejects a candidate with %s', async (_, fields, options, reason) => {
+    await suite.world.asAdmin('put', `/v1/projects/${suite.shop.id}/secrets/db`).send({ value: 'hunter2' }).expect(200);
+    await start(...options, '--', 'sleep', '600');
+    chmodSync(join(shell.folder, 'menu.json'), 0o644);
+    const result = await shell.cg('set', 'menu', JSON.stringify({ ...initial, ...fields }), '--stages');
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining(reason) });
+    expect(JSON.parse(shell.read('menu.json'))).toEqual(initial);
+  });
+
   it('halts a rollout and withholds an ordinary change while --health fails', async () => {
-    await start(...(await healthOption(() => existsSync(join(shell.folder, 'menu.json')) && written() !== 200)));
+    const isHealthy = (): boolean => existsSync(join(shell.folder, 'menu.json')) && written() !== 200;
+    await start('--watches-files', ...(await healthOption(isHealthy)));
     await suite.rollouts.waitFor(await suite.roll(200, oneSecond), halted('failed 3 times in a row: HTTP 500'));
     await eventually(() => written() === 10 && !isMarked());
 
@@ -334,7 +368,7 @@ describeUnless(withoutProc, 'the agent', () => {
   it('whose --metrics page has no request metric is named in the preview and the result', async () => {
     service = createServer((_, response) => response.end('queue_length 1')).listen(0, '127.0.0.1');
     await once(service, 'listening');
-    await start('--metrics', `http://127.0.0.1:${(service.address() as AddressInfo).port}/metrics`);
+    await start('--watches-files', '--metrics', `http://127.0.0.1:${(service.address() as AddressInfo).port}/metrics`);
     const path = `/v1/projects/${suite.shop.id}/rollout-previews`;
     const preview = async () => (await suite.world.asAdmin('post', path).send({ keys: ['menu'] })).body.warnings[0];
     expect(await eventually(preview)).toMatchObject({ code: 'no-request-metric' });

@@ -153,8 +153,16 @@ export class RestartingApp {
   #startAgent({ name, port, readyPort }: Pick<AppInstance, 'name' | 'port' | 'readyPort'>): Supervisor {
     const { urls, startMs, flags = [] } = this.options;
     const identity = ['--url', urls.join(), '--api-key-file', 'key', '--app', 'web', '--instance', name];
-    const restart = ['--safe-env', '--restart', '--health', `http://127.0.0.1:${port}/health`];
-    const turns = ['--max-unavailable', '25%', '--ready-listen', `127.0.0.1:${readyPort}`];
+    const restart = [
+      '--keys',
+      'env',
+      '--optional-keys',
+      'mail',
+      '--restart',
+      '--health',
+      `http://127.0.0.1:${port}/health`,
+    ];
+    const turns = ['--ready-listen', `127.0.0.1:${readyPort}`];
     const service = ['--', process.execPath, join(__dirname, 'slow-service.cjs')];
     const args = ['agent', ...identity, ...restart, ...turns, ...flags, ...service];
     const { command, options } = this.shell.invocation(args);

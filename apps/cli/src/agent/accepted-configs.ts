@@ -45,9 +45,10 @@ export class AcceptedConfigs {
   judge(key: string, current: AgentConfig | undefined): Verdict {
     if (!this.checkedKeys.has(key)) return { config: current };
     if (!current) return this.#judgeAbsence(key);
-    this.remember(key, { text: current.publishedText ?? current.text, version: current.version });
+    const { text, publishedText, version, hasSecrets } = current;
+    this.remember(key, { text: publishedText ?? text, version, hasSecrets });
     const lastAccepted = this.#lastAccepted.get(key);
-    const rejection = this.#findProblem(key, current.text);
+    const rejection = this.#findProblem(key, text);
     if (rejection !== undefined) return { config: lastAccepted, rejection };
     // A file returns to `publishedText` if its config is deleted, so that must be an accepted value too.
     return { config: current.isCandidate ? { ...current, publishedText: lastAccepted?.text } : current };

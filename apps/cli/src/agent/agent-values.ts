@@ -7,6 +7,8 @@ export interface AgentConfig {
   readonly version: number | null;
   /** Set if `text` is the candidate of a rollout. */
   readonly isCandidate?: true;
+  /** Set if `text` or `publishedText` includes secrets. */
+  readonly hasSecrets?: true | undefined;
   /** For a candidate, the text of the value beneath it. */
   readonly publishedText?: string | undefined;
 }

@@ -31,6 +31,7 @@ import type { AgentSettings } from './settings/agent-settings';
 import { selectDelivered } from './turns/delivered-configs';
 import { openReadyPort } from './turns/ready-port';
 import { ServiceTurns } from './turns/service-turns';
+import { reportsUnreadFiles, UnreadCandidates } from './unread-candidates';
 import { Wakeup } from './wakeup';
 import { type LogPositions, WatchedProjects } from './watched-projects';
 
@@ -56,8 +57,6 @@ const readingTimeMs = 1_000;
 /** Without `--health`, a service that reads from a port, typically a JVM, gets this long to start. */
 const startupMs = 60_000;
 const validationFailure = '--validate failed for this or another config';
-const noTurnsWarning =
-  'A change restarts all instances within seconds. To restart a few at a time, add --max-unavailable 25% and --health URL.';
 
 /** Runs the agent and resolves with its exit code. */
 export async function runAgent(settings: AgentSettings): Promise<number> {
@@ -91,6 +90,7 @@ class Agent {
   readonly #health: HealthCheck | undefined;
   readonly #metrics: ServiceMetrics | undefined;
   readonly #turns: ServiceTurns | undefined;
+  readonly #unreadCandidates: UnreadCandidates | undefined;
   /**
    * Keeps file writes from running while a finished reload checks whether more reloads are pending. With `--validate`,
    * it also keeps reloads from seeing files that have not passed yet.
@@ -118,7 +118,7 @@ class Agent {
     const { service, restart, stopTimeoutMs, spreadMs, health, metrics, turns } = settings;
     const log = new AgentLog(settings.log);
     this.#log = log;
-    const findUnreadKeys = (): readonly string[] => this.#turns?.unreadKeys ?? [];
+    const findUnreadKeys = (): readonly string[] => this.#unreadCandidates?.keys ?? this.#turns?.unreadKeys ?? [];
     this.#projects = new WatchedProjects(settings, log, (keys) => this.#onChange(keys), findUnreadKeys);
     this.#served = new ServedValues(this.#projects);
     const variables = (): ServiceVariables =>
@@ -141,8 +141,10 @@ class Agent {
     const actions = this.#createActions();
     this.#actions = actions;
     this.#files = new FileSync(settings, actions.length > 0, log);
-    if (turns && this.#health) {
-      const hadFiles = this.#files.allFilesExist;
+    const hadFiles = this.#files.allFilesExist;
+    if (reportsUnreadFiles(settings))
+      this.#unreadCandidates = new UnreadCandidates(settings, hadFiles, () => this.#served.inspect(), log);
+    if (turns) {
       const parts = { projects: this.#projects, health: this.#health, service: this.#service, log, hadFiles };
       this.#turns = new ServiceTurns(settings, turns, parts);
       this.#projects.failures.trackTurns(this.#turns.running);
@@ -186,12 +188,11 @@ class Agent {
   }
 
   #logStartupWarnings(): void {
-    const { service, reloadCommands, signals, restart, turns, overridesFile } = this.settings;
+    const { service, reloadCommands, signals } = this.settings;
     const warning = initWarning();
     if (warning !== undefined && (service || reloadCommands.length > 0)) this.#log.warn(warning);
     const procWarning = describeMissingProc();
     if (procWarning !== undefined && signals.length > 0) this.#log.warn(procWarning);
-    if (restart && turns?.maxUnavailable === undefined && overridesFile === undefined) this.#log.warn(noTurnsWarning);
   }
 
   async #openReadyPort(): Promise<OpenPort | undefined> {
@@ -303,6 +304,7 @@ class Agent {
     this.#loadedAt = performance.now();
     this.#health?.expectStart();
     this.#turns?.onFirstStart();
+    this.#unreadCandidates?.onStarted();
     this.#reportApplied();
   }
 
@@ -327,6 +329,7 @@ class Agent {
     if (this.#served.holdBack(this.#files.lastValidConfigs)) this.#consulPort?.notifyChange();
     const hasUpdates = wasUpdated && !rejectedKeys.some((key) => changedKeys.has(key));
     this.#scheduleReloadIfNeeded(result, changedKeys, hasUpdates);
+    this.#unreadCandidates?.onWritten();
     this.#turns?.onWritten({
       configs: selectDelivered(this.#served.inspect(), this.settings, this.#reloadsAfterEveryChange),
       index: positions[0] ?? 0,
@@ -424,6 +427,7 @@ class Agent {
   #onProbe(error: string | undefined): void {
     this.#projects.failures.onProbe(error === undefined);
     this.#turns?.onProbe(error);
+    this.#unreadCandidates?.onProbe(error);
     this.#reportApplied();
     if (error === undefined) {
       this.#log.warnIfNew('health', []);

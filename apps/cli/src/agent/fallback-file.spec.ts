@@ -93,7 +93,7 @@ describe('an agent with a fallback file', () => {
     await connect(5_000);
     expect(projects.get('app')?.text).toBe('"served"');
     await projects.close();
-    expect(readdirSync(join(folder, 'cache'))).toHaveLength(1);
+    expect(readdirSync(join(folder, 'cache'))).toContainEqual(expect.stringMatching(/\.json$/));
     node.mode = 'stopping';
     await connect(1_000);
     expect(projects.get('app')?.text).toBe('"served"');

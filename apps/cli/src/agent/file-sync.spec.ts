@@ -140,13 +140,6 @@ describe.each(['files', 'a directory', 'a directory with listed files'])('writin
     expect(next.hasMarkedFile).toBe(false);
   });
 
-  it('warns about a candidate only if nothing reloads the service', async () => {
-    await startAgent().write(valuesOf({ a: 2, b: 1 }, 'a'));
-    expect(logged).not.toContain('Unless the service rereads');
-    await startAgent(false).write(valuesOf({ a: 3, b: 1 }, 'a'));
-    expect(logged).toContain('Unless the service rereads');
-  });
-
   describe('after a rollout has finished without a write', () => {
     const finished = (values: AgentValues, version = 2): AgentValues => ({
       ...values,

@@ -37,7 +37,6 @@ export class FileSync {
   readonly #inherited: Set<Output>;
   /** Whether such content was replaced by files that then failed validation, so that the reload is still due. */
   #hasDeferredChange = false;
-  #hasWarnedAboutReload = false;
   readonly #optionalKeys: readonly string[];
   readonly #edits: EditCheck;
   readonly #validated = new ValidatedValues();
@@ -46,7 +45,7 @@ export class FileSync {
 
   constructor(
     settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'fileMode'> & Partial<Pick<AgentSettings, 'projects'>>,
-    private readonly needsReload: boolean,
+    needsReload: boolean,
     private readonly log: AgentLog,
   ) {
     const { files, folder, app, fileMode, projects = [] } = settings;
@@ -105,7 +104,11 @@ export class FileSync {
     const get = (key: string): AgentConfig | undefined => {
       const config = values.get(key);
       if (config?.publishedText !== undefined)
-        this.#published.set(key, { text: config.publishedText, version: config.version });
+        this.#published.set(key, {
+          text: config.publishedText,
+          version: config.version,
+          hasSecrets: config.hasSecrets,
+        });
       else if (config && this.#published.has(key)) this.#published.set(key, config);
       const published = this.#published.get(key);
       return config ?? (published && (findFinishedAfter(values, key, published) ?? published));
@@ -226,13 +229,6 @@ export class FileSync {
       return config;
     };
     const outcome = await output.write({ get, keys: () => values.keys(), status: values.status }, isOnTrial);
-    if (outcome === 'changed' && output.holdsCandidate && !this.needsReload && !this.#hasWarnedAboutReload) {
-      this.#hasWarnedAboutReload = true;
-      this.log.warn(
-        'Wrote a candidate, but there is no --restart, --reload or --signal. Unless the service rereads its files, ' +
-          'the rollout passes without having tried it.',
-      );
-    }
     if (outcome === 'missing' && [...missingKeys].every((key) => this.#optionalKeys.includes(key))) return 'same';
     if (!this.#inherited.has(output)) return outcome;
     this.#hasDeferredChange ||= outcome === 'changed';

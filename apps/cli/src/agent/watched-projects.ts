@@ -9,6 +9,7 @@ import { Backoff, formatCount } from '@config-guardian/values';
 import {
   connectWithRuntime,
   type ExternalService,
+  ignoreInGit,
   type ServiceClient,
   systemRuntime,
 } from '../../../../libs/client/src/connect';
@@ -27,6 +28,7 @@ import { readFallback } from './fallback-file';
 import { ServiceFailures } from './service-failures';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access';
+import { reportsUnreadFiles } from './unread-candidates';
 import { createTlsReader, type PemTexts } from './tls-files';
 import type { DeliveredConfig, DeliveredConfigs } from './turns/running-values';
 
@@ -112,7 +114,11 @@ export class WatchedProjects implements AgentValues {
     const live = this.#projects.find((project) => project.has(key) || project.status.unavailable?.includes(key));
     if (!live?.has(key)) return undefined;
     const text = live.text(key);
-    const config = { text: this.#overrides?.apply(key, text) ?? text, version: live.version(key) ?? null };
+    const config: AgentConfig = {
+      text: this.#overrides?.apply(key, text) ?? text,
+      version: live.version(key) ?? null,
+      ...(includesSecrets(this.#clientOf(live), key) && { hasSecrets: true }),
+    };
     if (!live.isCandidate(key)) return config;
     this.#usedCandidates.set(key, live);
     return { ...config, isCandidate: true, publishedText: live.publishedText(key) };
@@ -139,7 +145,17 @@ export class WatchedProjects implements AgentValues {
   }
 
   finishedCandidate(key: string): AgentConfig | undefined {
-    return this.#projects.map((project) => project.finishedCandidate(key)).find((config) => config !== undefined);
+    for (const live of this.#projects) {
+      const finished = this.#clientOf(live)?.values.finishedCandidates.get(key);
+      if (finished)
+        return { text: finished.text, version: finished.version, ...(finished.hasSecrets && { hasSecrets: true }) };
+    }
+    return undefined;
+  }
+
+  #clientOf(live: LiveConfigs): ServiceClient | undefined {
+    const project = this.settings.projects[this.#projects.indexOf(live)];
+    return project && this.#clients.get(project);
   }
 
   /** The application's project decides, because the key for a config that another team shares permits no application. */
@@ -220,7 +236,9 @@ export class WatchedProjects implements AgentValues {
    */
   async connect(signal: AbortSignal, signalSource?: SignalSource): Promise<boolean> {
     if (signalSource) this.#runtime = { ...systemRuntime, signalSource };
-    const { overridesFile } = this.settings;
+    const { overridesFile, cacheDir } = this.settings;
+    // The SDK does this only for a directory with a single cache file.
+    if (cacheDir) await ignoreInGit(cacheDir, (name) => cacheFilePattern.test(name));
     if (overridesFile) this.#overrides = new Overrides(overridesFile, (message) => this.log.warn(message));
     for (const { apiKeyFile } of this.settings.projects) await this.#waitForApiKey(apiKeyFile, signal);
     const results = await Promise.all(this.settings.projects.map((project) => this.#connect(project, signal)));
@@ -328,12 +346,12 @@ export class WatchedProjects implements AgentValues {
     return {
       ...service,
       takesTurns: takesTurns && project === this.settings.projects[0],
-      findUnreadKeys: takesTurns ? this.findUnreadKeys : undefined,
+      findUnreadKeys: takesTurns || reportsUnreadFiles(this.settings) ? this.findUnreadKeys : undefined,
       requiresValidKey: this.settings.once,
       mayCache: (configs) => this.#accepted.mayCache(project, configs),
       onCacheRead: (configs) => {
-        for (const { key, text, version } of configs)
-          if (text !== null) this.#accepted.remember(key, { text, version });
+        for (const { key, text, version, hasSecrets } of configs)
+          if (text !== null) this.#accepted.remember(key, { text, version, ...(hasSecrets && { hasSecrets }) });
       },
       onConnected: (client) => {
         this.#clients.set(project, client);
@@ -420,6 +438,14 @@ function findAwaitedKeys({
   return keys.filter((key) => !optionalKeys.includes(key) && !writtenKeys.includes(key));
 }
 
+/** Whether the config's published value or its candidate includes secrets. */
+function includesSecrets(client: ServiceClient | undefined, key: string): boolean {
+  if (!client) return false;
+  const { values, trials } = client;
+  const isInCandidate = values.isCandidate(key) && trials.all.some(({ offer }) => offer.secretKeys?.includes(key));
+  return isInCandidate || values.find(key)?.hasSecrets === true;
+}
+
 function findCandidate({ values, trials }: ServiceClient, key: string): Partial<DeliveredConfig> {
   const trial = trials.all.findLast(({ candidates }) => candidates.has(key));
   const text = trial?.candidates.get(key)?.value.text;
@@ -466,6 +492,9 @@ async function hasApiKey(path: string): Promise<boolean> {
     abortCommand('failed', `${path} does not contain a project API key. API keys start with cfg_.`);
   return true;
 }
+
+/** Matches the names of `cacheFileName`, and of their temporary files. */
+const cacheFilePattern = /-[0-9a-f]{8}\.json(?:\.|$)/;
 
 /** Returns a file name that is stable across restarts and does not depend on the order of the projects. */
 function cacheFileName(apiKeyFile: string, keys: readonly string[] = []): string {

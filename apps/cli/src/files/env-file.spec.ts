@@ -89,9 +89,9 @@ describe('envFile', () => {
     expect(() => envFile.write({ a: { b: 1 } })).toThrow('/a is nested');
   });
 
-  it('separates nested values and invalid names from usable variables', () => {
+  it('converts nested values to JSON, and separates invalid names from usable variables', () => {
     expect(toEnvVariables({ PORT: 1, db: { host: 'a' }, 'x=y': 1, 'a b': 'c', '': 1 })).toEqual({
-      texts: { PORT: '1' },
+      texts: { PORT: '1', db: '{"host":"a"}' },
       nested: ['db'],
       invalidNames: ['x=y', 'a b', ''],
     });

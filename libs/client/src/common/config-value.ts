@@ -14,6 +14,8 @@ export class ConfigValue {
   constructor(
     text: string,
     readonly version: number | null,
+    /** Whether the content includes secrets. The agent keeps those out of files that every user can read. */
+    public hasSecrets = false,
   ) {
     this.#text = text;
   }

@@ -44,6 +44,8 @@ export interface RolloutOffer {
   readonly signals: LegacyPeriods | undefined;
   /** The JSON text of each candidate, by key. */
   readonly texts: ReadonlyMap<string, string>;
+  /** The candidates that include secrets. */
+  readonly secretKeys?: readonly string[];
 }
 
 export interface RolloutOffers {
@@ -61,6 +63,7 @@ interface CandidatesEvent {
     readonly halted?: boolean;
     readonly cuts: readonly { readonly app: string; readonly cut: number; readonly reportCut: number | null }[];
     readonly reportMs: number;
+    readonly candidates: readonly { readonly key: string; readonly hasSecrets?: boolean }[];
     readonly counters?: CounterPeriods;
     readonly signals?: LegacyPeriods;
   }[];
@@ -91,7 +94,8 @@ export function parseOffers(text: string, name: InstanceName): RolloutOffers {
     const reportCut = appCuts?.reportCut ?? Infinity;
     const reportMs = rank <= reportCut ? rollout.reportMs : null;
     const texts = parseCandidateTexts(text, rolloutRanges[position]?.start ?? 0);
-    return { id, attempt, isHalted: halted, texts, counters, signals, reportMs };
+    const secretKeys = rollout.candidates.filter(({ hasSecrets }) => hasSecrets).map(({ key }) => key);
+    return { id, attempt, isHalted: halted, texts, secretKeys, counters, signals, reportMs };
   });
   return { index, offers };
 }

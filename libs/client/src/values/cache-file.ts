@@ -4,6 +4,7 @@ import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promis
 import { basename, dirname, join } from 'node:path';
 import type { ApiKey } from '../options/api-key';
 import type { Clock } from '../common/clock';
+import { ignoreInGit } from './ignore-in-git';
 import type { LiveValues, ProjectValues } from './live-values';
 import { parseProject } from './received-config';
 
@@ -149,6 +150,7 @@ export class CacheFile {
     const text = this.#format(values, await this.#identify());
     if (text === undefined) return false;
     await mkdir(dirname(this.path), { recursive: true });
+    await ignoreInGit(dirname(this.path), (name) => name.startsWith(basename(this.path)));
     await replaceFile(this.path, text);
     if (!this.#hasRemovedLeftovers) await removeLeftovers(this.path, this.clock.date() - abandonedAfterMs);
     this.#hasRemovedLeftovers = true;
@@ -164,7 +166,8 @@ export class CacheFile {
     // A value that the service cannot parse would fail the next start.
     if (values.failures.hasInvalidValue || !this.mayCache(values.configs)) return undefined;
     const items = [...values.configs].map(
-      ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
+      ([key, { version, text, hasSecrets }]) =>
+        `{"key":${JSON.stringify(key)},"version":${version},${hasSecrets ? '"hasSecrets":true,' : ''}"content":${text}}`,
     );
     const body = `{"index":${values.index},"items":[${items.join()}]}`;
     const currentAt = Math.round(this.clock.date() - values.ageMs);

@@ -45,11 +45,14 @@ export class ConfigStore {
   replace(index: number, configs: readonly ReceivedConfig[]): StoredChanges {
     const previous = this.#configs;
     const next = new Map<string, ConfigValue>();
-    for (const { key, version, text } of configs) {
+    for (const { key, version, text, hasSecrets } of configs) {
       if (text === null) continue;
-      const value = new ConfigValue(text, version);
+      const value = new ConfigValue(text, version, hasSecrets);
       const existing = previous.get(key);
-      next.set(key, existing && value.equals(existing) ? existing : value);
+      const current = existing && value.equals(existing) ? existing : value;
+      // A cache file need not record this.
+      current.hasSecrets = value.hasSecrets;
+      next.set(key, current);
     }
     const keys = new Set([...previous.keys(), ...next.keys()]);
     const changedKeys = [...keys].filter((key) => previous.get(key) !== next.get(key));
@@ -60,9 +63,9 @@ export class ConfigStore {
   apply(index: number, configs: readonly ReceivedConfig[]): StoredChanges | undefined {
     if (index <= this.#index) return undefined;
     const before = new Map(configs.map(({ key }) => [key, this.get(key)]));
-    for (const { key, version, text } of configs) {
+    for (const { key, version, text, hasSecrets } of configs) {
       if (text === null) this.#configs.delete(key);
-      else this.#configs.set(key, new ConfigValue(text, version));
+      else this.#configs.set(key, new ConfigValue(text, version, hasSecrets));
     }
     this.#index = index;
     return {

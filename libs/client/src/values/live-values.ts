@@ -242,7 +242,9 @@ export class LiveValues {
     const isSameProject = this.project === project;
     const retainedConfigs = (isSameProject ? unavailable : []).flatMap((key) => {
       const existing = this.configs.get(key);
-      return existing ? [{ key, version: existing.version ?? 0, text: existing.text }] : [];
+      return existing
+        ? [{ key, version: existing.version ?? 0, text: existing.text, hasSecrets: existing.hasSecrets }]
+        : [];
     });
     const changes = this.#replace({
       index: isSameProject ? this.index : 0,

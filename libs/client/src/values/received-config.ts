@@ -5,6 +5,7 @@ export interface ReceivedConfig {
   readonly key: string;
   readonly version: number;
   readonly text: string | null;
+  readonly hasSecrets?: boolean;
 }
 
 /** Parses the body of `GET /v1/read` or the data of a `resync` event. Throws a SyntaxError for anything else. */
@@ -39,16 +40,18 @@ const itemsFrom = (text: string, from: number): readonly ReceivedConfig[] =>
 function configAt(text: string, from: number): ReceivedConfig {
   let [key, version, content]: [unknown, unknown, string | undefined] = [undefined, undefined, undefined];
   let isDeleted = false;
+  let hasSecrets = false;
   for (const { name, start, end } of jsonFields(text, from)) {
     const fieldText = text.slice(start, end);
     if (name === 'key') key = JSON.parse(fieldText);
     else if (name === 'version') version = JSON.parse(fieldText);
     else if (name === 'deleted') isDeleted = fieldText === 'true';
+    else if (name === 'hasSecrets') hasSecrets = fieldText === 'true';
     else if (name === 'content') content = copyString(fieldText);
   }
   if (typeof key !== 'string' || typeof version !== 'number' || (content === undefined) !== isDeleted)
     throw new SyntaxError(`not a config: ${text.slice(from, from + 100)}`);
-  return { key, version, text: content ?? null };
+  return { key, version, text: content ?? null, ...(hasSecrets && { hasSecrets }) };
 }
 
 /** Copies the string, because a substring would keep the whole response in memory. */

@@ -32,7 +32,7 @@ const clients: Readonly<Record<string, (checkout: string) => string | Promise<st
   agent: (checkout) => `
     echo "$CG_API_KEY" > api.key
     exec '${process.execPath}' '${checkout}/dist/apps/cli/cg.js' agent --api-key-file api.key \
-      --app "$CG_APP" --instance "$CG_INSTANCE" --safe-env --restart \
+      --app "$CG_APP" --instance "$CG_INSTANCE" --keys greeting --restart \
       --health "http://127.0.0.1:$PORT/health" --metrics "http://127.0.0.1:$PORT/metrics" \
       -- '${process.execPath}' '${__dirname}/behind-agent.cjs'`,
 };

@@ -7,6 +7,7 @@ import { sharedWorld } from '../../../support/runner/shared-node';
 import { killProcessesIn, Supervisor } from '../../../support/cli/supervision';
 import { WatchFixture } from '../../../support/delivery/watch-fixture';
 import { eventually } from '../../../support/common/eventually';
+import { freePort } from '../../../support/common/free-port';
 import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
 
 let fixture: WatchFixture;
@@ -24,6 +25,11 @@ async function appliedIndex(): Promise<number> {
 const waitUntilApplied = ({ modIndex }: { readonly modIndex: number }): Promise<true> =>
   eventually('the change is applied', async () => (await appliedIndex()) >= modIndex);
 
+async function addSecret(): Promise<void> {
+  await fixture.world.asAdmin('put', fixture.path('secrets/db')).send({ value: 'hunter2' }).expect(200);
+  await fixture.update('app', { login: { $secret: 'db' } });
+}
+
 describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of config changes on a service', () => {
   beforeEach(async () => {
     const world = await sharedWorld();
@@ -35,6 +41,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
       CG_AGENT_API_KEY_FILE: 'key',
       CG_AGENT_APP: 'shop',
       CG_AGENT_SPREAD: '0s',
+      CG_AGENT_MAX_UNAVAILABLE: 'off',
     });
     shell.write('key', fixture.project.apiKey);
     await fixture.create('app', { VALUE: 1 });
@@ -134,7 +141,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
       readdirSync(pathOf('cache')).some((name) => name.endsWith('.json')),
     );
 
-    await fixture.world.asAdmin('delete', `${fixture.path('configs/env')}?expectedVersion=1`).expect(204);
+    await fixture.remove('env');
     await cg.waitForOutput('env was deleted');
     expect((await shell.cg('agent', '--check', ...listen)).code).toBe(0);
     expect([await cg.stop(), cg.out]).toEqual([0, 'started 5\n']);
@@ -253,16 +260,37 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
   it.each([
     ['--write', 'app=app.json', 'app.json'],
     ['--write-dir', 'etc', 'etc/app.json'],
-  ])('%s logs a change of the file mode, and names --mode', async (flag, target, file) => {
-    const args = ['agent', '--once', flag, target];
-    const logged = like(/from 0640 to 0600.*--mode 0640/);
-    expect((await shell.cg(...args, '--mode', '0640')).err).not.toContain('--mode');
-    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: logged });
-    expect(statSync(pathOf(file)).mode & 0o777).toBe(0o600);
-    chmodSync(pathOf(file), 0o640);
-    await fixture.update('app', 2);
-    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: logged });
-    expect(statSync(pathOf(file)).mode & 0o777).toBe(0o600);
+  ])(
+    '%s keeps the mode of a file, but writes no secret into a world-readable one unasked',
+    async (flag, target, file) => {
+      const args = ['agent', '--once', flag, target];
+      const modeOf = (): number => statSync(pathOf(file)).mode & 0o777;
+      await shell.cg(...args);
+      expect(modeOf()).toBe(0o600);
+      chmodSync(pathOf(file), 0o644);
+      await fixture.update('app', 2);
+      expect([(await shell.cg(...args)).code, shell.read(file), modeOf()]).toEqual([0, '2\n', 0o644]);
+
+      await addSecret();
+      expect(await shell.cg(...args)).toMatchObject({ code: 2, err: like(/holds secrets.*--mode 0644/) });
+      expect(shell.read(file)).toBe('2\n');
+      expect(await shell.cg(...args, '--mode', '0640')).toMatchObject({ code: 0, err: like(/from 0644 to 0640/) });
+      expect([shell.read(file), modeOf()]).toEqual([like(/hunter2/), 0o640]);
+    },
+  );
+
+  it('keeps a secret out of a world-readable file if it arrives with a change, or comes from the cache', async () => {
+    shell.write('app.json', '');
+    chmodSync(pathOf('app.json'), 0o644);
+    const args = ['agent', '--write', 'app=app.json', '--cache-dir', 'cache'];
+    const cg = start(...args);
+    await cg.waitForOutput('Wrote');
+    await addSecret();
+    await cg.waitForOutput('holds secrets');
+    await cg.stop();
+    const offline = await shell.cg(...args, '--once', '--url', `http://127.0.0.1:${await freePort()}`, '--wait', '1s');
+    expect(offline).toMatchObject({ code: 2, err: like(/holds secrets/) });
+    expect([shell.read('app.json'), shell.read('cache/.gitignore')]).toEqual([like(/"VALUE": 1/), '*\n']);
   });
 
   it.each([

@@ -113,7 +113,8 @@ describeUnless(withoutProc, "the agent with Spring's and Consul's protocols", ()
   it('keeps a value that fails --validate from its port and its variables, and delivers later changes', async () => {
     await fixture.create('db', { password: 'old', CG_AGENT_APP: 'other' });
     const files = ['--write', 'orders=orders.json', '--validate', '! grep 200 orders.json'];
-    const service = ['--restart', '--keep-env', '--', 'sh', '-c', 'echo $CG_AGENT_APP $pool $password; exec sleep 600'];
+    const program = 'echo $CG_AGENT_APP $pool $password; exec sleep 600';
+    const service = ['--restart', '--keys', 'orders,db', '--keep-env', '--', 'sh', '-c', program];
     const url = `${await startAgent('--consul', ...files, ...service)}/v1/kv/orders/pool?raw`;
     await agent.waitForOutput('1 old');
     await fixture.update('orders', { pool: 200 });

@@ -116,7 +116,7 @@ describe('cg agent', () => {
   it('starts a service with its values, restarts it after a change, and exits with its exit code', async () => {
     await fixture.create('app', { PORT: 80 });
     const program = 'trap "echo ended $PORT; exit 7" TERM; echo started $PORT; while :; do sleep 0.05; done';
-    const agent = startAgent('--restart', '--', 'sh', '-c', program);
+    const agent = startAgent('--restart', '--keys', 'app', '--', 'sh', '-c', program);
     let out = '';
     agent.child.stdout?.on('data', (text: Buffer) => (out += text.toString()));
     await eventually('the service has started', () => out === 'started 80\n');

@@ -20,7 +20,7 @@ import { WatchFixture } from '../../../support/delivery/watch-fixture';
 let fixture: WatchFixture;
 let shell: CommandLine;
 
-const agentArgs = ['agent', '--restart'];
+const agentArgs = ['agent', '--restart', '--keys', 'app'];
 const start = (...args: readonly string[]): Supervisor => Supervisor.start(shell, args);
 /** A start script that remains the parent of its server. */
 const script = (command: string): readonly string[] => ['--', 'sh', '-c', `${command}; exit $?`];
@@ -198,7 +198,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
   });
 
   describe.each(['agent', 'run'])('cg %s', (name) => {
-    const command = name === 'agent' ? agentArgs : ['run'];
+    const command = name === 'agent' ? agentArgs : ['run', 'app'];
 
     it.each([
       ['a start script', script(`${server} fork`)],
@@ -226,7 +226,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
 
   describe('cg run', () => {
     it('leaves background processes running if the command exits by itself', async () => {
-      const cg = start('run', ...script(`${server} & true`));
+      const cg = start('run', 'app', ...script(`${server} & true`));
       expect(await cg.exited).toBe(0);
       await cg.waitForOutput('server has 1');
       expect(serverPids()).toHaveLength(1);
@@ -234,7 +234,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
 
     itUnless(withoutTools('script'), 'lets the command read stdin and prompt on /dev/tty', async () => {
       const prompts = 'echo name?; read -r name; echo word? > /dev/tty; read -r word < /dev/tty; echo "$name:$word"';
-      const cg = startOnTerminal('run', ...script(prompts));
+      const cg = startOnTerminal('run', 'app', ...script(prompts));
       await cg.waitForOutput('name?');
       cg.child.stdin?.write('ada\n');
       await cg.waitForOutput('word?');
@@ -244,7 +244,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
     });
 
     itUnless(withoutTools('script'), 'lets Ctrl-C reach a server once, and stops a job that ignores it', async () => {
-      const cg = startOnTerminal('run', ...script(`sleep 600 & ${server} slow & wait`));
+      const cg = startOnTerminal('run', 'app', ...script(`sleep 600 & ${server} slow & wait`));
       await cg.waitForOutput('server has 1');
       cg.child.stdin?.write('\x03');
       await cg.waitForOutput('server SIGINT');
@@ -258,7 +258,11 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
     itUnless(withoutTools('script'), 'stops the jobs if Ctrl-C kills the command before cg sees it', async () => {
       // Delivers SIGINT as the terminal would, except that cg gets it only after it has reaped the script.
       const ctrlC = 'kill -INT $! $$; while kill -0 $$ 2>/dev/null; do :; done; kill -INT $PPID';
-      const cg = startOnTerminal('run', ...script(`sleep 600 & ${server} slow & read -r line; (${ctrlC}) & wait`));
+      const cg = startOnTerminal(
+        'run',
+        'app',
+        ...script(`sleep 600 & ${server} slow & read -r line; (${ctrlC}) & wait`),
+      );
       await cg.waitForOutput('server has 1');
       cg.child.stdin?.write('\n');
       await cg.waitForOutput('server SIGINT');
@@ -285,14 +289,18 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       await cg.waitForOutput('server SIGUSR1');
       process.kill(initOf(cg), 'SIGTERM');
       expect(await cg.exited).toBe(0);
-      expect(cg.err).not.toMatch(/warning(?!.*--max-unavailable)|debugger/i);
+      expect(cg.err).not.toMatch(/warning|debugger/i);
     });
 
     it('cg run passes through stdin, the exact environment and the exit code', async () => {
       const print = `process.stdin.pipe(process.stdout); console.log(JSON.stringify(process.env)); process.exitCode = 7`;
       const environmentOf = async (launcher: readonly string[]): Promise<unknown> => {
         const variables = ['env', 'spring.profile=a b', 'IFS=x', 'pid=kept'];
-        const cg = Supervisor.start(shell, ['run', '--', process.execPath, '-e', print], [...variables, ...launcher]);
+        const cg = Supervisor.start(
+          shell,
+          ['run', 'app', '--', process.execPath, '-e', print],
+          [...variables, ...launcher],
+        );
         cg.child.stdin?.end('typed');
         await cg.waitForOutput('typed');
         expect(await cg.exited).toBe(7);

@@ -41,7 +41,7 @@ describe('development commands', () => {
     await world.aSchema({}, name);
     await shell.cg('set', 'deep', '{"port": 81, "limits": {"burst": 5}}', '--schema', name);
     const deep = await shell.cg('run', 'deep', '--', 'sh', '-c', 'echo "$port $limits"');
-    expect(deep).toMatchObject({ code: 0, out: '81 \n', err: like(/nested: deep#\/limits\. Use --mount FILE/) });
+    expect(deep).toEqual({ ...success, out: '81 {"burst":5}\n' });
     const whole = await shell.cg('run', 'deep', '--mount', 'deep.yaml', '--', 'cat', 'deep.yaml');
     expect(whole).toEqual({ ...success, out: 'port: 81\nlimits:\n  burst: 5\n' });
     shell.write('mine.json', 'mine');

@@ -20,7 +20,7 @@ export async function replaceDurably(path: string, text: string | Buffer, mode: 
   makeFolder(dirname(target));
   const tempPath = join(dirname(target), `${tempPrefix(target)}${randomName()}.new`);
   try {
-    await writeDurably(tempPath, text, mode, await ownerFor(target));
+    await writeDurably(tempPath, text, mode, (await ownerFor(target)) ?? (await groupOwnerFor(target)));
     await rename(tempPath, target);
     await syncFolder(dirname(target));
   } catch (error) {
@@ -61,6 +61,14 @@ export async function ownerFor(path: string): Promise<Owner | undefined> {
   if (process.geteuid?.() !== 0) return undefined;
   const { uid, gid } = await stat(path).catch(() => stat(dirname(path)));
   return { uid, gid };
+}
+
+/** Returns an owner that keeps the group of the existing file, through which a service may read it, if the agent may. */
+async function groupOwnerFor(path: string): Promise<Owner | undefined> {
+  const stats = await stat(path).catch(() => undefined);
+  const uid = process.geteuid?.();
+  if (!stats || uid === undefined || stats.gid === process.getegid?.()) return undefined;
+  return process.getgroups?.().includes(stats.gid) ? { uid, gid: stats.gid } : undefined;
 }
 
 /** Makes file creations and renames durable. Some file systems neither support nor need this. */

@@ -101,7 +101,7 @@ export function mayBeNewer(writtenAt: number, { status }: AgentValues): boolean 
 /** Logs a change of file permissions, because it can lock out a service that reads the file as another user. */
 export function logModeChange(log: AgentLog, path: string, previousMode: number, mode: number): void {
   const [from, to] = [previousMode, mode].map((bits) => (bits & 0o777).toString(8).padStart(4, '0'));
-  if (from !== to) log.warn(`Changed the mode of ${path} from ${from} to ${to}. To keep it, use --mode ${from}.`);
+  if (from !== to) log.warn(`Changed the mode of ${path} from ${from} to ${to}.`);
 }
 
 /** Sets the mode of a file whose content is current. A failure is only logged, because the file is still usable. */

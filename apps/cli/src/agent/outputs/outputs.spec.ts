@@ -154,13 +154,10 @@ describe('WrittenFile', () => {
     expect(read('app.env')).toBe('port=80\n');
   });
 
-  it('leaves a nested field out of a .env file, and warns once', async () => {
+  it('writes a nested field to a .env file as JSON', async () => {
     const file = createFile('app.env');
-    for (const port of [80, 81]) await file.write(valuesOf({ app: `{"port":${port},"limits":{"burst":5}}` }));
-    expect(read('app.env')).toBe('port=81\n');
-    expect(logged.filter((line) => line.startsWith('warning'))).toEqual([
-      `warning: ${join(folder, 'app.env')}: Skipped fields because they are nested: /limits.`,
-    ]);
+    await file.write(valuesOf({ app: '{"port":80,"limits":{"burst":5}}' }));
+    expect(read('app.env')).toBe(`port=80\nlimits='{"burst":5}'\n`);
   });
 
   it('writes one value of a config, and keeps the file if that value is missing or not a string', async () => {

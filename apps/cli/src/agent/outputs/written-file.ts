@@ -5,6 +5,7 @@ import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import type { FileSettings } from '../settings/agent-settings';
 import { backupPathOf, removeAbandonedTempFiles, replaceDurably } from './durable-file';
+import { chooseMode, requirePrivateSecrets } from './file-mode';
 import type { Output, WriteOutcome } from './output';
 import { correctMode, logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
 import { Marker } from './marker';
@@ -25,11 +26,14 @@ export class WrittenFile implements Output {
   #ownership: Ownership = 'inherited';
   #lastWrite: LastWrite = { kind: 'none' };
   #backupPath: string | undefined;
+  /** The mode that the file last had. It also applies if the file is removed and written again. */
+  #existingMode: number | undefined;
   #hasWarnedAboutMissingConfig = false;
 
   constructor(
     private readonly file: FileSettings,
-    private readonly mode: number,
+    /** Undefined without `--mode`. */
+    private readonly requestedMode: number | undefined,
     /** Whether a change requires a reload. */
     private readonly needsReload: boolean,
     private readonly log: AgentLog,
@@ -40,6 +44,10 @@ export class WrittenFile implements Output {
 
   get exists(): boolean {
     return existsSync(this.file.path);
+  }
+
+  get #mode(): number {
+    return chooseMode(this.requestedMode, this.#existingMode);
   }
 
   get paths(): readonly string[] {
@@ -70,7 +78,7 @@ export class WrittenFile implements Output {
     if (this.#lastWrite.kind !== 'trial') return;
     const { replaced } = this.#lastWrite;
     this.#lastWrite = { kind: replaced ? 'final' : 'none' };
-    if (replaced) await replaceDurably(this.file.path, replaced, this.mode);
+    if (replaced) await replaceDurably(this.file.path, replaced, this.#mode);
     else await rm(resolveLinkTarget(this.file.path), { force: true });
   }
 
@@ -93,7 +101,9 @@ export class WrittenFile implements Output {
   async #backUp(bytes: Buffer): Promise<void> {
     const backupPath = backupPathOf(this.file.path);
     // Some file systems do not support hard links.
-    await link(resolveLinkTarget(this.file.path), backupPath).catch(() => replaceDurably(backupPath, bytes, this.mode));
+    await link(resolveLinkTarget(this.file.path), backupPath).catch(() =>
+      replaceDurably(backupPath, bytes, this.#mode),
+    );
     this.#backupPath = backupPath;
   }
 
@@ -103,17 +113,19 @@ export class WrittenFile implements Output {
     values: AgentValues,
     isOnTrial: boolean,
   ): Promise<WriteOutcome> {
-    const { path } = this.file;
+    const { key, path } = this.file;
     this.#hasWarnedAboutMissingConfig = false;
+    this.#existingMode = (await unlessMissing(path, stat(path)))?.mode ?? this.#existingMode;
     const isSame = existing?.equals(Buffer.from(text)) ?? false;
     const replacesValidContent = existing !== undefined && !isSame && !this.candidateMarker.isSet;
     if (this.#ownership === 'inherited') {
       if (replacesValidContent && mayBeNewer((await stat(path)).mtimeMs, values)) return 'kept';
       this.#ownership = 'adopted';
     }
+    if (!isSame && this.requestedMode === undefined) requirePrivateSecrets(key, path, this.#mode, values);
     if (isOnTrial && replacesValidContent) await this.#backUp(existing);
     if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
-    if (isSame) await correctMode(this.log, path, this.mode);
+    if (isSame) await correctMode(this.log, path, this.#mode);
     else await this.#replace(text);
     return isSame ? 'same' : 'changed';
   }
@@ -123,9 +135,8 @@ export class WrittenFile implements Output {
     if (this.#ownership !== 'cleaned') await removeAbandonedTempFiles(path);
     this.#ownership = 'cleaned';
     if (this.needsReload) await this.reloadMarker.set();
-    const previousStats = await unlessMissing(path, stat(path));
-    await replaceDurably(path, text, this.mode);
-    if (previousStats) logModeChange(this.log, path, previousStats.mode, this.mode);
+    await replaceDurably(path, text, this.#mode);
+    if (this.#existingMode !== undefined) logModeChange(this.log, path, this.#existingMode, this.#mode);
   }
 
   #handleMissingConfig(fileExists: boolean, { status }: AgentValues): WriteOutcome {

@@ -21,6 +21,7 @@ import { resolveLinkTarget } from '../../files/link-target';
 import { makeFolder } from '../../files/make-folder';
 import type { FileSettings, FolderSettings } from '../settings/agent-settings';
 import { ownerFor, randomName, syncFolder, toWriteError, writeDurably } from './durable-file';
+import { chooseMode, requirePrivateSecrets } from './file-mode';
 import type { Output, WriteOutcome } from './output';
 import { logModeChange, mayBeNewer, renderFile, unlessMissing, formatVersion } from './output';
 import { Marker } from './marker';
@@ -53,6 +54,8 @@ export class WrittenFolder implements Output {
   /** The contents that the last write replaced, if that write was on trial. */
   #replaced: { readonly texts: FileContents | undefined; readonly generation: string } | undefined;
   #backupGeneration: string | undefined;
+  /** The mode of the files that an earlier run left. */
+  #inheritedMode: number | undefined;
   readonly #path: string;
   /** The prefix of this app's generations. A generation with another prefix may be in use by another service. */
   readonly #prefix: string;
@@ -70,7 +73,8 @@ export class WrittenFolder implements Output {
   constructor(
     private readonly folder: FolderSettings,
     app: string,
-    private readonly mode: number,
+    /** Undefined without `--mode`. */
+    private readonly requestedMode: number | undefined,
     private readonly needsReload: boolean,
     private readonly log: AgentLog,
   ) {
@@ -82,6 +86,10 @@ export class WrittenFolder implements Output {
 
   get exists(): boolean {
     return existsSync(join(this.#path, dataLink));
+  }
+
+  get #mode(): number {
+    return chooseMode(this.requestedMode, this.#inheritedMode);
   }
 
   get paths(): readonly string[] {
@@ -116,17 +124,20 @@ export class WrittenFolder implements Output {
       const { mtimeMs } = await lstat(join(this.#path, dataLink));
       if (mayBeNewer(mtimeMs, values)) return 'kept';
     }
+    const previousMode = await this.#findDifferentMode(existing);
+    if (this.requestedMode === undefined)
+      for (const { key, path } of files.filter((file) => changedNames.includes(file.path)))
+        requirePrivateSecrets(key, join(this.#path, path), this.#mode, values);
     if (isOnTrial && !isSame && currentGeneration !== undefined && !this.candidateMarker.isSet)
       await this.#backUp(currentGeneration);
     if (this.holdsCandidate || (isOnTrial && !isSame)) await this.candidateMarker.set();
-    const previousMode = await this.#findDifferentMode(existing);
     if (!isSame || previousMode !== undefined) {
       if (this.needsReload && !isSame) await this.reloadMarker.set();
       const newGeneration = await this.#switchTo(texts, new Set(changedNames), currentGeneration);
       if (isOnTrial) this.#replaced = { texts: existing, generation: newGeneration };
       if (currentGeneration !== undefined && currentGeneration !== this.#backupGeneration)
         this.#removeSoon(currentGeneration);
-      if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.mode);
+      if (previousMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, previousMode, this.#mode);
       const summary = changedNames
         .slice(0, maxLoggedChanges)
         .map((name) => (texts.has(name) ? versions.get(name) : `${name} removed`));
@@ -182,13 +193,14 @@ export class WrittenFolder implements Output {
     this.#pendingRemoval = wait(previousGenerationGraceMs).then(() => this.#remove(generation));
   }
 
-  /** Returns the mode of the files from an earlier run, if it differs from the configured mode. */
+  /** Records the mode of the files from an earlier run, and returns it if it differs from `--mode`. */
   async #findDifferentMode(existing: FileContents | undefined): Promise<number | undefined> {
     const [name] = existing?.keys() ?? [];
     if (name === undefined || this.#ownGenerations.size > 0) return undefined;
     const path = join(this.#path, dataLink, name);
     const stats = await unlessMissing(path, stat(path));
-    return stats && (stats.mode & 0o777) !== this.mode ? stats.mode : undefined;
+    this.#inheritedMode = stats?.mode;
+    return stats && (stats.mode & 0o777) !== this.#mode ? stats.mode : undefined;
   }
 
   /** Reads the name and contents of the current generation. */
@@ -276,7 +288,7 @@ export class WrittenFolder implements Output {
       const owner = await ownerFor(this.#path);
       await mkdir(directory, { mode: 0o700 });
       // Grant execute permission on the directory wherever the files have read permission.
-      await chmod(directory, this.mode | ((this.mode & 0o444) >> 2));
+      await chmod(directory, this.#mode | ((this.#mode & 0o444) >> 2));
       if (owner) await chown(directory, owner.uid, owner.gid);
       // Writing files concurrently is faster than writing them one by one.
       const queue = [...texts];
@@ -286,7 +298,7 @@ export class WrittenFolder implements Output {
           const canReuseFile =
             !changedNames.has(name) && previousGeneration !== undefined && this.#ownGenerations.has(previousGeneration);
           if (!canReuseFile || !(await tryHardLink(join(this.#path, previousGeneration, name), join(directory, name))))
-            await writeDurably(join(directory, name), text, this.mode, owner);
+            await writeDurably(join(directory, name), text, this.#mode, owner);
         }
       };
       await Promise.all(Array.from({ length: writeConcurrency }, write));

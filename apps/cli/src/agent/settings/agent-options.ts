@@ -74,7 +74,12 @@ export const agentOptions = {
   mode: {
     flag: '--mode <mode>',
     variable: 'CG_AGENT_MODE',
-    help: 'Permissions of the written files; defaults to 0600',
+    help: 'Permissions of the written files; defaults to those of an existing file, or else 0600',
+  },
+  watchesFiles: {
+    flag: '--watches-files',
+    variable: 'CG_AGENT_WATCHES_FILES',
+    help: 'The service rereads its files by itself, so a candidate counts as tried once it is written',
   },
   validate: {
     flag: '--validate <command>',
@@ -107,7 +112,7 @@ export const agentOptions = {
   maxUnavailable: {
     flag: '--max-unavailable <count>',
     variable: 'CG_AGENT_MAX_UNAVAILABLE',
-    help: "Restart or reload in turns, with at most this many of the app's instances at a time, such as 2 or 25%. Requires --health",
+    help: "How many of the app's instances restart or reload at a time, such as 2, or off for all. Defaults to 25% with COMMAND or --health",
   },
   readyListen: {
     flag: '--ready-listen <address>',

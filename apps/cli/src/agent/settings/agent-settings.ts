@@ -77,7 +77,10 @@ export interface AgentSettings {
   readonly tls: { readonly ca?: PemFile; readonly cert?: PemFile; readonly key?: PemFile };
   readonly files: readonly FileSettings[];
   readonly folder: FolderSettings | undefined;
-  readonly fileMode: number;
+  /** Undefined without `--mode`: an existing file then keeps its mode. */
+  readonly fileMode: number | undefined;
+  /** Whether the service rereads its files without being told to. */
+  readonly watchesFiles: boolean;
   readonly signals: readonly SignalSettings[];
   readonly reloadCommands: readonly string[];
   /** Commands that check the files after a change, before any reload. */

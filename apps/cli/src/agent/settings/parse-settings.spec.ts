@@ -160,9 +160,9 @@ projects:
     ],
     [{ keys: 'mail' }, 'Cannot write app to /etc/shop/app.json: --keys only includes mail.'],
     [{ restart: true }, '--restart requires a command after --.'],
-    [{ maxUnavailable: '25%', reload: ['x'] }, '--max-unavailable requires --health URL.'],
+    [{ maxUnavailable: '25%', reload: ['x'] }, '--max-unavailable requires --health URL, or a command'],
     [{ maxUnavailable: '25%', health: valid.url }, 'so it requires --restart, --signal or --reload.'],
-    [{ maxUnavailable: '0' }, '--max-unavailable must be a number of instances from 1 to 9999, or a percentage'],
+    [{ maxUnavailable: '0' }, '--max-unavailable must be a number of instances from 1 to 9999, a percentage'],
     [{ maxUnavailable: '101%' }, '--max-unavailable must be a number of instances'],
     [{ readyListen: '0.0.0.0:8017' }, '--ready-listen requires --health URL.'],
     [{ readyListen: '8017' }, '--ready-listen must look like'],
@@ -176,7 +176,10 @@ projects:
     const flags = { ...valid, reload: ['x'], health: valid.url };
     expect(parseFile('maxUnavailable: 2\n', flags).turns).toEqual({ maxUnavailable: '2', drainMs: 0 });
     const readyListen = '0.0.0.0:8017';
-    expect(parseSettings({ ...flags, readyListen }, {}, undefined).turns).toEqual({ readyListen, drainMs: 10_000 });
+    expect(parseSettings({ ...flags, readyListen }, {}, undefined).turns).toMatchObject({
+      readyListen,
+      drainMs: 10_000,
+    });
   });
 
   it('accepts comma-separated files and expands ~ in paths', () => {
@@ -195,7 +198,10 @@ projects:
 
   it.each([
     ['app: shop\nwirte:\n  a: b\n', ':2: unknown option wirte. Valid options: url, apiKeyFile, app, '],
-    ['app: shop\nprojects:\n  - key: x\n', ':3: unknown option key. Valid options: url, apiKeyFile, keys, fallback.'],
+    [
+      'app: shop\nprojects:\n  - key: x\n',
+      ':3: unknown option key. Valid options: url, apiKeyFile, keys, optionalKeys, fallback.',
+    ],
     ['app: shop\nprojects: []\n', ':2: projects must be a list of projects, each with an apiKeyFile, not [].'],
     [
       'app: shop\nurl: http://a\nprojects: [{}]\n',
@@ -257,4 +263,17 @@ describe('--metrics and --outcome', () => {
   ])('reject %j', (flags, message) => {
     expect(() => parseSettings({ ...valid, metrics, ...flags }, {}, undefined)).toThrow(message);
   });
+});
+
+it.each<[Flags, string[] | undefined, string | undefined]>([
+  [{ restart: true }, ['shop'], '25%'],
+  [{ signal: ['HUP:shop'] }, ['shop'], '25%'],
+  [{ reload: ['x'], health: 'http://127.0.0.1:3000' }, undefined, '25%'],
+  [{ reload: ['x'] }, undefined, undefined],
+  [{}, ['shop'], undefined],
+  [{ restart: true, maxUnavailable: 'off' }, ['shop'], undefined],
+  [{ restart: true, maxUnavailable: '2' }, ['shop'], '2'],
+])('with %j and the command %j, limits the turns to %s', (flags, command, limit) => {
+  const required = { url: 'http://a', apiKeyFile: '/k', app: 'shop', write: ['a=/a.json'] };
+  expect(parseSettings({ ...required, ...flags }, {}, command).turns?.maxUnavailable).toBe(limit);
 });

@@ -53,13 +53,14 @@ export function parseSettings(
       folder === undefined
         ? undefined
         : { path: resolve(folder), files: folderFiles.length > 0 ? folderFiles : undefined, keys },
-    fileMode: parseMode(input.mode) ?? 0o600,
+    fileMode: parseMode(input.mode),
+    watchesFiles: parseBoolean(input.watchesFiles),
     signals: parseList(input.signal).map((text) => parseSignal(text, input.signal)),
     reloadCommands: input.reload ? parseStrings(input.reload, 'a command or a list of commands') : [],
     validateCommands: input.validate ? parseStrings(input.validate, 'a command or a list of commands') : [],
     health: parseHealth(input),
     metrics: parseMetrics(input),
-    turns: parseTurns(input),
+    turns: parseTurns(input, service !== undefined),
     spreadMs: parseDuration(input.spread) ?? 5_000,
     reloadTimeoutMs: parseDuration(input.reloadTimeout) ?? 60_000,
     port: parsePort(input.listen, input.allowRemote),
@@ -231,32 +232,33 @@ function parseHealth({ health, healthTimeout, drainTimeout }: RawOptions): Agent
   return { url, timeoutMs, drainTimeoutMs: parseDuration(drainTimeout) ?? 30_000 };
 }
 
-function parseTurns({
-  maxUnavailable,
-  readyListen,
-  unreadyFor,
-  health,
-  overrides,
-}: RawOptions): AgentSettings['turns'] {
+function parseTurns(input: RawOptions, hasService: boolean): AgentSettings['turns'] {
+  const { readyListen, unreadyFor, health, overrides } = input;
   if (unreadyFor && !readyListen) abortCommand('failed', `${unreadyFor.source} requires --ready-listen ADDRESS.`);
-  const option = maxUnavailable ?? readyListen;
-  if (!option) return undefined;
-  const [limit, address] = [parseMaxUnavailable(maxUnavailable), parseString(readyListen)];
+  const [limit, address] = [parseMaxUnavailable(input, hasService), parseString(readyListen)];
   if (address !== undefined) parseListenAddress(address, true, readyListen?.source);
-  if (!health) abortCommand('failed', `${option.source} requires --health URL.`);
-  return {
-    // With local overrides, the health of this service proves nothing about the values of the others.
-    maxUnavailable: overrides ? undefined : limit,
-    readyListen: address,
-    drainMs: readyListen ? (parseDuration(unreadyFor) ?? 10_000) : 0,
-  };
+  if (readyListen && !health) abortCommand('failed', `${readyListen.source} requires --health URL.`);
+  // With local overrides, the health of this service proves nothing about the values of the others.
+  const maxUnavailable = overrides ? undefined : limit;
+  if (maxUnavailable === undefined && address === undefined) return undefined;
+  return { maxUnavailable, readyListen: address, drainMs: readyListen ? (parseDuration(unreadyFor) ?? 10_000) : 0 };
 }
 
-function parseMaxUnavailable(input: RawOption | undefined): string | undefined {
-  const text = parseString(input);
-  if (!input || text === undefined) return undefined;
-  if (/^(?:[1-9]\d{0,3}|[1-9]\d?%|100%)$/.test(text)) return text;
-  return rejectOption(input, 'a number of instances from 1 to 9999, or a percentage such as 25%');
+/** Returns undefined if the agent takes no turns. */
+function parseMaxUnavailable(input: RawOptions, hasService: boolean): string | undefined {
+  const { maxUnavailable, health, signal, reload } = input;
+  const restarts = parseBoolean(input.restart) || signal !== undefined || reload !== undefined;
+  // A turn ends when the service is back, which only its process or a health check can show.
+  const seesService = hasService || health !== undefined;
+  const text = parseString(maxUnavailable);
+  if (!maxUnavailable || text === undefined) return restarts && seesService ? '25%' : undefined;
+  if (text === 'off') return undefined;
+  if (!/^(?:[1-9]\d{0,3}|[1-9]\d?%|100%)$/.test(text))
+    rejectOption(maxUnavailable, 'a number of instances from 1 to 9999, a percentage such as 25%, or off');
+  // One config file can serve both an init run and the main run.
+  if (!seesService && !parseBoolean(input.once))
+    abortCommand('failed', `${maxUnavailable.source} requires --health URL, or a command after --.`);
+  return text;
 }
 
 function parseMetrics({ metrics, outcome }: RawOptions): AgentSettings['metrics'] {

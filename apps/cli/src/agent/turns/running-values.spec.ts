@@ -64,12 +64,13 @@ describe('RunningValues', () => {
 
 describe('selectDelivered', () => {
   const configs = new Map([
-    ['env', published('{"A":1,"limits":{"b":2}}')],
-    ['nested', published('{"limits":{"b":2}}')],
+    ['env', published('{"A":1,"no name":2}')],
+    ['other', published('{"no name":2}')],
     ['page', published('{"limits":{"b":2}}')],
   ]);
   const texts = (settings: Partial<AgentSettings>): readonly string[] => {
-    const withFile = { files: [{ key: 'page', path: 'page.json', format: 'json' }], ...settings } as AgentSettings;
+    const files = [{ key: 'page', path: 'page.json', format: 'json' }];
+    const withFile = { files, envPolicy: { allowedNames: [], omitsUnsafe: false }, ...settings } as AgentSettings;
     return Array.from(selectDelivered(configs, withFile, false), ([key, { text }]) => `${key} ${text}`);
   };
 

@@ -26,9 +26,13 @@ import { type RestartDecision, TurnTaker } from './turn-taker';
 /** How long the agent delays its exit to tell the cluster the result of the last restart. */
 const lastResultTimeoutMs = 5_000;
 
+/** Without a health check, a turn ends when the service has run for this long. */
+const healthyUptimeMs = 10_000;
+
 export interface AgentParts {
   readonly projects: WatchedProjects;
-  readonly health: HealthCheck;
+  /** Without a health check, the service counts as healthy once it has run for a while. */
+  readonly health: HealthCheck | undefined;
   /** Undefined unless the agent runs the service as its child process. */
   readonly service: Service | undefined;
   readonly log: AgentLog;
@@ -70,6 +74,7 @@ export class ServiceTurns implements ReloadGate {
   #currentRun: ReloadRun | undefined;
   /** When the service last started or reloaded, from `performance.now()`. */
   #lastStartAt = -Infinity;
+  #cancelUptimeCheck: (() => void) | undefined;
 
   constructor(
     private readonly settings: AgentSettings,
@@ -179,7 +184,7 @@ export class ServiceTurns implements ReloadGate {
   onProbe(error: string | undefined): void {
     if (error === undefined) {
       // A probe that began before the last start may have reached the old process.
-      if (this.agent.health.wasGoodAfter(this.#lastStartAt)) this.#taker.onProbe('good');
+      if (this.agent.health?.wasGoodAfter(this.#lastStartAt)) this.#taker.onProbe('good');
       return;
     }
     // A closed port may mean that an external supervisor is restarting the service, which then reads the new files.
@@ -242,5 +247,10 @@ export class ServiceTurns implements ReloadGate {
   #recordStart(values: TurnValues): void {
     this.#lastStartAt = performance.now();
     this.#taker.onStarted(values);
+    if (this.agent.health) return;
+    // Nothing shows that a new process is not serving yet, so a change in its first seconds needs a turn too.
+    if (this.#taker.unreadKeys.length === 0) this.#taker.assumeServing();
+    this.#cancelUptimeCheck?.();
+    this.#cancelUptimeCheck = systemRuntime.clock.after(healthyUptimeMs, () => this.#taker.onProbe('good'));
   }
 }

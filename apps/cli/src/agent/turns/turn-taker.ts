@@ -151,6 +151,11 @@ export class TurnTaker {
     this.#recordStart(values, []);
   }
 
+  /** Makes the next restart need a turn, although the last start has no result yet. */
+  assumeServing(): void {
+    this.#setHealth('serving');
+  }
+
   /** Records that the restart or reload could not be done. */
   onRestartFailed(values: TurnValues): void {
     this.#endRestart();

@@ -1,8 +1,13 @@
 import type { ConfigEntity } from '../../content/configs/tables/config.entity';
 
+/** The field that tells a service that the content holds the values of secrets. */
+export const secretsField = (hasSecrets: boolean): string => (hasSecrets ? '"hasSecrets":true,' : '');
+
 /** Wraps the content, which is already canonical JSON, in the response envelope. */
-export const toConfigJson = ({ key, version, content }: Pick<ConfigEntity, 'key' | 'version' | 'content'>): string =>
-  `{"key":${JSON.stringify(key)},"version":${version},"content":${content}}`;
+export const toConfigJson = (
+  { key, version, content }: Pick<ConfigEntity, 'key' | 'version' | 'content'>,
+  hasSecrets = false,
+): string => `{"key":${JSON.stringify(key)},"version":${version},${secretsField(hasSecrets)}"content":${content}}`;
 
 /** The size of one socket write: large enough to be efficient, and small enough to buffer per client. */
 const chunkCharacters = 64 * 1024;
@@ -26,7 +31,8 @@ export function buildProjectChunk(head: ProjectHead, rows: readonly ConfigEntity
   const parts = firstRow === 0 ? [`${JSON.stringify(head).slice(0, -1)},"items":[`] : [];
   let next = firstRow;
   for (let characters = 0; characters < chunkCharacters && next < rows.length; next++) {
-    const text = toConfigJson(rows[next]!);
+    const row = rows[next]!;
+    const text = toConfigJson(row, Boolean(row.secrets));
     parts.push(next === 0 ? text : `,${text}`);
     characters += text.length;
   }

@@ -69,6 +69,12 @@ export class ReadConfigDto {
   @ApiProperty({ type: 'integer', example: 3 })
   readonly version: number;
 
+  @ApiPropertyOptional({
+    type: Boolean,
+    description: 'True if the content includes secrets. Returned only in `items` and in the events of a watch.',
+  })
+  readonly hasSecrets?: boolean;
+
   @AnyJson({ description: 'Any JSON value, exactly as it was accepted.', example: { port: 8080 } })
   readonly content: unknown;
 }

@@ -15,8 +15,8 @@ The operations for these steps are under *Getting started* below. Open each, fil
    \`\`\`sh
    npm install --global ${exampleNodeUrl}/downloads/config-guardian-cli.tgz
    echo API_KEY > shop.key
-   cg agent --url ${exampleNodeUrl} --api-key-file shop.key --app shop --safe-env --restart \\
-     --max-unavailable 25% --health http://127.0.0.1:3000/ --write database.primary=shop-database.json \\
+   cg agent --url ${exampleNodeUrl} --api-key-file shop.key --app shop --keys database.primary --restart \\
+     --health http://127.0.0.1:3000/ --write database.primary=shop-database.json \\
      -- node -e "console.log(fs.readFileSync('shop-database.json', 'utf8'));
        http.createServer((request, response) => response.end()).listen(3000, '127.0.0.1')"
    \`\`\`

@@ -64,12 +64,12 @@ describe('parseManifests', () => {
 });
 
 describe('convertConfigMaps', () => {
-  it('warns about variables that --safe-env omits, and does not list them as delivered', () => {
+  it('warns about unsafe variables, and names the flag that delivers them', () => {
     const { notes } = convertConfigMaps(manifestsOf(configMap('web', { JAVA_OPTS: '-Xmx1g', PORT: '80' })), {});
 
     expect(notes).toMatchObject([
       { kind: 'warning', subject: 'shop/web/JAVA_OPTS' },
-      { message: expect.stringMatching(/^Variables: `PORT`\. .*--keep-env/) as string },
+      { message: expect.stringMatching(/--keep-env --allow-env JAVA_OPTS /) as string },
     ]);
   });
 

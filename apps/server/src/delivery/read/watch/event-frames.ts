@@ -17,10 +17,10 @@ export type WatchedKeys = ReadonlySet<string> | PermittedConfigs | null;
 /** The consumer of a stream. Services get secrets resolved; users get the references. */
 export type Audience = 'services' | 'users';
 
-const toChangeJson = ({ key, version, content }: BufferedChange): string =>
+const toChangeJson = ({ key, version, content, resolved }: BufferedChange): string =>
   content === null
     ? `{"key":${JSON.stringify(key)},"version":${version},"deleted":true}`
-    : toConfigJson({ key, version, content });
+    : toConfigJson({ key, version, content }, resolved !== undefined);
 
 /** Encodes one server-sent event. The data fits on one line, because canonical JSON has no line breaks. */
 function encode(index: number, changes: readonly BufferedChange[]): Buffer {

@@ -6,6 +6,7 @@
 // In the protocol, a client computes its rank, a hash of its name, and compares it with two thresholds of its app: it
 // takes part up to `cut`, and reports up to `reportCut`. See ../rule/cuts.rules.ts.
 import { Injectable } from '@nestjs/common';
+import { secretsField } from '../../read/project-json';
 import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
@@ -143,7 +144,10 @@ export class CandidateFrames {
       const resolved = offer.rows.flatMap((row) => this.secrets.tryResolve(row) ?? []);
       // Without the key for one of its secrets, this node cannot offer the rollout. Its holders here then stay silent.
       if (resolved.length < offer.rows.length) return [];
-      const items = resolved.map(({ key, content }) => `{"key":${JSON.stringify(key)},"content":${content}}`);
+      const items = resolved.map(
+        ({ key, content, secrets }) =>
+          `{"key":${JSON.stringify(key)},${secretsField(Boolean(secrets))}"content":${content}}`,
+      );
       // The contents are JSON text that must stay as it is, so they are spliced into the object.
       const unclosedObject = JSON.stringify(this.#describeOffer(app, offer)).slice(0, -1);
       return `${unclosedObject},"candidates":[${items.join()}]}`;

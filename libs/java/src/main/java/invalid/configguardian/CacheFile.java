@@ -6,6 +6,7 @@ import invalid.configguardian.Status.Source;
 import invalid.configguardian.internal.Json;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -191,6 +192,7 @@ final class CacheFile {
     if (!Files.isDirectory(temporary.getParent())) {
       Files.createDirectories(temporary.getParent());
     }
+    ignoreInGit(temporary.getParent());
     createPrivateFile(temporary);
     try {
       // A FileChannel would fail when a shutdown interrupts this thread.
@@ -201,6 +203,18 @@ final class CacheFile {
       Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(temporary);
+    }
+  }
+
+  /** The directory holds secrets. If it has other files too, they may belong in the repository. */
+  private void ignoreInGit(Path directory) {
+    String fileName = path.getFileName().toString();
+    try (var entries = Files.list(directory)) {
+      if (entries.allMatch(entry -> entry.getFileName().toString().startsWith(fileName))) {
+        Files.writeString(directory.resolve(".gitignore"), "*\n");
+      }
+    } catch (IOException | UncheckedIOException ignored) {
+      // The write of the cache file reports a directory that cannot be used.
     }
   }
 
