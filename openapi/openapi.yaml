@@ -11159,6 +11159,9 @@ components:
           type: integer
           example: 3
           format: int64
+        hasSecrets:
+          type: boolean
+          description: True if the content includes secrets. Returned only in `items` and in the events of a watch.
         content:
           description: Any JSON value, exactly as it was accepted.
           example:
@@ -22712,6 +22715,9 @@ components:
           type: integer
           example: 3
           format: int64
+        hasSecrets:
+          type: boolean
+          description: True if the content includes secrets. Returned only in `items` and in the events of a watch.
         content:
           description: Any JSON value, exactly as it was accepted.
           example:

@@ -157,7 +157,7 @@ describeUnless(withoutProc, 'the agent', () => {
     );
   const logReloads = ['--reload', 'grep discount menu.json >> reloads'];
   const reloads = () => (existsSync(join(shell.folder, 'reloads')) ? shell.read('reloads').match(/\d+/g) : []);
-  const publish = (value: number) => shell.cg('set', 'menu#/discount', String(value));
+  const publish = (value: number) => shell.cg('set', 'menu#/discount', String(value), '--yes');
 
   it('gives blocking Consul queries the candidate, and the published value after a rejection or a stop', async () => {
     const map = [{ path: 'config/shop/', config: 'menu' }];
@@ -260,10 +260,11 @@ describeUnless(withoutProc, 'the agent', () => {
     ['a secret for a world-readable file', { login: { $secret: 'db' } }, [], 'holds secrets'],
   ])('rejects a candidate with %s', async (_, fields, options, reason) => {
     await suite.world.asAdmin('put', `/v1/projects/${suite.shop.id}/secrets/db`).send({ value: 'hunter2' }).expect(200);
-    await start(...options, '--', 'sleep', '600');
+    const agent = await start(...options, '--', 'sleep', '600');
     chmodSync(join(shell.folder, 'menu.json'), 0o644);
     const result = await shell.cg('set', 'menu', JSON.stringify({ ...initial, ...fields }), '--stages');
-    expect(result).toMatchObject({ code: 1, err: expect.stringContaining(reason) });
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining('rejected the change') });
+    await agent.waitForOutput(reason);
     expect(JSON.parse(shell.read('menu.json'))).toEqual(initial);
   });
 
