@@ -138,7 +138,7 @@ async function applyDirectory(
   const apply = (movedKeys: readonly string[] = []) => applyFiles(context, directory, { keys, movedKeys }, options);
   const mayOfferSecrets = options.base === undefined && risks.wouldAsk('plain-password');
   if (!options.secrets && !mayOfferSecrets) return apply();
-  const passwordFiles = await findPasswordFiles(context, readDirectory(directory, keys).values());
+  const passwordFiles = await findPasswordFiles(context, readDirectory(directory, keys, options.expand).values());
   const movable = passwordFiles.filter(({ file }) => canHoldReferences(file));
   if (!options.secrets) {
     const passwords = movable.flatMap(({ file: { key, value }, current }) =>
