@@ -11301,22 +11301,6 @@ components:
       required:
         - warmUpMs
         - beforeMs
-    SignalWindowsDto:
-      type: object
-      properties:
-        warmUpMs:
-          type: integer
-          format: int64
-        recentMs:
-          type: integer
-          format: int64
-        totalMs:
-          type: integer
-          format: int64
-      required:
-        - warmUpMs
-        - recentMs
-        - totalMs
     OfferedCandidateDto:
       type: object
       properties:
@@ -11359,10 +11343,6 @@ components:
           description: The periods for `counters` in health reports.
           allOf:
             - $ref: "#/components/schemas/CounterPeriodsDto"
-        signals:
-          description: The periods for `signals` in health reports.
-          allOf:
-            - $ref: "#/components/schemas/SignalWindowsDto"
         halted:
           type: boolean
           description: True after a halt, while the instance should report its recovery.
@@ -11377,6 +11357,7 @@ components:
         - everyone
         - cuts
         - reportMs
+        - counters
         - candidates
     CandidatesEventDto:
       type: object
@@ -14303,57 +14284,6 @@ components:
         - window
         - change
         - used
-    SignalCountsDto:
-      type: object
-      properties:
-        responses:
-          type: integer
-          minimum: 0
-          example: 200
-          description: The HTTP responses that the process sent.
-          format: int64
-        failedResponses:
-          type: integer
-          minimum: 0
-          example: 1
-          description: The responses with a 5xx status.
-          format: int64
-        seconds:
-          type: integer
-          minimum: 0
-          example: 60
-          description: The length of the period.
-          format: int64
-        stalledSeconds:
-          type: integer
-          minimum: 0
-          example: 0
-          description: The time spent in stalls of a second or more.
-          format: int64
-      required:
-        - responses
-        - failedResponses
-        - seconds
-        - stalledSeconds
-    SignalsDto:
-      type: object
-      properties:
-        before:
-          description: The `totalMs` before the instance received this attempt.
-          allOf:
-            - $ref: "#/components/schemas/SignalCountsDto"
-        total:
-          description: The last `totalMs`, starting no earlier than `warmUpMs` after it received this attempt.
-          allOf:
-            - $ref: "#/components/schemas/SignalCountsDto"
-        recent:
-          description: The last `recentMs` of that period.
-          allOf:
-            - $ref: "#/components/schemas/SignalCountsDto"
-      required:
-        - before
-        - total
-        - recent
     ReportedCountersDto:
       type: object
       properties:
@@ -14430,12 +14360,8 @@ components:
           type: string
           maxLength: 2000
           description: Why it rejected the candidates. If the instance may hold a secret, the text is not shown, so log it too.
-        signals:
-          description: Send this only if the `candidates` event has `signals`.
-          allOf:
-            - $ref: "#/components/schemas/SignalsDto"
         counters:
-          description: Send this in place of `signals` if the `candidates` event has `counters`. Leave out the first `warmUpMs` of the client, and any signal that it cannot measure. Unknown signals are ignored.
+          description: The work in the periods that the `candidates` event gives as `counters`. Leave out the first `warmUpMs` of the client, and any signal that it cannot measure. Unknown signals are ignored.
           allOf:
             - $ref: "#/components/schemas/ReportedCountersDto"
       required:

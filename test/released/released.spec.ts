@@ -16,12 +16,16 @@ import { newestRelease, releaseNames } from './release-names';
 // Jest cannot load this ES module. It only adds `cg completion`, which is not recorded.
 jest.mock('@bomb.sh/tab/commander', () => jest.fn());
 
+/** Fields that no client of the previous release uses. The changelog has the upgrade step for each. */
+const removedFields = [/\.sourceUntil was removed$/, /^\w+ \/v1\/watch\b.*\.signals was removed$/];
+
 const textOf = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8');
 
 describe(`compatibility with release ${newestRelease}`, () => {
   it('has no breaking API changes', () => {
     const released = JSON.parse(exactDocument(load(textOf(__dirname, newestRelease, 'openapi.yaml')))) as ApiDocument;
-    expect(findApiBreaks(released, JSON.parse(openApiDocument()) as ApiDocument)).toEqual([]);
+    const breaks = findApiBreaks(released, JSON.parse(openApiDocument()) as ApiDocument);
+    expect(breaks.filter((text) => !removedFields.some((field) => field.test(text)))).toEqual([]);
   });
 
   it('still accepts every environment variable with its example value', () => {

@@ -57,25 +57,25 @@ function listen(config: LiveConfigs, key = 'a'): unknown[] {
 }
 
 describe('a control', () => {
-  const signals = { warmUpMs: 2_000, recentMs: 1_000, totalMs: 60_000 };
+  const counters = { warmUpMs: 2_000, beforeMs: 60_000 };
 
   it('sends its group, and reports counts only if the node asks for them', async () => {
     node.offer(JSON.stringify([rollout({})]));
     const config = await connect({ group: 'eu-1/v42' });
     expect(node.requestsTo('/v1/watch')[0]?.headers).toHaveProperty('x-config-group', 'eu-1%2Fv42');
-    expect(await reported({ attempt: 1 })).not.toHaveProperty('signals');
+    expect(await reported({ attempt: 1 })).not.toHaveProperty('counters');
     fixture.clock.advance(4_000);
-    node.offer(JSON.stringify([rollout({ a: 2 }, { attempt: 2, signals })]));
+    node.offer(JSON.stringify([rollout({ a: 2 }, { attempt: 2, counters })]));
     expect(await reported({ attempt: 2 })).toMatchObject({
-      signals: { before: { seconds: 2 }, total: { seconds: 0 } },
+      counters: { before: { seconds: 2 }, since: { seconds: 0 } },
     });
     expect(config.get('a')).toBe(2);
   });
 
   it('reports no counts with signals: false', async () => {
-    node.offer(JSON.stringify([rollout({}, { signals })]));
+    node.offer(JSON.stringify([rollout({}, { counters })]));
     await connect({ signals: false });
-    expect(await reported({ attempt: 1 })).not.toHaveProperty('signals');
+    expect(await reported({ attempt: 1 })).not.toHaveProperty('counters');
   });
 });
 

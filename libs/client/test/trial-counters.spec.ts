@@ -4,26 +4,26 @@ import type { SignalTotals } from '../src/signals/signal-source';
 import { TrialCounters } from '../src/rollouts/trial-counters';
 import { SimulatedClock } from './simulated-clock';
 
+const periods = { warmUpMs: 30_000, beforeMs: 600_000 };
 const offer: RolloutOffer = {
   id: 'r',
   attempt: 1,
   isHalted: false,
   reportMs: 5_000,
   texts: new Map(),
-  counters: { warmUpMs: 30_000, beforeMs: 600_000 },
-  signals: { warmUpMs: 30_000, recentMs: 10_000, totalMs: 600_000 },
+  counters: periods,
 };
 
 /** Starts a client whose totals are a function of its age in seconds, and makes an offer at the given age. */
-function offerAt(seconds: number, totalsAt: (seconds: number) => SignalTotals, firstOffer = offer) {
+function offerAt(seconds: number, totalsAt: (seconds: number) => SignalTotals) {
   const clock = new SimulatedClock();
   const startedAt = clock.now();
   const history = new SignalHistory({ read: () => totalsAt((clock.now() - startedAt) / 1_000) }, clock);
   clock.advance(seconds * 1_000);
-  const counters = new TrialCounters(history, startedAt, firstOffer, undefined);
-  return (afterSeconds: number, latestOffer = offer) => {
+  const counters = new TrialCounters(history, startedAt, periods, undefined);
+  return (afterSeconds: number) => {
     clock.advance(afterSeconds * 1_000);
-    return counters.describe(latestOffer);
+    return counters.describe(offer);
   };
 }
 
@@ -58,20 +58,5 @@ describe('the counters of an attempt', () => {
     );
     expect(reportAfter(1.6).counters).toHaveProperty('since.probes', { all: 1, bad: 1 });
     expect(reportAfter(0.4).counters).toHaveProperty('since.probes', { all: 2, bad: 2 });
-  });
-
-  it('have the format of cluster version 5 until the cluster is upgraded', () => {
-    const olderOffer = { ...offer, counters: undefined };
-    const counts = (seconds: number) => ({
-      seconds,
-      responses: 4 * seconds,
-      failedResponses: seconds,
-      stalledSeconds: 0,
-    });
-    const reportAfter = offerAt(100, steady, olderOffer);
-    expect(reportAfter(50, olderOffer)).toEqual({
-      signals: { before: counts(70), total: counts(20), recent: counts(10) },
-    });
-    expect(reportAfter(5)).toEqual({ counters: { before: steadyFor(70), since: steadyFor(55) } });
   });
 });

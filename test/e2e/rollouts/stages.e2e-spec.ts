@@ -146,19 +146,16 @@ describe('a bad rollout', () => {
       ],
     });
     expect(await rollouts.holdersOf(id)).toHaveLength(2);
-    const counts = (failedResponses: number) => ({ responses: 200, failedResponses, seconds: 60, stalledSeconds: 0 });
-    for (const [n, instance] of rollouts.instances.entries()) {
-      const total = counts(instance.held && n < 2 ? 40 : 0);
-      instance.signals = { before: counts(0), total, recent: total };
-    }
+    for (const [n, instance] of rollouts.instances.entries())
+      instance.failures = { with: n < 2 ? 2 : 0, without: 0, after: 0 };
     const waitingFor = expect.stringMatching(
       /^shop \(eu\/1\): \d+ of \d+ responses failed with the change, 0 of \d+ without/,
     );
     const { apps } = await rollouts.waitFor(id, { waitingFor });
     const states = apps[0].instances.map(({ state }: { state: string }) => state);
     expect(states.sort()).toEqual(['candidate', 'candidate', 'value', 'value']);
-    const signals = { before: counts(0), total: counts(-1), recent: counts(0) };
-    expect(await rollouts.holders[0]?.report({ rollout: id, attempt: 1, status: 'healthy', signals })).toBe(400);
+    const counters = { before: { seconds: 0 }, since: { seconds: 1, responses: { all: 1, bad: -1 } } };
+    expect(await rollouts.holders[0]?.report({ rollout: id, attempt: 1, status: 'healthy', counters })).toBe(400);
   });
 
   it('ignores a rejection with the API key of another project', async () => {

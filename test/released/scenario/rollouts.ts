@@ -14,11 +14,7 @@ const stagesOf = (seconds: number) => [50, 100].map((percent) => ({ percent, sec
 const weekSeconds = 7 * 24 * 3_600;
 const checks = [{ name: 'errors', query: 'sum(errors{pod=~"$holders"})', max: 0.05 }];
 
-function signalsOf(failedResponses: number): object {
-  const before = { responses: 1_000, failedResponses: 2, seconds: 60, stalledSeconds: 0 };
-  const total = { ...before, failedResponses };
-  return { before, total, recent: total };
-}
+const noFailures = { with: 0, without: 0, after: 0 };
 
 /** Seeds a rollout in every state, and safeguards. Needs a Prometheus that finds every check good. */
 export async function seedRollouts(seeder: Seeder, { olga, anything }: SeededBasics) {
@@ -60,13 +56,13 @@ export async function seedRollouts(seeder: Seeder, { olga, anything }: SeededBas
   const halted = await start('halted', { checks });
   for (const action of ['pause', 'resume', 'halt']) await control(halted, action);
 
-  for (const holder of holders) holder.signals = signalsOf(3);
+  for (const holder of holders) holder.failures = noFailures;
   await until(await start('compared', { stages: stagesOf(2) }), ({ state }) => state === 'finished');
   const failing = await start('failing', { stages: stagesOf(50) });
   const failingHolder = await eventually(() => holders.find(({ held }) => held?.id === failing));
-  failingHolder.signals = signalsOf(400);
+  failingHolder.failures = { ...noFailures, with: 10 };
   await until(failing, ({ state }) => state === 'halted');
-  for (const holder of holders) holder.signals = undefined;
+  for (const holder of holders) holder.failures = undefined;
 
   const rejected = await start('rejected');
   await (await eventually(() => holders.find(({ held }) => held?.id === rejected))).reject('The limit is too high.');

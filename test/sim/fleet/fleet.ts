@@ -365,7 +365,7 @@ export class Fleet {
   #report({ seen, slot: { plan }, traffic, tookAt, isPending }: Pod, at: number): void {
     const { role, roleSince } = seen;
     if (!reportsHealth(role)) return;
-    const { counters, signals } = traffic.report(roleSince, plan, this.#isHalted ? 0 : undefined);
+    const counters = traffic.report(roleSince, plan, this.#isHalted ? 0 : undefined);
     const hidesRead = isPending && plan.mixedUse === 'unreported';
     seen.report = {
       role,
@@ -376,7 +376,6 @@ export class Fleet {
       at,
       healthySince: roleSince,
       counters,
-      signals,
     };
   }
 }

@@ -53,8 +53,8 @@ export interface AppPlan {
   readonly reads: boolean;
   readonly saysGoodbye: boolean;
   readonly keepsNames: boolean;
-  /** `released` is the SDK of 0.5.0, and `unmeasured` an agent without metrics. */
-  readonly client: 'sdk' | 'released' | 'agent' | 'unmeasured';
+  /** `unmeasured` is an agent without metrics. */
+  readonly client: 'sdk' | 'agent' | 'unmeasured';
   readonly work: WorkPlan;
   readonly restartMs: number;
   readonly responsesPerSecond: number;
@@ -240,7 +240,7 @@ export function toStartupReader(app: AppPlan, random: Random): AppPlan {
 }
 
 const drawClient = (random: Random): AppPlan['client'] =>
-  random.pick(['sdk', 'sdk', 'released', 'agent', 'unmeasured'] as const)!;
+  random.pick(['sdk', 'sdk', 'sdk', 'agent', 'unmeasured'] as const)!;
 
 const drawApp = (name: string, size: number, random: Random, client = drawClient(random)): AppPlan => ({
   name,
@@ -295,8 +295,7 @@ function toTarget(plan: AppPlan, change: Change, random: Random): AppPlan {
     case 'responses':
     case 'stalls': {
       const minRate = 200 / 600 / Math.ceil(app.size / 10);
-      const client = random.happens(0.5) ? 'sdk' : 'released';
-      return { ...busy({}, client), responsesPerSecond: logUniform(random, minRate, 500) };
+      return { ...busy({}, 'sdk'), responsesPerSecond: logUniform(random, minRate, 500) };
     }
     default:
       return app;

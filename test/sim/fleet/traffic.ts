@@ -1,10 +1,5 @@
-import type {
-  Count,
-  Counters,
-  Measurements,
-  SignalCounts,
-} from '../../../apps/server/src/delivery/instances/counters.rules';
-import { counterPeriodsOf, legacyWindowsOf } from '../../../apps/server/src/delivery/judging/report-periods.rules';
+import type { Count, Counters, ReportedCounters } from '../../../apps/server/src/delivery/instances/counters.rules';
+import { counterPeriodsOf } from '../../../apps/server/src/delivery/judging/report-periods.rules';
 import type { Random } from '../random';
 import type { AppPlan } from './scenario';
 
@@ -12,8 +7,6 @@ export interface Rates {
   responsesPerSecond: number;
   notFoundPerSecond: number;
   errorShare: number;
-  /** Release 0.5.0 counts only finished responses. */
-  isFailureUnfinished: boolean;
   refusedShare: number;
   latencyMs: number;
   stallShare: number;
@@ -30,7 +23,6 @@ const emptySample = {
   goodMs: 0,
   refused: 0,
   failed: 0,
-  unfinished: 0,
   seconds: 0,
   stalledSeconds: 0,
   unreadySeconds: 0,
@@ -43,7 +35,6 @@ const emptySample = {
 type Sample = Readonly<typeof emptySample>;
 
 const maxLatencyMs = 10_000;
-const windows = legacyWindowsOf({ stageMs: 600_000 });
 const periods = counterPeriodsOf({ stageMs: 600_000 });
 
 const toCount = (good: number, bad: number): Count => ({ all: good + bad, bad });
@@ -53,7 +44,7 @@ function toCounters(first: Sample, last: Sample, { client, work }: AppPlan): Cou
   const good = last.good - first.good;
   const refused = last.refused - first.refused;
   const counts: Record<string, Count> = {
-    responses: toCount(good + refused, last.failed + last.unfinished - first.failed - first.unfinished),
+    responses: toCount(good + refused, last.failed - first.failed),
     refusals: toCount(good, refused),
     latency: { all: good, bad: last.goodMs - first.goodMs },
   };
@@ -65,13 +56,6 @@ function toCounters(first: Sample, last: Sample, { client, work }: AppPlan): Cou
     counts['outcomes:jobs'] = toCount(last.goodJobs - first.goodJobs, last.failedJobs - first.failedJobs);
   return { seconds, counts };
 }
-
-const toWindow = (first: Sample, last: Sample): SignalCounts => ({
-  responses: last.good + last.refused + last.failed - (first.good + first.refused + first.failed),
-  failedResponses: last.failed - first.failed,
-  seconds: last.seconds - first.seconds,
-  stalledSeconds: last.stalledSeconds - first.stalledSeconds,
-});
 
 /** The running counts of one simulated process. */
 export class Traffic {
@@ -107,8 +91,7 @@ export class Traffic {
       good: last.good + good,
       goodMs: last.goodMs + this.#drawTotalMs(good, rates.latencyMs),
       refused: last.refused + this.#poisson(answered * rates.refusedShare + rates.notFoundPerSecond * seconds),
-      failed: last.failed + (rates.isFailureUnfinished ? 0 : failed),
-      unfinished: last.unfinished + (rates.isFailureUnfinished ? failed : 0),
+      failed: last.failed + failed,
       seconds: last.seconds + seconds,
       // A stall lasts two seconds.
       stalledSeconds: last.stalledSeconds + Math.min(seconds, 2 * this.#poisson((seconds * rates.stallShare) / 2)),
@@ -129,23 +112,13 @@ export class Traffic {
   }
 
   /** Returns the counts that the app's client would send. */
-  report(roleSince: number, plan: AppPlan, warmUpMs = periods.warmUpMs): Measurements {
-    if (plan.client === 'unmeasured') return {};
+  report(roleSince: number, plan: AppPlan, warmUpMs = periods.warmUpMs): ReportedCounters | undefined {
+    if (plan.client === 'unmeasured') return undefined;
     const last = this.#samples.at(-1)!;
     const warmAt = this.startedAt + warmUpMs;
     const earliest = this.#firstFrom(Math.max(warmAt, roleSince - periods.beforeMs));
     const offered = this.#firstFrom(Math.max(warmAt, roleSince));
-    if (plan.client !== 'released')
-      return { counters: { before: toCounters(earliest, offered, plan), since: toCounters(offered, last, plan) } };
-    const windowOf = (lengthMs: number): SignalCounts =>
-      toWindow(this.#firstFrom(Math.max(roleSince + windows.warmUpMs, last.at - lengthMs)), last);
-    return {
-      signals: {
-        before: toWindow(earliest, offered),
-        total: windowOf(windows.totalMs),
-        recent: windowOf(windows.recentMs),
-      },
-    };
+    return { before: toCounters(earliest, offered, plan), since: toCounters(offered, last, plan) };
   }
 
   /** Includes the warm-up. */

@@ -52,7 +52,6 @@ export class Workload {
       responsesPerSecond: responsesPerSecond * this.#trafficWeightAt(period.from),
       notFoundPerSecond: 0,
       errorShare: this.errorShare,
-      isFailureUnfinished: false,
       refusedShare: work.refusedShare,
       latencyMs: this.#latencyMs,
       stallShare,
@@ -156,7 +155,6 @@ function addDamage(rates: Rates, period: Period): void {
       // A request counts only when the proxy or the SDK gives up on it.
       rates.responsesPerSecond *= 1 - overlap(period, period.tookAt, period.damage.delayMs);
       rates.errorShare = 1;
-      rates.isFailureUnfinished = true;
       return;
     case 'refusals':
       rates.refusedShare = 1;

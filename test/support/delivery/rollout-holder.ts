@@ -32,8 +32,6 @@ export class RolloutHolder {
   isUsed = true;
   /** The configs that it reports as pending, as a holder and after a halt. */
   unreadKeys: readonly string[] | undefined;
-  /** The counts to report, as a holder or a control. */
-  signals: object | undefined;
   /** Whether it counts its responses, but gets no requests. */
   isIdle = false;
   readonly #startedAt = performance.now();
@@ -48,7 +46,7 @@ export class RolloutHolder {
     readonly identity: { readonly app: string; readonly instance: string; readonly client: string },
     readonly stream: EventStream,
     status: HolderOptions['status'],
-    private readonly failures: HolderOptions['failures'],
+    public failures: HolderOptions['failures'],
   ) {
     this.status = status ?? 'healthy';
   }
@@ -123,11 +121,11 @@ export class RolloutHolder {
   #reportIfPicked(): void {
     // On a busy machine, reports would pile up until the holder looks silent.
     if (this.#openRequests > 0) return;
-    const { held, status, signals, unreadKeys } = this;
+    const { held, status, unreadKeys } = this;
     for (const { id: rollout, attempt, candidates, halted } of this.#entries) {
       if (candidates.length > 0 || (halted && !this.failures)) continue;
       const counters = this.#nextCounters(attempt, halted ? 'after' : 'without');
-      this.report({ rollout, attempt, status: 'starting', signals, counters, ...(halted && { unreadKeys }) }).catch(
+      this.report({ rollout, attempt, status: 'starting', counters, ...(halted && { unreadKeys }) }).catch(
         () => undefined,
       );
     }
@@ -141,9 +139,7 @@ export class RolloutHolder {
     };
     const counters = this.#nextCounters(attempt, 'with');
     // The node may be stopping at the end of a test.
-    this.report({ rollout, attempt, status, used: this.isUsed, unreadKeys, signals, counters, ...times }).catch(
-      () => undefined,
-    );
+    this.report({ rollout, attempt, status, used: this.isUsed, unreadKeys, counters, ...times }).catch(() => undefined);
   }
 
   #nextCounters(attempt: number, side: 'with' | 'without' | 'after'): object | undefined {

@@ -76,7 +76,9 @@ export class HealthReports {
     const currentCandidates = [...this.#reporters.keys()].flatMap((other) => this.#describeCandidate(other) ?? []);
     const lastCandidate = currentCandidates.at(-1) ?? this.#lastCandidate;
     const history = this.#history;
-    const counters = history && new TrialCounters(history, this.#deps.clientStartedAt, trial.offer, lastCandidate);
+    const periods = trial.offer.counters;
+    const counters =
+      history && periods && new TrialCounters(history, this.#deps.clientStartedAt, periods, lastCandidate);
     const reporter = new TrialReporter(trial, counters, this.#deps);
     this.#reporters.set(trial, reporter);
     return reporter;

@@ -15,18 +15,11 @@ import type { Settings } from '../options/options';
 import { copyString } from '../values/received-config';
 
 /** The periods that determine which work a health report counts. See trial-counters.ts. */
-interface CounterPeriods {
+export interface CounterPeriods {
   /** Work is ignored for this long after the start of the client. */
   readonly warmUpMs: number;
   /** The work in this time before the change is reported for comparison. */
   readonly beforeMs: number;
-}
-
-/** Older nodes ask for the work in two sliding windows instead: a short one and a long one. */
-interface LegacyPeriods {
-  readonly warmUpMs: number;
-  readonly recentMs: number;
-  readonly totalMs: number;
 }
 
 /** A rollout that has picked this instance. Without candidates, the instance is a control: it only reports. */
@@ -38,10 +31,8 @@ export interface RolloutOffer {
   readonly isHalted: boolean;
   /** The interval between health reports, or null if this instance reports only when it rejects a candidate. */
   readonly reportMs: number | null;
-  /** Sent from cluster version 6, which is the feature level that all nodes support (docs/operate/upgrade.md). */
+  /** Without periods, the reports have no counts. */
   readonly counters: CounterPeriods | undefined;
-  /** Sent from cluster version 5, and used only without `counters`. */
-  readonly signals: LegacyPeriods | undefined;
   /** The JSON text of each candidate, by key. */
   readonly texts: ReadonlyMap<string, string>;
   /** The candidates that include secrets. */
@@ -65,7 +56,6 @@ interface CandidatesEvent {
     readonly reportMs: number;
     readonly candidates: readonly { readonly key: string; readonly hasSecrets?: boolean }[];
     readonly counters?: CounterPeriods;
-    readonly signals?: LegacyPeriods;
   }[];
 }
 
@@ -85,7 +75,7 @@ export function parseOffers(text: string, name: InstanceName): RolloutOffers {
   if (!Number.isSafeInteger(index)) throw new SyntaxError('not a log index');
   const rolloutRanges = [...jsonItems(text, findField(text, 0, 'rollouts').start)];
   const offers = rollouts.flatMap((rollout, position) => {
-    const { id, attempt, halted = false, counters, signals } = rollout;
+    const { id, attempt, halted = false, counters } = rollout;
     const rank = rankOf(id, name);
     const appCuts = rollout.cuts.find(({ app }) => app === name.app);
     const isPicked = rollout.everyone || (appCuts !== undefined && rank <= appCuts.cut);
@@ -95,7 +85,7 @@ export function parseOffers(text: string, name: InstanceName): RolloutOffers {
     const reportMs = rank <= reportCut ? rollout.reportMs : null;
     const texts = parseCandidateTexts(text, rolloutRanges[position]?.start ?? 0);
     const secretKeys = rollout.candidates.filter(({ hasSecrets }) => hasSecrets).map(({ key }) => key);
-    return { id, attempt, isHalted: halted, texts, secretKeys, counters, signals, reportMs };
+    return { id, attempt, isHalted: halted, texts, secretKeys, counters, reportMs };
   });
   return { index, offers };
 }

@@ -42,7 +42,7 @@ export class Reporters {
         report: this.#reports.get(seen.client) ?? null,
         failures: [],
         unreadKeys: isPending ? keys : undefined,
-        baseline: isPending ? traffic.report(seen.lastSeenAt, slot.plan).counters?.before : undefined,
+        baseline: isPending ? traffic.report(seen.lastSeenAt, slot.plan)?.before : undefined,
         heldCandidateAt: seen.triesOtherChange ? seen.lastSeenAt : null,
       }));
   }
@@ -82,7 +82,7 @@ function toReport(
   window: HealthWindow,
   change: NotedChange,
 ): WindowReport {
-  const { counters } = traffic.report(window.startedAt, plan);
+  const counters = traffic.report(window.startedAt, plan);
   const recent = traffic.countBetween(change.at - counterPeriods.recentMs, change.at, plan);
   return {
     at: seen.lastSeenAt,

@@ -53,7 +53,7 @@ export function drawRestart(seed: number): RestartScenario {
   const apps = fleet.apps.with(0, { ...app, events });
   return {
     ...fleet,
-    apps: apps.map((it) => (it.client === 'released' ? { ...it, client: 'sdk' } : it)),
+    apps,
     kind,
     restartAt,
   };

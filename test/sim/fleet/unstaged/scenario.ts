@@ -53,8 +53,6 @@ export function drawUnstaged(seed: number): UnstagedScenario {
   const changedAt = random.pick(changeTimes)!;
   return {
     ...fleet,
-    // Released clients take no part, so their apps get the current one.
-    apps: fleet.apps.map((app) => (app.client === 'released' ? { ...app, client: 'sdk' } : app)),
     kind,
     changeTimes,
     changedAt,

@@ -4,7 +4,6 @@ import { MachineWithLog } from '../../../../../test/support/storage/state-machin
 import { deleteSchema } from '../../content/configs/commands/delete-schema.command';
 import { updateSchema } from '../../content/configs/commands/update-schema.command';
 import { configs } from '../../content/configs/tables/configs.table';
-import { selectCommandVersion } from '../../storage/consensus/command';
 import { restorableUntil } from '../../storage/consensus/deletions/deletion.rules';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import { StateMachine } from '../../storage/consensus/state-machine';
@@ -19,6 +18,7 @@ import { createFirstAdmin } from '../users/commands/create-first-admin.command';
 import { createUser } from '../users/commands/create-user.command';
 import { createWebhook } from '../../delivery/webhooks/commands/create-webhook.command';
 import { createProject } from './commands/create-project.command';
+import { hardDeleteProject } from './commands/hard-delete-project.command';
 import { deleteProject } from './commands/delete-project.command';
 import { regenerateApiKey } from './commands/regenerate-api-key.command';
 import { purgeProjectRows } from './commands/purge-project-rows.command';
@@ -210,9 +210,8 @@ describe('a deleted project', () => {
     machine.run(deleteProject, { ...target('live'), refusesEnvironments: true }, root);
   });
 
-  it('is hard-deleted, and only without environments, until all nodes support restoring', () => {
-    const { type, version } = selectCommandVersion(deleteProject, target('shop'), 2);
-    expect([type, version]).toEqual(['project.delete', 1]);
+  it('is hard-deleted, and only without environments, by the command of older releases', () => {
+    const { type, version } = hardDeleteProject;
     const machine = aShop();
     expect(machine.append({ type, version }, target('shop'), root).outcome).toMatchObject({
       code: 'project-has-environments',

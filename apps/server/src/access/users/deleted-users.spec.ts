@@ -1,7 +1,6 @@
 import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
 import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
 import { beginSession } from '../auth/commands/begin-session.command';
-import { selectCommandVersion } from '../../storage/consensus/command';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import { deleteProject } from '../projects/commands/delete-project.command';
 import { restoreProject } from '../projects/commands/restore-project.command';
@@ -138,12 +137,5 @@ describe('a deleted user', () => {
     machine.run(eraseUser, adam, asRoot);
     expect(namesFor('root')).toEqual([]);
     expect(allRows()).not.toMatch(/adam@|adam-hash/);
-  });
-
-  it('is deleted permanently while a node does not support restoring users', () => {
-    expect(selectCommandVersion(deleteUser, deletePayload('adam'), 2)).toMatchObject({
-      type: 'user.delete',
-      version: 1,
-    });
   });
 });

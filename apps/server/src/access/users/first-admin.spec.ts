@@ -6,6 +6,7 @@ import { aMachineWithUsers } from '../../../../../test/support/access/members';
 import { aConsensus } from '../../../../../test/support/storage/consensus';
 import { ProposingNode } from '../../../../../test/support/storage/proposing-node';
 import { AccessTokenSecrets } from '../auth/access-token-secrets';
+import { clusterVersionFloor } from '../../common/release';
 import type { AuthRules } from '../../common/settings/login-settings';
 import type { Settings } from '../../common/settings/settings';
 import type { ConsensusService } from '../../storage/consensus/consensus.service';
@@ -86,13 +87,13 @@ describe("the first administrator's password", () => {
       jest.spyOn(stream, 'write').mockImplementation((text) => (written.push(String(text)), true));
     const node = new ProposingNode();
     const settings = { dataDir, adminPassword, adminEmail: 'Admin@example.com' } as Settings;
-    const task = firstAdminOf(node.service, settings);
-    for (let round = 0; round < 10; round += 1) {
-      let isDone = false;
-      const performed = task.perform().finally(() => (isDone = true));
-      for (; !isDone; await turn()) node.commit();
-      await performed;
-    }
+    node.machine.state.clusterVersion = clusterVersionFloor;
+    let isDone = false;
+    const performed = firstAdminOf(node.service, settings)
+      .perform()
+      .finally(() => (isDone = true));
+    for (; !isDone; await turn()) node.commit();
+    await performed;
     const [admin] = node.machine.state.of(users).all();
     return { text: written.join(''), passwordHash: admin?.passwordHash ?? null };
   }

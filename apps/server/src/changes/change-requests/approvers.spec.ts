@@ -11,7 +11,6 @@ import { providerSessions } from '../../access/sso/provider-sessions.table';
 import { ssoFeature } from '../../access/sso/sso.feature';
 import { tokensFeature } from '../../access/tokens/tokens.feature';
 import { newestClusterVersion } from '../../common/release';
-import { selectCommandVersion } from '../../storage/consensus/command';
 import { findApprovers } from './protection/approvers';
 import { changeRequestsFeature } from './change-requests.feature';
 import { setProtection, setProtectionV2 } from './commands/set-protection.command';
@@ -89,14 +88,4 @@ it('checks the list again at publication, and lets a project admin shorten it bu
   expect(formatOutcome(requests.publish(request))).toMatch(/^approval-required/);
   for (const weaker of [{ approvers: [] }, { approvers: ['user:other'] }, { secrets: false }])
     expect(protect(weaker)).toMatch(/^forbidden/);
-});
-
-it('rejects the new settings below cluster version 6 instead of dropping them', () => {
-  const select = (fields: object) => selectCommandVersion(setProtectionV2, { ...protection, ...fields }, 5);
-  expect(select({ secrets: false, approvers: [] })).toEqual({
-    type: 'protection.set',
-    version: 1,
-    payload: protection,
-  });
-  for (const fields of [{ secrets: true }, { approvers: ['group:sre'] }]) expect(() => select(fields)).toThrow('0.6.0');
 });

@@ -5,8 +5,6 @@ import {
   noPrecondition,
   root,
 } from '../../../../../test/support/content/config-machine';
-import { selectCommandVersion } from '../../storage/consensus/command';
-import { withNote } from '../../storage/consensus/command-note';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import { createEnvironment } from '../../changes/environments/commands/create-environment.command';
 import { removeSchema } from '../schemas/commands/remove-schema.command';
@@ -129,15 +127,6 @@ describe('a deleted schema', () => {
     const machine = aMachineWithSchemas();
     machine.run(deleteSchema, target('lamp'), root);
     expect(machine.expectRejection(hardDeleteSchema, target('bulb'), root)).toBe('schema-in-use');
-  });
-
-  it('is deleted permanently, with or without a note, until all nodes support restoring', () => {
-    const proposedCommand = (command: typeof deleteSchema) => {
-      const { type, version } = selectCommandVersion(command, target('lamp'), 2);
-      return [type, version];
-    };
-    expect(proposedCommand(deleteSchema)).toEqual(['schema.delete', 1]);
-    expect(proposedCommand(withNote(deleteSchema))).toEqual(['schema.delete', 2]);
   });
 });
 

@@ -52,10 +52,8 @@ interface NodeInstances {
   readonly seen: readonly SeenInstance[];
   /** True shortly after the node started, while instances may still be reconnecting. */
   readonly isFilling: boolean;
-  /** Nodes before 0.6.0 omit it. */
-  readonly apiKeyUses?: readonly ApiKeyUse[];
-  /** Nodes before 0.8.0 omit it. */
-  readonly limitedWatchers?: readonly LimitedWatchers[];
+  readonly apiKeyUses: readonly ApiKeyUse[];
+  readonly limitedWatchers: readonly LimitedWatchers[];
   /** In the order of the request's consumers. */
   readonly consumers?: readonly ProjectInstances[];
 }
@@ -66,7 +64,7 @@ type NodeView = readonly [nodeId: string, instances: ProjectInstances];
 interface ListRequest {
   readonly projectId: string;
   readonly key?: string | undefined;
-  /** Like `key`, for several configs. Older nodes ignore it. */
+  /** Like `key`, for several configs. */
   readonly keys?: readonly string[] | undefined;
   readonly consumers?: readonly Consumer[];
 }
@@ -205,7 +203,10 @@ export class InstancesService implements OnModuleInit {
       return { items, pendingRestarts, restarts, workingApps: working[id] ?? [] };
     };
     const consumerLists = consumers.map((consumer, position) => {
-      const ownViews = views.map(([node, view]): NodeView => [node, view.consumers?.[position] ?? { seen: [] }]);
+      const ownViews = views.map(([node, view]): NodeView => [
+        node,
+        view.consumers?.[position] ?? { seen: [], limitedWatchers: [] },
+      ]);
       return toOwnerView(consumer, describe(consumer.projectId, ownViews, consumer.keys));
     });
     const lists = [describe(projectId, views, keys), ...consumerLists];
@@ -239,7 +240,7 @@ export class InstancesService implements OnModuleInit {
       items: mergeViews(projectId, views).items,
       unreachableNodes: unreachable,
       startingNodes: findStartingNodes(views),
-      apiKeyUses: views.flatMap(([, view]) => view.apiKeyUses ?? []),
+      apiKeyUses: views.flatMap(([, view]) => view.apiKeyUses),
     };
   }
 
@@ -345,7 +346,7 @@ function mergeViews(
     seen.map((instance): InstanceAtNode => ({ ...instance, node })),
   );
   const processes = mergeInstances(instances).filter(({ ignoresKey }) => !ignoresKey);
-  const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers ?? []);
+  const limitedWatchers = views.flatMap(([, view]) => view.limitedWatchers);
   const { restarts, pendingKeysIn } = findRestartsAmong(processes, limitedWatchers);
   const items = processes.map(
     ({

@@ -5,7 +5,7 @@
 //
 // Times are in milliseconds. A node records them on its monotonic clock (`ProcessRegistry.now`). The leader shifts them
 // to its own clock (`ConsensusService.now`) before it merges or judges them.
-import type { Measurements } from '../instances/counters.rules';
+import type { ReportedCounters } from '../instances/counters.rules';
 
 export interface InstanceName {
   readonly app: string;
@@ -36,8 +36,8 @@ export const reportsHealth = (role: Role): boolean => role === 'holder' || role 
 export const healthStatuses = ['healthy', 'starting', 'rejected', 'dropped'] as const;
 export type HealthStatus = (typeof healthStatuses)[number];
 
-/** The latest report of a holder or control. `Measurements` adds the counts of its work. */
-export interface HealthReport extends Measurements {
+/** The latest report of a holder or control. */
+export interface HealthReport {
   /** The role that the process had when it reported. */
   readonly role: Role;
   readonly status: HealthStatus;
@@ -56,6 +56,8 @@ export interface HealthReport extends Measurements {
   readonly at: number;
   /** `at` minus the time for which the process says that it has been healthy. */
   readonly healthySince: number;
+  /** The counts of its work, unless it measures none. */
+  readonly counters?: ReportedCounters | undefined;
 }
 
 export interface Process extends InstanceName {

@@ -10,20 +10,12 @@ type StageLength = Pick<Trial, 'stageMs'>;
 const maxWarmUpMs = 30_000;
 /** A client also reports its work in this period before the change. It does not depend on the stage's length. */
 const baselineMs = 600_000;
-const maxLegacyWindowsMs = { recent: 60_000, total: 600_000 };
 
 /** Every 5 s, but at least twice in a stage, so that a short stage is not mostly spent waiting for a report. */
 export const reportIntervalOf = ({ stageMs }: StageLength): number => Math.min(5_000, stageMs / 2);
 
-/** A current client reports two counts: its work in the `beforeMs` before the change, and all its work since. */
+/** A client reports two counts: its work in the `beforeMs` before the change, and all its work since. */
 export const counterPeriodsOf = (trial: StageLength): Readonly<Record<'warmUpMs' | 'beforeMs', number>> => ({
   warmUpMs: scaleToStage(maxWarmUpMs, trial),
   beforeMs: baselineMs,
-});
-
-/** Clients of release 0.5.0 count in two sliding periods instead: the last `recentMs`, and the last `totalMs`. */
-export const legacyWindowsOf = (trial: StageLength): Readonly<Record<'warmUpMs' | 'recentMs' | 'totalMs', number>> => ({
-  warmUpMs: scaleToStage(maxWarmUpMs, trial),
-  recentMs: scaleToStage(maxLegacyWindowsMs.recent, trial),
-  totalMs: scaleToStage(maxLegacyWindowsMs.total, trial),
 });

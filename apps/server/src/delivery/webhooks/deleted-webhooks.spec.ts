@@ -1,6 +1,5 @@
 import { aMachineWithMembers, asRoot } from '../../../../../test/support/access/members';
 import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
-import { selectCommandVersion } from '../../storage/consensus/command';
 import { deletions } from '../../storage/consensus/deletions/deletions.table';
 import { hardDeleteProject } from '../../access/projects/commands/hard-delete-project.command';
 import { createWebhook } from './commands/create-webhook.command';
@@ -75,9 +74,5 @@ describe('a deleted webhook', () => {
     expect(machine.run(removeWebhook, { webhookId: 'other' })).toBeNull();
     const names = [webhooks.name, webhookSenders.name, deletions.name];
     expect(names.flatMap((name) => [...machine.state.table(name).rows()])).toEqual([]);
-  });
-
-  it('is deleted permanently while a node does not support restoring webhooks', () => {
-    expect(selectCommandVersion(deleteWebhook, deletion, 2)).toMatchObject({ type: 'webhook.delete', version: 1 });
   });
 });

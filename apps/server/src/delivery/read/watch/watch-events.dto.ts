@@ -33,17 +33,6 @@ class CounterPeriodsDto {
   readonly beforeMs: number;
 }
 
-class SignalWindowsDto {
-  @ApiProperty(int64)
-  readonly warmUpMs: number;
-
-  @ApiProperty(int64)
-  readonly recentMs: number;
-
-  @ApiProperty(int64)
-  readonly totalMs: number;
-}
-
 class OfferedRolloutDto {
   @ApiProperty({ description: 'Send this as `rollout` in health reports.' })
   readonly id: string;
@@ -60,11 +49,8 @@ class OfferedRolloutDto {
   @ApiProperty({ ...int64, description: 'The interval between health reports.' })
   readonly reportMs: number;
 
-  @ApiPropertyOptional({ type: CounterPeriodsDto, description: 'The periods for `counters` in health reports.' })
-  readonly counters?: CounterPeriodsDto;
-
-  @ApiPropertyOptional({ type: SignalWindowsDto, description: 'The periods for `signals` in health reports.' })
-  readonly signals?: SignalWindowsDto;
+  @ApiProperty({ type: CounterPeriodsDto, description: 'The periods for `counters` in health reports.' })
+  readonly counters: CounterPeriodsDto;
 
   @ApiPropertyOptional({ description: 'True after a halt, while the instance should report its recovery.' })
   readonly halted?: boolean;

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional, PickType } from '@nestjs/swagger';
 import { IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Max, MaxLength, Min, ValidateBy } from 'class-validator';
-import { CountProperty, findCountersProblem, ReportedCountersDto } from '../../instances/counters.dto';
+import { findCountersProblem, ReportedCountersDto } from '../../instances/counters.dto';
 import { maxNameLength } from '../../instances/instance';
 import { AppliedDto, ReportedKeysProperty } from '../../instances/instances.dto';
 import { healthStatuses } from '../../judging/process.rules';
@@ -8,44 +8,6 @@ import type { HealthStatus } from '../../judging/process.rules';
 
 const maxReasonLength = 2_000;
 const milliseconds = { type: 'integer', minimum: 0, default: 0 } as const;
-
-export class SignalCountsDto {
-  @CountProperty(200, 'The HTTP responses that the process sent.')
-  readonly responses: number;
-
-  @CountProperty(1, 'The responses with a 5xx status.')
-  readonly failedResponses: number;
-
-  @CountProperty(60, 'The length of the period.')
-  readonly seconds: number;
-
-  @CountProperty(0, 'The time spent in stalls of a second or more.')
-  readonly stalledSeconds: number;
-}
-
-const Counts = (description: string): PropertyDecorator => ApiProperty({ type: SignalCountsDto, description });
-
-export class SignalsDto {
-  @Counts('The `totalMs` before the instance received this attempt.')
-  readonly before: SignalCountsDto;
-
-  @Counts('The last `totalMs`, starting no earlier than `warmUpMs` after it received this attempt.')
-  readonly total: SignalCountsDto;
-
-  @Counts('The last `recentMs` of that period.')
-  readonly recent: SignalCountsDto;
-}
-
-const windowNames = ['before', 'total', 'recent'];
-const countNames = ['responses', 'failedResponses', 'seconds', 'stalledSeconds'];
-
-function hasExactly(value: unknown, names: readonly string[], isValid: (field: unknown) => boolean): boolean {
-  const entries = typeof value === 'object' ? Object.entries(value ?? {}) : [];
-  return entries.length === names.length && entries.every(([name, field]) => names.includes(name) && isValid(field));
-}
-
-const isCounts = (value: unknown): boolean =>
-  hasExactly(value, countNames, (count) => Number.isSafeInteger(count) && Number(count) >= 0);
 
 export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
   @ApiProperty({
@@ -121,18 +83,10 @@ export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
   @MaxLength(maxReasonLength)
   readonly reason?: string;
 
-  @ApiPropertyOptional({ type: SignalsDto, description: 'Send this only if the `candidates` event has `signals`.' })
-  @IsOptional()
-  @ValidateBy(
-    { name: 'isSignals', validator: { validate: (value: unknown) => hasExactly(value, windowNames, isCounts) } },
-    { message: `must have ${windowNames.join(', ')}, each with the counts ${countNames.join(', ')}` },
-  )
-  readonly signals?: SignalsDto;
-
   @ApiPropertyOptional({
     type: ReportedCountersDto,
     description:
-      'Send this in place of `signals` if the `candidates` event has `counters`. Leave out the first `warmUpMs` of the ' +
+      'The work in the periods that the `candidates` event gives as `counters`. Leave out the first `warmUpMs` of the ' +
       'client, and any signal that it cannot measure. Unknown signals are ignored.',
   })
   @IsOptional()

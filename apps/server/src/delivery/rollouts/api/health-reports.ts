@@ -102,7 +102,6 @@ export class HealthReports {
       reason: status === 'rejected' ? withSummary(sanitizeReason(dto.reason ?? ''), dto, keys) : null,
       at,
       healthySince: at - healthyMs,
-      signals: dto.signals ?? undefined,
       counters: counters ? toReportedCounters(counters, maskSecrets) : undefined,
     };
   }

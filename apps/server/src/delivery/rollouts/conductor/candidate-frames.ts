@@ -11,14 +11,12 @@ import { SecretValues } from '../../../content/secret-values/secret-values';
 import type { CandidateEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import { rolloutCountersFeature } from '../../instances/counters.rules';
 import type { InstanceName, Role } from '../../judging/process.rules';
-import { counterPeriodsOf, legacyWindowsOf, reportIntervalOf } from '../../judging/report-periods.rules';
+import { counterPeriodsOf, reportIntervalOf } from '../../judging/report-periods.rules';
 import type { WatchedKeys } from '../../read/watch/event-frames';
 import { expectsReports } from '../evidence/recovery-window.rules';
 import { maxRank } from '../rule/cuts.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
-import { comparingRollouts } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
 import { listParts } from './rollout-parts';
 
@@ -164,12 +162,7 @@ export class CandidateFrames {
       // An unjudged holder gets the candidates but sends no reports, because a large app has too many holders.
       cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? noRankReports : null }],
       reportMs: reportIntervalOf(rollout),
-      // These fields ask for counts: `signals` from clients of 0.5.0, and `counters` from later ones. Older nodes
-      // reject a report with counts, so each field waits until the whole cluster supports it.
-      ...(this.consensus.state.clusterVersion >= comparingRollouts.since && { signals: legacyWindowsOf(rollout) }),
-      ...(this.consensus.state.clusterVersion >= rolloutCountersFeature.since && {
-        counters: counterPeriodsOf(rollout),
-      }),
+      counters: counterPeriodsOf(rollout),
       ...(isHalted && recoveryFieldsOf(rollout)),
     };
   }
@@ -204,12 +197,8 @@ function cacheKeyOf(app: string, offers: readonly StreamOffer[], watchedKeys: Wa
   return cacheKey;
 }
 
-/**
- * After a halt, counting needs no warm-up. Clients of 0.5.0 report rates over the last `recentMs`, which is short here
- * so that the failures from before the halt soon drop out.
- */
+/** After a halt, counting needs no warm-up. */
 const recoveryFieldsOf = (rollout: Progress): object => ({
   halted: true,
-  signals: { ...legacyWindowsOf(rollout), warmUpMs: 0, recentMs: 5_000 },
   counters: { ...counterPeriodsOf(rollout), warmUpMs: 0 },
 });

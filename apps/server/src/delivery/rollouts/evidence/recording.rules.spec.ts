@@ -119,14 +119,6 @@ describe('the totals', () => {
     const reports = nextReports(recording, [aProcess('a', 'control', responses(20, 0))]);
     expect(recordRecovery(recording, progress, reports).recoveryWatch?.recovery.state).toBe('recovered');
   });
-
-  it('estimate the work of a 0.5.0 client from its recent rate', () => {
-    const { report, ...holder } = aProcess('a', 'holder', responses(0, 0));
-    const recent = { responses: 600, failedResponses: 60, seconds: 60, stalledSeconds: 0 };
-    const signals = { before: recent, total: recent, recent };
-    const survey = [{ ...holder, report: report && { ...report, counters: undefined, signals } }];
-    expect(summarize(record([survey, survey])).rows[0]?.with).toEqual({ all: 100, bad: 10 });
-  });
 });
 
 describe('the size of the evidence', () => {

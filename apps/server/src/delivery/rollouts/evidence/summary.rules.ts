@@ -1,6 +1,5 @@
 // Reduces the evidence that the leader records during a rollout (recording.rules.ts) to a summary. The API returns it,
 // and it is stored through the log after the rollout has ended, so its format must stay backward compatible.
-import type { Count } from '../../instances/counters.rules';
 import type { Row } from './findings.rules';
 import type { Recording } from './recording.rules';
 import { endRecovery } from './recovery.rules';
@@ -27,15 +26,9 @@ const maxSeries = 10;
 /** Leaves room for the rest of the log entry within 64 KB. */
 const maxStoredBytes = 63_000;
 
-/** Clients of release 0.5.0 report no running totals, so their counts are estimates, and have fractions. */
-const round = ({ all, bad }: Count): Count => ({ all: Math.round(all), bad: Math.round(bad) });
-
 export const summarize = ({ rows, recoveryWatch }: Recording): EvidenceSummary => ({
   rows: rows.map(({ samples, ...row }, position) => ({
     ...row,
-    with: round(row.with),
-    without: round(row.without),
-    before: round(row.before),
     series: position < maxSeries ? toPoints(samples) : undefined,
   })),
   recovery: recoveryWatch?.recovery ?? null,

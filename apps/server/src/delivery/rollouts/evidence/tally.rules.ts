@@ -4,10 +4,10 @@
 //
 // These totals (the tally) are plain JSON, so that the leader can copy them to the nodes that may succeed it. They are
 // only for display: the rule that halts a rollout keeps its own counts, in ../rule/ledger.rules.ts.
-import { countersOf, isLegacyReport, noCounters, workInStep } from '../../instances/counters.rules';
+import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { scoreSamples } from '../../judging/debt.rules';
-import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
+import { hasDropped, hasReadChange, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
@@ -35,8 +35,6 @@ export interface Tally {
 
 /** A process disappears while it moves to another node. Its totals are kept this long, to prevent double counting. */
 const processMemoryMs = 600_000;
-/** A legacy report (release 0.5.0) has a rate instead of totals. It is extrapolated over at most this time. */
-const maxExtrapolatedSeconds = 10;
 
 export const openTally = (at: number): Tally => ({ at, apps: [], byProcess: {} });
 
@@ -90,7 +88,7 @@ export function countWork(
 
   const deltas = processes
     .filter(({ app }) => apps.has(app))
-    .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process), now) ?? []);
+    .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process)) ?? []);
   const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
   // Work that may or may not have used the change is counted only if it is evidence against the change.
   const counted = deltas.filter((delta) => !isOfUnknownSide(delta) || addsToSuspicion(delta, rollout, suspicious));
@@ -116,7 +114,7 @@ function addsToSuspicion(
   { apps }: Pick<Progress, 'apps'>,
   suspicious: readonly Scorecard[],
 ): boolean {
-  const sample = { before: countersOf(reportOf(process))?.before ?? noCounters, work: increase };
+  const sample = { before: reportOf(process)?.counters?.before ?? noCounters, work: increase };
   // The app's progress includes how well it worked before the rollout, which sets the requirement.
   const baseline = apps.find(({ app }) => app === process.app) ?? {};
   return suspicious.some(
@@ -124,15 +122,12 @@ function addsToSuspicion(
   );
 }
 
-function findDelta(previous: Tally, process: ObservedProcess, side: Side, now: number): Delta | undefined {
-  const report = reportOf(process);
+function findDelta(previous: Tally, process: ObservedProcess, side: Side): Delta | undefined {
+  const counters = reportOf(process)?.counters;
   // A holder that has dropped the candidate, because it reached no node, no longer works with the change.
-  if (!report || !countersOf(report) || hasDropped(process)) return undefined;
-  // The last rate of a process that has gone must not be extrapolated any further.
-  if (isLegacyReport(report) && !isLive(process, now)) return undefined;
-  const extrapolatedSeconds = Math.min(maxExtrapolatedSeconds, (now - previous.at) / 1_000);
+  if (!counters || hasDropped(process)) return undefined;
   const previousTotal = totalOfProcess(previous, side, process) ?? noCounters;
-  return { process, side, increase: workInStep(report, previousTotal, extrapolatedSeconds) };
+  return { process, side, increase: subtract(counters.since, previousTotal) };
 }
 
 /**
@@ -146,7 +141,7 @@ function findNewBaseline(
 ): Delta | undefined {
   const isKnown = totalOfProcess(previous, 'with', process) ?? totalOfProcess(previous, 'without', process);
   if (isKnown || !wasPresentAtStart(process, rollout)) return undefined;
-  const counters = countersOf(reportOf(process));
+  const counters = reportOf(process)?.counters;
   return counters && { process, side: 'before', increase: counters.before };
 }
 

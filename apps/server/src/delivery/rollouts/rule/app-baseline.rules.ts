@@ -6,7 +6,6 @@
 // damage that the change has done. verdict.rules.ts adds it to the app's progress, which is stored in the log.
 // Afterwards, only the controls' good work can change it.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
-import { countersOf } from '../../instances/counters.rules';
 import { healthyShare, minSampleSize, toSignalBaseline } from '../../judging/baseline.rules';
 import { reportOf, silentAfterMs } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
@@ -33,7 +32,7 @@ export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutA
 
   const countersBefore = processes
     .filter((process) => wasPresentAtStart(process, rollout))
-    .flatMap((process) => countersOf(reportOf(process))?.before ?? []);
+    .flatMap((process) => reportOf(process)?.counters?.before ?? []);
   if (countersBefore.length === 0) return undefined;
 
   // A rollout that began under release 0.5.0 may have stored shares without rates. Those shares are older, and are
@@ -63,7 +62,7 @@ export function withoutEndedFailures(
   if (!earlierShares) return undefined;
   const controlWork = processes
     .filter(({ role }) => role === 'control')
-    .flatMap((control) => countersOf(reportOf(control))?.since ?? []);
+    .flatMap((control) => reportOf(control)?.counters?.since ?? []);
   const shares = { ...earlierShares };
   for (const [signal, earlierShare = 0] of Object.entries(earlierShares)) {
     if (!isFailureSignal(signal) || earlierShare < healthyShare) continue;

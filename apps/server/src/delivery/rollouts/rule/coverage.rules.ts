@@ -7,7 +7,6 @@
 // the change.
 // A `RolloutAppView` has the stored progress of one app (`app`, see progress.rules.ts), and its processes.
 import { listNames } from '../../../common/problems/list-names';
-import { countersOf } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
 import { wholeApp } from '../../judging/groups.rules';
 import { isPending, reportOf } from '../../judging/process.rules';
@@ -44,12 +43,12 @@ export function findMeasured({
   // A pending holder needs a restart to use the change. `since` has the counters since the process became a holder.
   const countersWithChange = holders
     .filter((holder) => !isPending(holder))
-    .flatMap((holder) => countersOf(reportOf(holder))?.since ?? []);
+    .flatMap((holder) => reportOf(holder)?.counters?.since ?? []);
   const isMeasured = (signal: ExpectedSignal): boolean =>
     app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
   const isReporting = holders.length > 0;
   // An agent without --metrics reports without counters.
-  const sendsCounts = holders.some((holder) => countersOf(reportOf(holder)) !== undefined);
+  const sendsCounts = holders.some((holder) => reportOf(holder)?.counters !== undefined);
   // The flags of an app are stored as JSON, so a false one is omitted.
   const hasUnusableMetrics = holders.some((holder) => holder.hasUnusableMetrics) || undefined;
   return {
@@ -63,7 +62,7 @@ export function findMeasured({
 }
 
 function countsWork(process: ObservedProcess): boolean {
-  const { before, since } = countersOf(reportOf(process)) ?? {};
+  const { before, since } = reportOf(process)?.counters ?? {};
   return Object.keys({ ...before?.counts, ...since?.counts }).some(isResponsesOrOutcomes);
 }
 

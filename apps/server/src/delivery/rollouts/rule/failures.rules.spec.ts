@@ -17,7 +17,7 @@ interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSinc
   readonly unmeasuredAt?: number;
   readonly isUnread?: true;
   readonly isPending?: true;
-  readonly client?: 'released' | 'unmeasured';
+  readonly client?: 'unmeasured';
 }
 
 interface Story extends Partial<Progress> {
@@ -44,22 +44,9 @@ function observe(pod: Pod, instance: string, signal: string, seconds: number): O
   const at = seconds * 1_000;
   const past = { all: earlierCount, bad: earlierCount * earlierShare };
   const toCounters = (count: Count, length: number): Counters => ({ seconds: length, counts: { [signal]: count } });
-  const toWindow = ({ all, bad }: Count) => ({
-    responses: all,
-    failedResponses: bad,
-    seconds: all / 10,
-    stalledSeconds: 0,
-  });
   const total = countBetween(pod, 0, seconds);
   const measurements = {
     current: { counters: { before: toCounters(past, 600), since: toCounters(total, seconds) } },
-    released: {
-      signals: {
-        before: toWindow(past),
-        total: toWindow(total),
-        recent: toWindow(countBetween(pod, seconds - 60, seconds)),
-      },
-    },
     unmeasured: {},
   }[seconds === pod.unmeasuredAt ? 'unmeasured' : (pod.client ?? 'current')];
   return {
@@ -214,10 +201,6 @@ describe('failing holders', () => {
       kind: 'pass',
       untried: expect.arrayContaining(['failing-before']),
     });
-  });
-
-  it('halt with the windows of a released client', () => {
-    expect(play([{ ...failing(), client: 'released' }, control()])).toMatchObject({ kind: 'halt', at: 20 });
   });
 
   it('are reported with the only failing group', () => {

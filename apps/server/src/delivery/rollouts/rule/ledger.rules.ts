@@ -12,7 +12,7 @@
 // ../../judging/process.rules.ts defines the states of a process, such as live. Times are in milliseconds since the
 // epoch.
 import { groupBy } from '../../../common/group-by';
-import { countersOf, isLegacyReport, noCounters, subtract, workInStep } from '../../instances/counters.rules';
+import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import type { Sample } from '../../judging/debt.rules';
@@ -87,13 +87,13 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
     pairs: pairReports(processesByApp.get(app.app) ?? [], ledger),
   }));
   const scorecards = appReports.flatMap(({ app, pairs }) => {
-    const samples = pairs.flatMap((pair) => toSample(pair, seconds, evidence) ?? []);
+    const samples = pairs.flatMap((pair) => toSample(pair, evidence) ?? []);
     // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
     // app with one instance gains no further holder, so its period runs from when that instance got the change.
     const isWidened = isNewStage && app.size !== 1;
     // Whether any holder has read a changed config, now or earlier.
     const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
-    // A pending holder may use a part of the change without reporting a read, as the Spring starter of 0.8.0 does.
+    // A pending holder may use a part of the change without reporting a read.
     const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
     const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
     const previous = scorecardsByApp.get(app.app) ?? [];
@@ -128,7 +128,7 @@ function pairReports(processes: readonly ObservedProcess[], { lastReports }: Led
 /** Returns the report to count, or undefined if the process measures nothing or no longer has the change. */
 function chooseReport(process: ObservedProcess, previous: HealthReport | undefined): HealthReport | undefined {
   const report = reportOf(process);
-  if (!report || !countersOf(report) || hasDropped(process)) return undefined;
+  if (!report?.counters || hasDropped(process)) return undefined;
   // If the node with the newest report fails, another node may supply an older one. Counters must not go back.
   return previous && previous.at > report.at ? previous : report;
 }
@@ -144,29 +144,21 @@ function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports']
   return lastReports;
 }
 
-function toSample(pair: ReportPair, seconds: number, evidence: Evidence): Sample | undefined {
-  const before = countersOf(pair.current)?.before;
-  const work = findNewWork(pair, seconds, evidence);
+function toSample(pair: ReportPair, evidence: Evidence): Sample | undefined {
+  const before = pair.current?.counters?.before;
+  const work = findNewWork(pair, evidence);
   if (!before || !work) return undefined;
   const { instance, group, role } = pair.process;
   return { instance, group, isHolder: role === 'holder', isPending: isPending(pair.process), before, work };
 }
 
 /** Returns the work between the two reports, or undefined if the process takes no part in this step. */
-function findNewWork(
-  { process, previous, current }: ReportPair,
-  seconds: number,
-  evidence: Evidence,
-): Counters | undefined {
+function findNewWork({ process, previous, current }: ReportPair, evidence: Evidence): Counters | undefined {
   if (!current) return undefined;
-  const isProcessLive = isLive(process, evidence.now);
-  // A client of release 0.5.0 reports a rate instead of counters. The rate holds only while the process is live.
-  if (isLegacyReport(current)) return isProcessLive ? workInStep(current, noCounters, seconds) : undefined;
-
   const totals = current.counters?.since ?? noCounters;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
   const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totals : noCounters;
   const work = subtract(totals, previous?.counters?.since ?? initialTotals);
   // A process that is no longer live takes part only if its last report has work that was not counted yet.
-  return isProcessLive || work.seconds > 0 ? work : undefined;
+  return isLive(process, evidence.now) || work.seconds > 0 ? work : undefined;
 }

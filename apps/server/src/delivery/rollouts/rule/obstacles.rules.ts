@@ -13,7 +13,6 @@
 // pick an instance is to make it a holder. `scaleToStage` shortens a period if the stage lasts under ten minutes. Times
 // are epoch milliseconds on the leader's clock.
 import { listNames } from '../../../common/problems/list-names';
-import { countersOf } from '../../instances/counters.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
 import {
   heardAtOf,
@@ -208,8 +207,7 @@ const fullNamesOf = ({ app }: AppProgress, instances: readonly string[] = []): r
 function findMissingWork({ requireWork }: Progress, apps: readonly JudgedApp[]): string | undefined {
   if (!requireWork) return undefined;
   const counts = apps.flatMap(({ scorecards }) => scorecards.map(({ stageWorkCount = 0 }) => stageWorkCount));
-  // The counts of a 0.5.0 client are estimates, and can be fractions.
-  const count = Math.floor(Math.max(0, ...counts));
+  const count = Math.max(0, ...counts);
   if (count >= minWorkCount) return undefined;
   return (
     `The stage needs ${minWorkCount} successful requests or jobs with the change in one app, and has ${count}. ` +
@@ -232,7 +230,7 @@ function needsMoreReports({ rollout, processes, scorecards, now }: JudgedApp): b
 }
 
 function hasCounts(process: ObservedProcess): boolean {
-  const runningTotals = countersOf(reportOf(process))?.since;
+  const runningTotals = reportOf(process)?.counters?.since;
   return Object.keys(runningTotals?.counts ?? {}).length > 0;
 }
 

@@ -8,11 +8,7 @@
 import { checksOf, ignoredSignalsOf, stagesOf } from '../../../content/write-gate/stages.rules';
 import type { Check, IgnorableSignal, Stage } from '../../../content/write-gate/stages.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
-import type { VersionedFeature } from '../../../storage/consensus/command';
 import type { AppFacts, BySignal, Trial } from '../../judging/trial.rules';
-
-/** The cluster version from which rollouts have controls, groups and signals. */
-export const comparingRollouts = { since: 5 } as const satisfies VersionedFeature;
 
 /** An instance that is a holder, whatever its rank. */
 export interface PickedInstance {

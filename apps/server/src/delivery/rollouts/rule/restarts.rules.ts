@@ -8,7 +8,6 @@
 // ./evidence.rules.ts) has the stored progress of one app, and its processes. Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
-import { countersOf } from '../../instances/counters.rules';
 import { pendingKeysOf } from '../../instances/pending-restarts.rules';
 import { doesWork, isLongRunning, startupMs } from '../../instances/process-kinds.rules';
 import {
@@ -25,7 +24,7 @@ import type { ObservedProcess } from '../../judging/process.rules';
 import type { RolloutAppView } from './evidence.rules';
 
 /** Returns whether the process has served a request or run a job. */
-const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.values(countersOf(reportOf(process)) ?? {}));
+const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.values(reportOf(process)?.counters ?? {}));
 
 /** Takes the processes of one instance, and returns whether the instance as a whole needs a restart. */
 function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: RolloutAppView): boolean {
