@@ -16,13 +16,20 @@ import { newestRelease, releaseNames } from './release-names';
 // Jest cannot load this ES module. It only adds `cg completion`, which is not recorded.
 jest.mock('@bomb.sh/tab/commander', () => jest.fn());
 
-/** Fields that no client of the previous release uses. The changelog has the upgrade step for each. */
+// Each intended break has an upgrade step in the changelog. Empty both lists when a release is recorded.
 const removedFields = [/\.sourceUntil was removed$/, /^\w+ \/v1\/watch\b.*\.signals was removed$/];
+const intendedCommandBreaks = [
+  'cg undo: --strict was removed',
+  'cg rollback: --strict was removed',
+  'cg import spring: --strict was removed',
+  'cg import consul: --strict was removed',
+  'cg import configmap: --strict was removed',
+];
 
 const textOf = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8');
 
 describe(`compatibility with release ${newestRelease}`, () => {
-  it('has no breaking API changes', () => {
+  it('has only the intended breaking API changes', () => {
     const released = JSON.parse(exactDocument(load(textOf(__dirname, newestRelease, 'openapi.yaml')))) as ApiDocument;
     const breaks = findApiBreaks(released, JSON.parse(openApiDocument()) as ApiDocument);
     expect(breaks.filter((text) => !removedFields.some((field) => field.test(text)))).toEqual([]);
@@ -41,9 +48,9 @@ describe(`compatibility with release ${newestRelease}`, () => {
     }
   });
 
-  it('still accepts every command with its options', () => {
+  it('still accepts every command with its options, apart from the intended breaks', () => {
     const released = JSON.parse(textOf(__dirname, newestRelease, 'commands.json')) as CommandSignatures;
-    expect(findCommandBreaks(released, currentCommands())).toEqual([]);
+    expect(findCommandBreaks(released, currentCommands())).toEqual(intendedCommandBreaks);
   });
 });
 
