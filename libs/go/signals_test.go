@@ -41,6 +41,17 @@ type exchange struct {
 	leave func()
 }
 
+func TestResponsesAreReportedOnlyWithAHandler(t *testing.T) {
+	c, _, counts := measuredClient(t)
+	if responses := counts().Responses; responses != nil {
+		t.Fatalf("got %v without a handler", responses)
+	}
+	c.Handler(nil)
+	if got := summarize(counts()); got != ignored {
+		t.Fatalf("got %q with a handler", got)
+	}
+}
+
 func TestHandlerCountsEachRequestOnce(t *testing.T) {
 	grpc := http.Header{"Content-Type": {"application/grpc"}, "Grpc-Timeout": {"2S"}}
 	tests := map[string]struct {

@@ -10,6 +10,7 @@ import { finished } from 'node:stream/promises';
 import { eventually } from '../../../test/support/common/eventually';
 import { itUnless, machineLimit } from '../../../test/support/runner/skip-reasons';
 import { NodeRequests } from '../src/http/node-requests';
+import { IncomingRequests } from '../src/signals/incoming-requests';
 import { ProcessSignals } from '../src/signals/process-signals';
 import { SimulatedClock } from './simulated-clock';
 
@@ -49,6 +50,13 @@ async function serve(status: number, durationMs = 0, userAgent?: string): Promis
 }
 
 describe('incoming requests', () => {
+  it('are reported before the first one only by a process that listens', () => {
+    const listResources = jest.spyOn(process, 'getActiveResourcesInfo').mockReturnValue(['TCPSocketWrap']);
+    expect(new IncomingRequests(clock).read()).toEqual({});
+    listResources.mockRestore();
+    expect(new IncomingRequests(clock).read()).toMatchObject({ responses: { all: 0, bad: 0 } });
+  });
+
   it('count by their status, also after another client has closed', async () => {
     ProcessSignals.acquire(clock).release();
     for (const status of [200, 304, 302, 401, 429, 503]) await serve(status, 7);

@@ -128,6 +128,7 @@ class Client:
 
     def wsgi(self, app: WsgiApp) -> WsgiApp:
         """Wraps a WSGI app, so that its errors, latency and hangs count against a change."""
+        self._lifecycle.expect_responses()
         return wrap_wsgi(app, self._lifecycle)
 
     def asgi(self, app: AsgiApp) -> AsgiApp:
@@ -135,6 +136,7 @@ class Client:
 
         If it is passed to `add_middleware` of FastAPI or Starlette, it moves in front of all other middleware.
         """
+        self._lifecycle.expect_responses()
         return AsgiMiddleware(app, self._lifecycle, factory=self.asgi)
 
     def track(self, session: T) -> T:

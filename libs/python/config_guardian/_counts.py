@@ -57,6 +57,10 @@ class Counts:
         with self.lock:
             _add(self._signals, name, is_bad, amount)
 
+    def expect_responses(self) -> None:
+        """Reports a count of zero until the first request, so that a rollout waits for requests."""
+        self.add_signal("responses", is_bad=False, amount=0)
+
     def add_response(self, status: int, duration: float | None) -> None:
         """A response that is still open has no duration. The caller holds the lock."""
         _add(self._signals, "responses", status >= 500)

@@ -28,6 +28,7 @@ _open: set["Lifecycle"] = set()
 class Lifecycle:
     def __init__(self, store: Store, session: Session | None) -> None:
         self.signals = session.signals if session else Signals(Clock())
+        self._expects_responses = False
         self.has_crashed = False
         self._store = store
         self._session = session
@@ -39,6 +40,11 @@ class Lifecycle:
         if session:
             _open.add(self)
             call_at_exit(_close_all, self._pid)
+
+    def expect_responses(self) -> None:
+        """Also applies to the sessions that follow a fork."""
+        self._expects_responses = True
+        self.signals.counts.expect_responses()
 
     def ensure_running(self, counts_work: bool = False) -> None:
         """Starts a session on the first use in a new process. A child takes part in rollouts once it counts work.
@@ -108,6 +114,8 @@ class Lifecycle:
         takes_part = counts_work or not is_forked or is_server_worker()
         self._session = previous.create_successor(is_forked, takes_part)
         self.signals = self._session.signals
+        if self._expects_responses:
+            self.signals.counts.expect_responses()
         self.has_crashed = False
         self._pid = os.getpid()
         self._enter("running")

@@ -48,6 +48,11 @@ class WsgiTest(SignalsTest):
 
         return self.call(app, **environ)
 
+    def test_responses_are_reported_from_when_an_app_is_wrapped(self) -> None:
+        self.assertIsNone(self.count("responses"))
+        self.config.wsgi(Mock())
+        self.assertEqual(self.count("responses"), {"all": 0, "bad": 0})
+
     def test_responses_count_by_status(self) -> None:
         for status in (200, 304, 302, 404, 503):
             self.respond(status, after=0.25)
@@ -87,7 +92,7 @@ class WsgiTest(SignalsTest):
         self.respond(HTTP_USER_AGENT="Prometheus/3.0")
         self.call(Mock(return_value=[]), HTTP_SEC_WEBSOCKET_KEY="key")
         self.clock.advance(15)
-        self.assertIsNone(self.count("responses"))
+        self.assertEqual(self.count("responses"), {"all": 0, "bad": 0})
         self.assertEqual(self.count("probes"), {"all": 15, "bad": 10})
 
     def test_a_hung_request_stalls_after_ten_seconds_and_fails_once_after_thirty(self) -> None:
@@ -146,7 +151,7 @@ class AsgiTest(SignalsTest):
     def test_a_websocket_passes_through(self) -> None:
         self.call(app := AsyncMock(), "websocket")
         self.assertIs(app.call_args.args[2], self.send)
-        self.assertIsNone(self.count("responses"))
+        self.assertEqual(self.count("responses"), {"all": 0, "bad": 0})
 
     def test_a_blocked_loop_stalls_and_a_waiting_request_does_not(self) -> None:
         async def app(scope: Message, receive: Receive, send: Send) -> None:
@@ -187,10 +192,11 @@ class FastApiTest(SignalsTest):
             client.get(path)
         self.assertEqual(self.count("responses"), {"all": 4, "bad": 0})
 
-    def test_nothing_is_measured_until_the_first_request(self) -> None:
+    def test_no_time_is_measured_until_the_first_request(self) -> None:
         with TestClient(self.app):
             self.clock.advance(60)
-            self.assertEqual(count_between(self.first_sample, self.signals.history.sample()), {"seconds": 60})
+            idle = {"seconds": 60, "responses": {"all": 0, "bad": 0}, "latency": {"all": 0, "totalMs": 0}}
+        self.assertEqual(count_between(self.first_sample, self.signals.history.sample()), idle)
 
 
 class TaskTest(SignalsTest):

@@ -1,3 +1,4 @@
+import cluster from 'node:cluster';
 import type { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
@@ -62,6 +63,7 @@ export class IncomingRequests {
   readonly #refusals = new Tally();
   readonly #latency = { all: 0, totalMs: 0 };
   readonly #probes = new ProbeSeconds();
+  #isServer = false;
 
   /** The listeners for `node:diagnostics_channel`, by channel name. */
   readonly subscribers: Subscribers = {
@@ -94,8 +96,12 @@ export class IncomingRequests {
 
   read(): SignalTotals {
     const probes = this.#probes.read(this.clock.now());
+    const responses = this.#responses.read();
+    // A rollout waits for requests if they are counted, so a process that serves none must not report a zero.
+    this.#isServer ||= responses.all > 0 || probes !== undefined || isListening();
+    if (!this.#isServer) return {};
     return {
-      responses: this.#responses.read(),
+      responses,
       refusals: this.#refusals.read(),
       latency: { ...this.#latency },
       ...(probes && { probes }),
@@ -187,3 +193,6 @@ function findHeader({ rawHeaders }: IncomingMessage, usualName: string, lowercas
   }
   return undefined;
 }
+
+/** A worker of `node:cluster` has no listening socket, because its primary accepts the connections. */
+const isListening = (): boolean => cluster.isWorker || process.getActiveResourcesInfo().includes('TCPServerWrap');

@@ -37,6 +37,7 @@ type Sample struct {
 	timedResponses             int64 // The number of responses in latencyMicros.
 	latencyMicros              int64 // Nanoseconds would overflow within weeks on a busy server.
 	stalls, probes             timeCount
+	hasHandler                 bool // The service counts its responses, so a rollout waits for some.
 	isProbed                   bool // The service has had a health probe.
 	outcomes                   map[string]Count
 }
@@ -50,8 +51,8 @@ type Latency struct {
 // Counters is the work of one period, as the nodes expect it.
 type Counters struct {
 	Seconds   int64            `json:"seconds"`
-	Responses Count            `json:"responses"` // Incoming requests. Server errors are bad.
-	Refusals  Count            `json:"refusals"`  // The other responses. Redirects and 4xx are bad.
+	Responses *Count           `json:"responses,omitempty"` // Incoming requests. Server errors are bad.
+	Refusals  Count            `json:"refusals"`            // The other responses. Redirects and 4xx are bad.
 	Latency   Latency          `json:"latency"`
 	Calls     Count            `json:"calls"`              // Outgoing requests.
 	Stalls    *Count           `json:"stalls"`             // Seconds. They are bad while the process is paused.
@@ -61,9 +62,8 @@ type Counters struct {
 
 func between(first, last Sample) Counters {
 	counters := Counters{
-		Seconds:   wholeSeconds(last.At - first.At),
-		Responses: last.responses.since(first.responses),
-		Refusals:  last.refusals.since(first.refusals),
+		Seconds:  wholeSeconds(last.At - first.At),
+		Refusals: last.refusals.since(first.refusals),
 		Latency: Latency{
 			All:     last.timedResponses - first.timedResponses,
 			TotalMs: (last.latencyMicros - first.latencyMicros) / 1000,
@@ -71,6 +71,10 @@ func between(first, last Sample) Counters {
 		Calls:    last.calls.since(first.calls),
 		Stalls:   last.stalls.since(first.stalls),
 		Outcomes: map[string]Count{},
+	}
+	if last.hasHandler {
+		responses := last.responses.since(first.responses)
+		counters.Responses = &responses
 	}
 	if last.isProbed {
 		counters.Probes = last.probes.since(first.probes)

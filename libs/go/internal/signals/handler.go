@@ -42,6 +42,9 @@ type request struct {
 // Handler counts the requests that next serves. It calls onH2C if next takes over a whole HTTP/2 connection, whose
 // requests it cannot see.
 func (m *Meter) Handler(next http.Handler, onH2C func()) http.Handler {
+	m.mu.Lock()
+	m.totals.hasHandler = true
+	m.mu.Unlock()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if isHTTP2Preface := r.Method == "PRI" && r.RequestURI == "*"; isHTTP2Preface {
 			onH2C()
