@@ -47,7 +47,8 @@ function checkFinishedOnce({ applied }: MachineHistory): string[] {
       if (type !== 'finished') return [];
       finished.add(requestId);
       const isPublished = rowsOf<{ id: string }>(entry, 'changesets').some(({ id }) => id === requestId);
-      const isRotated = rowsOf(entry, 'secrets').length > 0;
+      // A rotation to the current value writes no secret, and only gives up its pending value.
+      const isRotated = entry.changes.some(({ table }) => table.name === 'secrets' || table.name === 'pending_secrets');
       return isPublished || isRotated ? [] : [`${entry.index}: ${requestId} finished without a changeset`];
     }),
   );

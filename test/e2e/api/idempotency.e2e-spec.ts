@@ -317,7 +317,8 @@ describe('a change that needs several change requests', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const post = (path: string, body: object) => world.asAdmin('post', path).set('Idempotency-Key', projectId).send(body);
-  const promote = () => post('/v1/requests', { title: 'Promote', source: 'ci', promotion: { projectId } });
+  const promote = () =>
+    post('/v1/requests', { title: 'Promote', source: 'ci', promotion: { projectId }, publishOnApproval: true });
   const readAll = (ids: readonly string[]) =>
     Promise.all(ids.map(async (id) => (await world.asAdmin('get', `/v1/requests/${id}`)).body));
   const bothIn = (state: string) => ['a', 'b'].map((key) => ({ state, items: [{ key }] }));
@@ -342,14 +343,14 @@ describe('a change that needs several change requests', () => {
     expect((await promote().expect(201)).body).toMatchObject({ id, others });
   });
 
-  it('publishes the rest of an import on a retry', async () => {
+  it('opens the rest of an import on a retry, and publishes nothing', async () => {
     const file = (await world.asAdmin('get', `/v1/projects/${baseId}/export`)).body;
     const importFile = () => post(`/v1/projects/${projectId}/import?request=true`, file);
     failSecondOpening();
     await importFile().expect(504);
     recover();
     const { requests } = (await importFile().expect(200)).body;
-    expect(await readAll(requests)).toMatchObject(bothIn('published'));
+    expect(await readAll(requests)).toMatchObject(bothIn('approved'));
     expect((await importFile().expect(200)).body).toMatchObject({ requests });
   });
 

@@ -44,7 +44,11 @@ describe('a promotion', () => {
     for (const key of ['kafka', 'own']) await world.aConfig(consumer, schema, key, { host: 'base' });
     await link(live);
     const promotions = `${pathOf(live)}/promotions`;
-    const request = await post('/v1/requests', { title: 'Promote', promotion: { projectId: live.id } });
+    const request = await post('/v1/requests', {
+      title: 'Promote',
+      promotion: { projectId: live.id },
+      publishOnApproval: true,
+    });
     expect(request.body).toMatchObject({ items: [{ key: 'own' }], linkedConfigs: copyIn(live) });
     expect((await post(promotions).expect(200)).body).toMatchObject({ changesets: [], linkedConfigs: copyIn(live) });
     expectProblem(await post(promotions, { keys: ['kafka'] }), 409, 'risky-change');

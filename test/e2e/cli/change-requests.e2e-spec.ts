@@ -250,3 +250,18 @@ describe('comments', () => {
     expect((await ada.cg('requests', 'show', id)).out).not.toContain('Why?');
   });
 });
+
+it('keeps a change request open in an unprotected project, unless it is to be published on approval', async () => {
+  await world.asAdmin('delete', `/v1/projects/${project.id}/protection`).expect(204);
+  const port = async () => (await ada.cg('get', 'web#/port')).out;
+
+  const { err } = await ada.cg('set', 'web#/port', '2', '--request');
+  await ada.cg('set', 'mail#/port', '2', '--request', '--until', '+1h');
+  expect([await port(), (await ada.cg('get', 'mail#/port')).out]).toEqual(['1\n', '1\n']);
+
+  const [, id = ''] = /To publish it, run: cg publish (\w+)/.exec(err) ?? [];
+  expect(await ada.cg('publish', id)).toMatchObject({ code: 0 });
+  expect(await port()).toBe('2\n');
+  await ada.cg('set', 'web#/port', '3', '--publish-on-approval');
+  expect(await port()).toBe('3\n');
+});

@@ -71,8 +71,8 @@ describe('strict mode', () => {
 
 it('creates parents and removes single values, also in a change request', async () => {
   await createApp({ hosts: ['a', 'b'], port: 1 });
-  await shell.cg('set', 'app#/mail/smtp/ports/-', '25', '--parents', '--request');
-  await shell.cg('unset', 'app#/hosts/0', '--request');
+  await shell.cg('set', 'app#/mail/smtp/ports/-', '25', '--parents', '--publish-on-approval');
+  await shell.cg('unset', 'app#/hosts/0', '--publish-on-approval');
   expect(await shell.cg('unset', 'app#/port')).toMatchObject({ code: 0, out: like(/version 4\.\n.*\/port/) });
   expect(await shell.cg('unset', 'app#/port')).toMatchObject({ code: 2, err: 'app has no value at /port.\n' });
   expect(await shell.cg('unset', 'app')).toMatchObject({ code: 2, err: like(/cg delete app/) });

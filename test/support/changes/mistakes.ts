@@ -41,8 +41,8 @@ export class MistakeScene {
     return { projectId: this.project.id, key, operation: 'update', content, expectedVersion: await this.version(key) };
   }
 
-  /** Opens a change request, which is published immediately unless `fields` or a protection prevent that. */
-  async request(content: JsonValue, fields: object = {}) {
+  /** Opens a change request. Without `fields`, it is published as soon as it needs no approval. */
+  async request(content: JsonValue, fields: object = { publishOnApproval: true }) {
     return this.send('post', '/v1/requests', { title: 'Change', items: [await this.update(content)], ...fields });
   }
 

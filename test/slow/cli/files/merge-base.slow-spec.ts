@@ -122,10 +122,10 @@ describe('after cg apply opens a change request', () => {
   it('does not revert it from another git branch', async () => {
     git('init', '--initial-branch', 'pool');
     commit();
-    await orders.waitForState(await open('--request'), 'published');
+    await orders.waitForState(await open('--publish-on-approval'), 'published');
     git('switch', '--create', 'host');
     write({ host: 'b' });
-    await open('--request');
+    await open('--publish-on-approval');
     expect(await orders.content()).toEqual({ pool: 99, host: 'b' });
   });
 
@@ -139,7 +139,7 @@ describe('after cg apply opens a change request', () => {
   });
 
   it.each([
-    ['immediately', ['--request']],
+    ['immediately', ['--publish-on-approval']],
     ['by a rollout', ['--stages', '100%/1s', '--unstaged']],
   ])('shows, keeps and applies a revert if it is published %s', async (_description, flags) => {
     await orders.waitForState(await open(...flags), 'published');
@@ -162,7 +162,7 @@ describe('after cg apply opens a change request', () => {
   });
 
   it('keeps an undo on the server', async () => {
-    await open('--request');
+    await open('--publish-on-approval');
     await cg('rollback', 'orders');
     expect(await preview()).toBe('');
     await cg('pull', 'configs');
@@ -171,7 +171,7 @@ describe('after cg apply opens a change request', () => {
 
   it('keeps the changes of others that were published with it', async () => {
     await cg('set', 'orders#/host', 'b');
-    await open('--request');
+    await open('--publish-on-approval');
     write();
     expect(await cg('apply', 'configs')).toBe(revert);
     expect(read()).toEqual({ pool: 10, host: 'b' });
@@ -261,9 +261,9 @@ describe('after cg apply opens a change request', () => {
 
   it('creates a config again that it deleted, and edits or deletes one that it created', async () => {
     removeFile();
-    await open('--request', '--prune');
+    await open('--publish-on-approval', '--prune');
     write({ pool: 99 });
-    await open('--request');
+    await open('--publish-on-approval');
     write();
     expect(await preview()).toBe(revert);
     removeFile();
