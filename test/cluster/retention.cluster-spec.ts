@@ -150,7 +150,11 @@ it('an erased comment leaves no copy, even on a node that was down', () =>
     const { admin } = cluster;
     const { projectId, schemaId } = await createProject(admin, 'review', ['db']);
     const items = [{ projectId, schemaId, key: 'db', operation: 'create', content: {} }];
-    const request = await admin.do('POST', '/v1/requests', { title: 'Add the database', items });
+    const request = await admin.do('POST', '/v1/requests', {
+      title: 'Add the database',
+      items,
+      publishOnApproval: true,
+    });
     const comments = `/v1/requests/${String(request['id'])}/comments`;
     const comment = await admin.do('POST', comments, { text: `The password is ${leaked}.` });
     const [lagging] = (await cluster.followers()) as [ClusterNode];

@@ -68,7 +68,7 @@ export class ChangeRequest {
     this.#store(items, options);
     original?.withdraw();
     const { publishAt, until, publishOnApproval } = original?.options ?? options;
-    const isImmediate = !original && until !== undefined && publishOnApproval !== false;
+    const isImmediate = !original && until !== undefined;
     try {
       if (this.isApproved && publishAt === undefined && (publishOnApproval || isImmediate)) this.#publishOrStart();
     } catch (error) {

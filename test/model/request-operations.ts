@@ -15,7 +15,7 @@ function toInput(scenario: Scenario, { publishAt, until, publishOnApproval, hasS
   return {
     fields: {
       title: 'Change',
-      publishOnApproval,
+      ...(publishOnApproval && { publishOnApproval }),
       publishAt: toText(publishAt),
       until: toText(until),
       ...(hasStages && { stages }),

@@ -153,11 +153,7 @@ export class TextSequence {
     const update = { operation: 'update', content: this.#contentOf(edit.after), expectedVersion };
     const isPatch = this.#random.happens(0.5);
     const items = isPatch ? this.#itemsFor(edit.after) : [{ projectId: this.#ids.base, key: 'conf', ...update }];
-    // An unprotected project would publish it immediately.
-    const protection = `/v1/projects/${this.#ids.base}/protection`;
-    await this.#call('PUT', protection, { approvals: 1 });
     const { id, hash } = await this.#open(items);
-    await this.#call('DELETE', protection);
     this.#pending.push({ ...edit, id, hash, needsUpdate: !isPatch || this.#random.happens(0.3) });
   }
 

@@ -168,7 +168,9 @@ describe('safeguards', () => {
       checks: [],
       sizeGuard: true,
     });
-    expect(JSON.parse((await safeguards('--no-stages', '--remove-check', 'up', '-o', 'json')).out)).toMatchObject({
+    expect(
+      JSON.parse((await safeguards('--no-stages', '--remove-check', 'up', '--base-only', '-o', 'json')).out),
+    ).toMatchObject({
       stages: null,
       checks: [],
       sizeGuard: true,
@@ -220,9 +222,9 @@ describe('safeguards', () => {
     expect(await shell.cg('apply', 'configs', '--dry-run')).toMatchObject({ code: 1, err: hint });
     expect(await shell.cg('apply', 'configs', '--confirm')).toMatchObject({ code: 0 });
     const { createdAt } = await get(`/v1/projects/${project.id}/configs/web/revisions/2`);
-    expect(await shell.cg('set', 'web#/hosts', JSON.stringify(hosts.slice(1)), '--request', '--confirm')).toMatchObject(
-      { code: 0 },
-    );
+    expect(
+      await shell.cg('set', 'web#/hosts', JSON.stringify(hosts.slice(1)), '--publish-on-approval', '--confirm'),
+    ).toMatchObject({ code: 0 });
     const rollback = ['rollback', 'web', '--as-of', createdAt];
     expect(await shell.cg(...rollback)).toMatchObject({ code: 2, err: hint });
     expect(await shell.cg(...rollback, '--confirm')).toMatchObject({ code: 0 });

@@ -51,8 +51,8 @@ it('sets up teams and a template twice, and lets a developer start a protected s
   const stranger = ['project', 'create', (await world.aProject()).name, '--like', template, '--if-missing'];
   expect(await cgAs(developer, ...stranger)).toMatchObject({ code: 2, err: like(/in which you have no role/) });
 
-  const unprotected = await cgAs(developer, 'env', 'create', 'prod-us', '-p', service);
-  expect(unprotected).toMatchObject({ code: 0, err: like(/--like production\.\n$/) });
+  const inheriting = await cgAs(developer, 'env', 'create', 'prod-us', '-p', service);
+  expect(inheriting).toMatchObject({ code: 0, err: like(/protected from the start/) });
   const europe = await cgAs(reviewer, 'env', 'create', 'prod-eu', '--like', 'production', '-p', service);
   expect(europe).toMatchObject({ code: 0, out: like(/^cfg_.{43}\n$/) });
   expect((await cgAs(developer, 'env', 'list', '-p', service)).out).toMatch(/^prod-eu +editor +\S+ +yes$/m);

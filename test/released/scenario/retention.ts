@@ -23,7 +23,10 @@ export async function seedRetention(seeder: Seeder, nowMs: number) {
   for (const count of [3, 4, 5, 6]) await seeder.update(projectId, 'counter', { content: { count } });
 
   await seeder.create(projectId, 'database', schemaId, { password: 'none' });
-  const leak = await open(admin, 'Connect', { items: [patch(projectId, 'database', '/password', erasedValue)] });
+  const leak = await open(admin, 'Connect', {
+    items: [patch(projectId, 'database', '/password', erasedValue)],
+    publishOnApproval: true,
+  });
   await untilState(admin, leak.id, 'published');
   const comments = `/v1/requests/${leak.id}/comments`;
   const comment = await admin.call<Created>('POST', comments, { text: `Is ${erasedValue} right?` });

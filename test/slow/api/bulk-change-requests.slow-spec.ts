@@ -99,6 +99,6 @@ it('accepts a change request as large as a changeset', async () => {
     schemaId: schema.id,
     content: 'x'.repeat(900_000),
   }));
-  const { body } = await requests.open(world.admin, items).expect(201);
+  const { body } = await requests.open(world.admin, items, { publishOnApproval: true }).expect(201);
   expect(body).toMatchObject({ state: 'published', items: [{}, {}, {}] });
 });

@@ -89,7 +89,9 @@ describe.each(sample)('retention with CONSENSUS=%s', (engine) => {
 
   /** Comments on a change request for another key, and returns the path of its comments and the comment's ID. */
   async function aComment(text: string): Promise<{ path: string; id: number }> {
-    const { body } = await requests.open(world.admin, [requests.create(menu.project, unique('other'))]).expect(201);
+    const { body } = await requests
+      .open(world.admin, [requests.create(menu.project, unique('other'))], { publishOnApproval: true })
+      .expect(201);
     const path = `/v1/requests/${body.id}/comments`;
     return { path, id: (await post(path, { text }).expect(200)).body.id };
   }

@@ -256,7 +256,9 @@ describe('an undo', () => {
     await production.patch([replace('/title', 'Own')]).expect(201);
     const { items, reverts, newOverrides } = await production.planUndo(index);
     expect(newOverrides).toBeUndefined();
-    expect((await requests.open(world.admin, items, { reverts }).expect(201)).body).toMatchObject({
+    expect(
+      (await requests.open(world.admin, items, { reverts, publishOnApproval: true }).expect(201)).body,
+    ).toMatchObject({
       state: 'published',
       reverts,
     });

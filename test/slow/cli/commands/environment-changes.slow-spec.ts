@@ -145,7 +145,7 @@ describe('promoting from staging', () => {
       201,
     );
     await promote(staging).expect(200);
-    const { out, ...result } = await shell.cg(...fromStaging, '--request', '--note', 'Go.', '-o', 'json');
+    const { out, ...result } = await shell.cg(...fromStaging, '--publish-on-approval', '--note', 'Go.', '-o', 'json');
     expect(result).toEqual({ code: 1, err: like(/app is not promoted.*same lines.*--keep-conflicts/) });
     expect(await get(`/v1/requests/${JSON.parse(out).id}`)).toMatchObject({
       note: like(/^Go\.\n\n.*app is not promoted.*same lines/),

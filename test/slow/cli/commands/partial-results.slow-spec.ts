@@ -214,7 +214,8 @@ describe('replace', () => {
     const { out, err } = await cg(...replace, '--split', '-o', 'json');
     const requests: { id: string; projectIds: string[] }[] = JSON.parse(out).items;
     const staged = { title: 'Find and replace', state: 'approved', stages };
-    expect(requests).toMatchObject([staged, staged, { state: 'published', projectIds: [base.id] }]);
+    expect(requests).toMatchObject([staged, staged, { state: 'approved', projectIds: [base.id] }]);
+    await cg('publish', requests[2]!.id);
     expect((await configOf(production)).content).toEqual({ host });
     for (const { id } of requests.slice(0, 2)) {
       expect(err).toContain(`cg rollout start ${id.slice(0, 8)}`);

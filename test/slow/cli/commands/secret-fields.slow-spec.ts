@@ -44,7 +44,7 @@ it('points out plain passwords, and moves them to secrets without printing their
   const { code, err } = await shell.cg('set', 'app', '-f', '.env', '--infer-schema', '--strict');
   expect([code, codesPrintedIn(err)]).toEqual([0, ['plain-password', 'plain-password']]);
   expect(err).toContain('--secrets');
-  expect(await setWithSecrets('--request')).toMatchObject({ code: 0 });
+  expect(await setWithSecrets('--publish-on-approval')).toMatchObject({ code: 0 });
   expect((await get('configs/app')).content).toEqual(references);
 });
 

@@ -37,7 +37,7 @@ describe('cg apply keeps the position of a new field', () => {
   it('in a change request, also in a list entry and at the top level', async () => {
     const nested = { ...inserted, filters: [{ name: 'a', order: 1, last: true }, { name: 'b' }] };
     for (const content of [nested, { first: true, ...nested, routes: { admin: 0, ...nested.routes } }]) {
-      await apply(content, '--request');
+      await apply(content, '--publish-on-approval');
       await expectOnServer(content);
     }
   });
@@ -64,7 +64,7 @@ describe('cg apply keeps the position of a new field', () => {
   it("without making another change's temporary value permanent", async () => {
     const until = new Date(Date.now() + 3_600_000).toISOString();
     const id = await gateway.open([replace('/routes/users', 5)], { until });
-    await apply(inserted, '--request');
+    await apply(inserted, '--publish-on-approval');
     await gateway.expire(id).expect(200);
     await expectOnServer(inserted);
   });

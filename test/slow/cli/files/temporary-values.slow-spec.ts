@@ -273,7 +273,7 @@ describe('a directory of config files', () => {
     const id = await forAnHour('delete', 'sale');
     expect(await shell.cg('apply', directory)).toMatchObject(conflict);
     await menu.expire(id).expect(200);
-    await cg('delete', 'sale', '--request');
+    await cg('delete', 'sale', '--publish-on-approval');
     expect(await shell.cg('apply', directory)).toMatchObject(conflict);
   });
 

@@ -72,11 +72,12 @@ describeConsole('environments in the console', () => {
     await dialog.getByRole('checkbox', { name: /^\d of 3 configs/ }).check();
     await dialog.getByRole('status', { name: 'require a rollout' }).getByText('production').waitFor();
     await press(author, 'Open change requests');
-    await see(author, 'Not live yet in 1 environment');
+    await see(author, 'Not live yet in 3 environments');
+    const unchanged = { content: { host } };
     expect(await Promise.all([base, staging, production].map(flagsOf))).toMatchObject([
-      { content: { host: 'new' } },
-      { content: { host: 'new' }, baseVersion: 2 },
-      { content: { host } },
+      unchanged,
+      unchanged,
+      unchanged,
     ]);
     const { body } = await world.asAdmin('get', `/v1/requests?projectId=${production.id}`).expect(200);
     expect(body.items).toMatchObject([{ title: 'Find and replace', state: 'approved', stages }]);

@@ -183,7 +183,10 @@ describe('an unavailable database', () => {
     const { schemaId, content } = (await world.asAdmin('get', config)).body;
     const items = [{ projectId: project.id, key: 'requested', operation: 'create', schemaId, content }];
     const openRequest = () =>
-      world.asAdmin('post', '/v1/requests').set('Idempotency-Key', 'open').send({ title: 'Add', items });
+      world
+        .asAdmin('post', '/v1/requests')
+        .set('Idempotency-Key', 'open')
+        .send({ title: 'Add', items, publishOnApproval: true });
     await database.close();
     try {
       await setDescription('written while the database was away').expect(200);
