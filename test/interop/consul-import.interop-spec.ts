@@ -125,12 +125,13 @@ describeUnless(withoutConsul, 'a migration from a real Consul', () => {
     try {
       shell.write('key', apiKey);
       shell.write('export.json', (await run('kv', 'export')).stdout);
-      const command = ['import', 'consul', 'export.json', '--out', 'configs', '--depth', '2'];
+      const command = ['import', 'consul', 'export.json', '--out', 'configs', '--depth', '2', '--yes'];
       expect(await shell.cg(...command)).toMatchObject({
         code: 0,
-        err: like(/^Skipped left\/logo: .*binary.*\nSkipped locks\/job\/.lock: .*lock/),
+        err: like(/^Warning: Skipped left\/logo: .*binary.*\nWarning: Skipped locks\/job\/.lock: .*lock/),
       });
-      expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0 });
+      // Some of the odd values look like references and placeholders.
+      expect(await shell.cg('apply', 'configs', '--yes')).toMatchObject({ code: 0 });
       expect(await shell.cg(...command, '--verify', consul.url, '--api-key-file', 'key')).toMatchObject({
         code: 1,
         out: '- left/logo: missing in the project of key\n- left/marked (flags): missing in the project of key\n',

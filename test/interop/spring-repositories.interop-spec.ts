@@ -118,7 +118,7 @@ describeUnless(withoutJava, 'cg import spring', () => {
     let real: SpringConfigServer;
     let checkout: string;
     const importWith = (...args: readonly string[]) =>
-      cg('import', 'spring', checkout, '--out', 'configs', '--search-paths', searchPaths, ...args);
+      cg('import', 'spring', checkout, '--out', 'configs', '--search-paths', searchPaths, '--yes', ...args);
     const commit = async (): Promise<void> => {
       await shell.git('-C', checkout, 'add', '--all');
       await shell.git('-C', checkout, 'commit', '--message', 'Change the configuration');
@@ -146,7 +146,7 @@ describeUnless(withoutJava, 'cg import spring', () => {
 
     it('verifies the project after the import, including secrets', async () => {
       expect(await importWith('--put-secrets', real.url)).toMatchObject({ code: 0 });
-      expect(await cg('apply', 'configs', '--in-parts')).toMatchObject({ code: 0 });
+      expect(await cg('apply', 'configs', '--in-parts', '--yes')).toMatchObject({ code: 0 });
       expect(await importWith('--verify', real.url, '--api-key-file', 'api-key')).toMatchObject({ code: 0, out: '' });
     });
 
@@ -188,7 +188,7 @@ describeUnless(withoutJava, 'cg import spring', () => {
         const directory = join(checkOut(name, commit), folder);
         const real = await startSpringConfigServer({ directory, basicAuth });
         try {
-          const importArgs = ['import', 'spring', directory, '--out', 'configs'];
+          const importArgs = ['import', 'spring', directory, '--out', 'configs', '--accept', 'plain-password'];
           expect(await cg(...importArgs)).toMatchObject({
             code: 0,
             err: expect.not.stringContaining('Skipped') as string,
@@ -196,7 +196,10 @@ describeUnless(withoutJava, 'cg import spring', () => {
           // The keys for these values are not public.
           for (const { secretName } of convertRepository(directory).encryptedValues)
             expect(await shell.with({}, 'unknown', 'secret', 'set', secretName)).toMatchObject({ code: 0 });
-          expect(await cg('apply', 'configs', '--in-parts')).toMatchObject({ code: 0, err: like(/Changed/) });
+          expect(await cg('apply', 'configs', '--in-parts', '--accept', 'plain-password')).toMatchObject({
+            code: 0,
+            err: like(/Changed/),
+          });
           const rejected = requestPaths(directory).filter((path) => path.startsWith(`${rejectedApplication}/`));
           const { code, out } = await cg(...importArgs, '--verify', real.url);
           expect(out.split('\n').filter(Boolean)).toEqual(rejected.map((path) => like(new RegExp(`^\\+ ${path}: `))));

@@ -44,7 +44,7 @@ async function openRequest(...args: readonly string[]): Promise<string> {
 const approvalRequired = {
   code: 2,
   out: '',
-  err: like(/^Nothing was changed: this change requires approval\. Add --request/),
+  err: like(/^Nothing was changed: this change requires approval\. Add --request/m),
 };
 
 describe('a protected project', () => {

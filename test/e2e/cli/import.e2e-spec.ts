@@ -37,13 +37,13 @@ const base64 = (text: string): string => Buffer.from(text).toString('base64');
 describe('cg import consul', () => {
   const command = ['import', 'consul', 'export.json', '--out', 'configs', '--depth', '2'];
 
-  it('writes nothing in strict mode if it would skip a key', async () => {
+  it('writes nothing if it would skip a key, unless that is accepted', async () => {
     const binary = { key: 'config/bill/logo', value: '//79' };
     shell.write('export.json', JSON.stringify([{ key: 'config/bill/port', value: base64('80') }, binary]));
-    const run = (...flags: string[]) => shell.with({ CG_STRICT: '1' }, '', ...command, ...flags);
+    const run = (...flags: string[]) => shell.cg(...command, ...flags);
     expect(await run()).toMatchObject({ code: 2, err: like(/Skipped config\/bill\/logo/) });
     expect(existsSync(join(shell.folder, 'configs'))).toBe(false);
-    expect(await run('--yes')).toMatchObject({ code: 0 });
+    expect(await run('--accept', 'import-incomplete')).toMatchObject({ code: 0 });
   });
 
   it('turns a document with fields into text only on request', async () => {
@@ -88,7 +88,7 @@ describe('cg import consul', () => {
       JSON.stringify([...values].map(([key, value]) => ({ key, flags: 0, value: base64(value) }))),
     );
 
-    const imported = await shell.cg(...command);
+    const imported = await shell.cg(...command, '--accept', 'plain-password');
     expect(imported).toMatchObject({
       code: 0,
       err: like(/config.orders-docker#\/db\/password: Looks like a password/),
@@ -218,7 +218,7 @@ describe('cg apply of an imported folder', () => {
 });
 
 it('keeps secrets in a forced import, and warns at each step when an edit turns them into plain text', async () => {
-  const importRepository = () => shell.cg('import', 'spring', 'repo', '--out', 'configs', '--force');
+  const importRepository = () => shell.cg('import', 'spring', 'repo', '--out', 'configs', '--force', '--yes');
   const warnedPaths = async (...args: readonly string[]) => {
     const { code, err } = await shell.with({ EDITOR: 'cp plain.json', VISUAL: '' }, '', ...args);
     return [code, ...(err.match(/(?<=replaces the secret db in )\S+/g) ?? [])];
@@ -241,8 +241,8 @@ it('keeps secrets in a forced import, and warns at each step when an edit turns 
   shell.write('configs/a.yaml', 'password: {$secret: db}\nurl: u:pw@db\ntokens: [pw]\n');
   const paths = ['a#/url', 'a#/tokens/0'];
   expect(await warnedPaths('diff', 'configs')).toEqual([1, ...paths]);
-  expect(await warnedPaths('apply', 'configs')).toEqual([0, ...paths]);
-  expect(await warnedPaths('promote', 'live')).toEqual([0, ...paths]);
+  expect(await warnedPaths('apply', 'configs', '--yes')).toEqual([0, ...paths]);
+  expect(await warnedPaths('promote', 'live')).toEqual([2, ...paths]);
   shell.write('plain.json', '{"password": "pw"}');
-  expect(await warnedPaths('edit', 'a')).toEqual([0, 'a#/password']);
+  expect(await warnedPaths('edit', 'a')).toEqual([2, 'a#/password']);
 });

@@ -38,15 +38,15 @@ describe('a session', () => {
     await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
   });
 
-  it('makes logout fail only in strict mode if it cannot be revoked', async () => {
+  it('makes logout fail if it cannot be revoked, except with --no-strict', async () => {
     await logIn();
     const session = { ...JSON.parse(readFileSync(loginsFile(), 'utf8')).default, refreshToken: null };
-    for (const [CG_STRICT, code] of [
-      ['0', 0],
-      ['1', 2],
+    for (const [flags, code] of [
+      [[], 2],
+      [['--no-strict'], 0],
     ] as const) {
       writeFileSync(loginsFile(), JSON.stringify({ default: session }));
-      expect(await shell.with({ CG_STRICT }, '', 'logout')).toMatchObject({ code, err: like(/Could not revoke/) });
+      expect(await shell.cg('logout', ...flags)).toMatchObject({ code, err: like(/Could not revoke/) });
       expect(readFileSync(loginsFile(), 'utf8')).toBe('{}\n');
     }
   });

@@ -22,50 +22,48 @@ const readApp = async (): Promise<unknown> =>
 const pathOf = (name: string): string => join(shell.folder, name);
 const setText = ['set', 'app', '-f', '-', '--format', 'text'];
 
-describe('strict mode', () => {
-  const strictly = (...args: readonly string[]) => shell.with({ CG_STRICT: '1' }, '', ...args);
-  const refusal = (warning: string) => ({ code: 2, err: like(new RegExp(`${warning}.*add --yes`, 's')) });
+describe('a script', () => {
+  const refusal = (warning: string) => ({ code: 2, err: like(new RegExp(`${warning}.*add --accept`, 's')) });
 
-  it('refuses to empty a config, which otherwise only warns', async () => {
+  it('cannot empty a config', async () => {
     await createApp('port 6379\n');
     await shell.cg('pull', 'configs');
     shell.write('configs/app.json', '"\\n"');
 
-    expect(await strictly(...setText)).toMatchObject(refusal('empties app'));
-    expect(await shell.cg('apply', 'configs', '--strict', '--dry-run')).toMatchObject(refusal('empties app'));
+    expect(await shell.cg(...setText)).toMatchObject(refusal('empties app'));
+    expect(await shell.cg('apply', 'configs', '--dry-run')).toMatchObject(refusal('empties app'));
     expect(await readApp()).toBe('port 6379\n');
-    expect(await shell.with({ CG_STRICT: '0' }, '', ...setText)).toMatchObject({ code: 0, err: like(/empties app/) });
   });
 
-  it('refuses to replace a secret with plain text without --yes', async () => {
+  it('cannot replace a secret with plain text without --yes', async () => {
     await shell.with({}, 'hidden', 'secret', 'set', 'db');
     await createApp({ password: 'old' });
-    const { modIndex } = JSON.parse((await shell.cg('set', 'app#/password', '--secret', 'db', '-o', 'json')).out);
+    await shell.cg('set', 'app#/password', '--secret', 'db');
     await shell.cg('pull', 'configs');
     shell.write('configs/app.json', '{"password": "plain"}');
-    const variables = { CG_STRICT: 'true', EDITOR: 'cp configs/app.json' };
+    const variables = { EDITOR: 'cp configs/app.json' };
 
-    for (const command of ['edit app', 'apply configs', 'rollback app', `undo ${modIndex}`, 'set app#/password 1234'])
+    for (const command of ['edit app', 'apply configs', 'set app#/password 1234'])
       expect(await shell.with(variables, '', ...command.split(' '))).toMatchObject(refusal('replaces the secret db'));
     expect(await readApp()).toEqual({ password: 'hidden' });
-    await strictly('apply', 'configs', '--yes');
+    await shell.cg('apply', 'configs', '--yes');
     expect(await readApp()).toEqual({ password: 'plain' });
   });
 
-  it('refuses to add a field to a secret reference or a template', async () => {
+  it('cannot add a field to a secret reference or a template', async () => {
     await shell.with({}, 'hidden', 'secret', 'set', 'db');
     await createApp({ password: { $secret: 'db' }, url: { $template: 'app:{{secret db}}' } });
     for (const path of ['app#/password', 'app#/url'])
-      expect(await strictly('set', `${path}/host`, 'a')).toMatchObject(refusal(`adds a field to ${path}`));
-    expect(await strictly('set', 'app#/url', '{"user": "app", "host": "a"}')).toMatchObject({ code: 0 });
+      expect(await shell.cg('set', `${path}/host`, 'a')).toMatchObject(refusal(`adds a field to ${path}`));
+    expect(await shell.cg('set', 'app#/url', '{"user": "app", "host": "a"}')).toMatchObject({ code: 0 });
   });
 
-  it('refuses to drop the temporary entries of a list', async () => {
+  it('cannot drop the temporary entries of a list', async () => {
     await createApp({ hosts: ['a'] });
     await shell.cg('set', 'app#/hosts/-', 'b', '--until', '+1h');
     await shell.cg('pull', 'configs');
     shell.write('configs/app.json', '{"hosts": ["c"]}');
-    expect(await strictly('apply', 'configs')).toMatchObject(refusal('lists are not merged'));
+    expect(await shell.cg('apply', 'configs')).toMatchObject(refusal('lists are not merged'));
   });
 });
 

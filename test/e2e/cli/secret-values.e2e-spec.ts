@@ -160,15 +160,15 @@ describe('cg secret', () => {
 });
 
 describe('a config with a secret reference', () => {
-  it('only warns if plain text replaces it under a dotted name', async () => {
+  it('is not replaced by plain text under a dotted name', async () => {
     await setSecret('first', 'db');
     await cg('schema', 'create', `${schema}.any`, '{}');
     await cg('set', 'app', `{"db":{"password":${reference}}}`, '--schema', `${schema}.any`);
     expect(await shell.cg('set', 'app', '{"db.password":"readable"}')).toMatchObject({
-      code: 0,
+      code: 2,
       err: expect.stringContaining('replaces the secret db in app#/db/password'),
     });
-    expect(await readAsService('app')).toEqual({ 'db.password': 'readable' });
+    expect(await readAsService('app')).toEqual({ db: { password: 'first' } });
   });
 
   it('round-trips through files, and shows how to create a missing secret', async () => {
@@ -197,7 +197,7 @@ describe('a config with a secret reference', () => {
   });
 
   it('keeps the reference when a plain password is typed in its place', async () => {
-    await createLoginConfig('{"password":"plain"}');
+    await cg('set', 'app', '{"password":"plain"}', '--schema', schema, '--accept', 'plain-password');
     await setSecret('first', 'db');
     const moved = await cg('set', 'app#/password', '--secret', 'db');
     expect(moved).toMatch(/The previous value of app#\/password is still visible in the history\..*cg secret set db/);
@@ -208,7 +208,7 @@ describe('a config with a secret reference', () => {
       const result = await shell.cg('set', target, value);
       expect(result).toMatchObject({
         code: 2,
-        err: like(/^app#\/password references the secret db\. Nothing was changed\.\n/),
+        err: like(/\[secret-replaced\]\nTo rotate the secret instead, run: cg secret set db\n/),
       });
       expect(result.err).not.toContain('typed');
     }

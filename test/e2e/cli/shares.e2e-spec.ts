@@ -59,13 +59,17 @@ it('two admins link a config with the commands that cg prints, and unsharing adv
   expect(await shell.cg('link', 'list', '-o', 'json')).toMatchObject({ code: 0, out: '[]\n' });
 });
 
-it('warns before a protected owner shares with an unprotected consumer, and refuses in strict mode', async () => {
+it('refuses to share a protected config with an unprotected consumer, unless that is accepted', async () => {
   await world.aConfig(owner, await world.aSchema(), 'kafka');
   await world.asAdmin('put', `/v1/projects/${owner.id}/protection`).send({ approvals: 1 }).expect(200);
   const share = ['share', 'add', 'kafka', consumer.name, '-p', owner.name];
   const err = like(new RegExp(`Warning: ${consumer.name} is not protected, although ${owner.name} is`));
-  expect(await shell.with({ CG_STRICT: '1' }, '', ...share)).toMatchObject({ code: 2, out: '', err });
-  expect(await shell.cg(...share, '--yes')).toMatchObject({ code: 0, out: like(/ linked\n$/), err });
+  expect(await shell.cg(...share, '--yes')).toMatchObject({ code: 2, out: '', err });
+  expect(await shell.cg(...share, '--accept', 'consumer-unprotected')).toMatchObject({
+    code: 0,
+    out: like(/ linked\n$/),
+    err,
+  });
 });
 
 it("warns that keeping a copy makes the owner's temporary value permanent", async () => {
@@ -91,7 +95,10 @@ it('pairs environments after a confirmation, and reports those without a source'
   const result = await inOwner(...share, '--yes', '-o', 'json');
   expect(result).toMatchObject({ code: 1, err: like(/\/test: You can see no source/) });
   expect(JSON.parse(result.out)).toMatchObject([{ consumer: { environment: 'live' }, state: 'linked' }]);
-  expect(await shell.cg('promote', 'live', 'kafka')).toMatchObject({ code: 1, err: like(/skipped 1 linked config/) });
+  expect(await shell.cg('promote', 'live', 'kafka')).toMatchObject({
+    code: 2,
+    err: like(/--accept promotion-incomplete/),
+  });
   const promoted = await shell.cg('promote', 'test', '--from', 'live', '--request');
   expect(promoted.err).toMatch(/a link is not promoted[^]*Nothing was promoted/);
   expect(await shell.cg('link', 'remove', 'kafka')).toMatchObject({ code: 2, err: like(/Add --yes/) });
@@ -114,9 +121,9 @@ it('a directory keeps working after one of its configs is linked, and fails on a
   const leftOver = shell.read('configs/kafka.json');
   for (const key of ['kafka', 'web']) shell.write(`configs/${key}.json`, '{"port": 1}');
   expect(await shell.cg('diff', 'configs')).toMatchObject({ code: 1, out: like(/! kafka {2}\(linked to /) });
-  expect(await shell.cg('apply', 'configs', '--strict')).toMatchObject({ code: 2, err: like(/Nothing was changed/) });
-  const applied = await shell.cg('apply', 'configs');
-  expect(applied).toMatchObject({ code: 1, out: like(/^~ web\n/), err: like(/skipped 1 linked config: kafka/) });
+  expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 2, err: like(/Nothing was changed/) });
+  const applied = await shell.cg('apply', 'configs', '--accept', 'file-skipped');
+  expect(applied).toMatchObject({ code: 0, out: like(/^~ web\n/), err: like(/Skipped kafka/) });
   expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 1, err: like(/its file differs/) });
 
   shell.write('configs/kafka.json', leftOver);

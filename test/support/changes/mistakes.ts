@@ -1,5 +1,6 @@
 import type { JsonValue, WarningCode } from '@config-guardian/values';
 import { longStages, Rollouts } from '../delivery/rollouts';
+import { acceptingRisks } from '../http/accepted-risks';
 import type { Method, RemoteWorld, TestProject, TestSchema } from '../node/remote-world';
 
 export const password = { $secret: 'db' };
@@ -41,9 +42,13 @@ export class MistakeScene {
     return { projectId: this.project.id, key, operation: 'update', content, expectedVersion: await this.version(key) };
   }
 
-  /** Opens a change request. Without `fields`, it is published as soon as it needs no approval. */
+  /** Opens a change request despite any risks. Without `fields`, it is published as soon as it needs no approval. */
   async request(content: JsonValue, fields: object = { publishOnApproval: true }) {
-    return this.send('post', '/v1/requests', { title: 'Change', items: [await this.update(content)], ...fields });
+    return this.send('post', `/v1/requests?accept=${acceptingRisks.accept}`, {
+      title: 'Change',
+      items: [await this.update(content)],
+      ...fields,
+    });
   }
 
   async startRollout(requestId: string): Promise<void> {
@@ -97,9 +102,9 @@ export const mistakes: readonly Mistake[] = [
     prepare: (scene) => scene.request(changed({ timeout: 6 }), { until: inAnHour() }),
   },
   { code: 'field-misspelled', level: 'hint', content: changed({ timeuot: 6 }) },
-  { code: 'placeholder-unresolved', level: 'hint', content: changed({ host: 'typed:{{secret db}}' }) },
-  { code: 'cipher-unresolved', level: 'hint', content: changed({ host: '{cipher}typed' }) },
-  { code: 'plain-password', level: 'hint', content: changed({ apiToken: 'typed' }) },
+  { code: 'placeholder-unresolved', level: 'risk', content: changed({ host: 'typed:{{secret db}}' }) },
+  { code: 'cipher-unresolved', level: 'risk', content: changed({ host: '{cipher}typed' }) },
+  { code: 'plain-password', level: 'risk', content: changed({ apiToken: 'typed' }) },
   { code: 'spring-property-duplicated', level: 'hint', content: changed({ 'a.b': 'typed', a: { b: 1 } }) },
 ];
 

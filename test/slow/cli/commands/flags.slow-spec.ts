@@ -33,9 +33,9 @@ it('an inferred schema accepts only well-formed flags', async () => {
   expect([await set('percent', '10.005'), await set('denny', '[]'), await set('allow', '[7]')]).toEqual([1, 1, 1]);
 });
 
-it('--strict refuses to turn a boolean into a flag', async () => {
+it('refuses to turn a boolean into a flag', async () => {
   await world.aConfig(project, await world.aSchema({}), 'flags', { beta: false });
-  expect(await shell.cg('set', 'flags', '{"beta": {"$flag": {"enabled": false}}}', '--strict')).toMatchObject({
+  expect(await shell.cg('set', 'flags', '{"beta": {"$flag": {"enabled": false}}}')).toMatchObject({
     code: 2,
     err: expect.stringContaining('turns the boolean flags#/beta into a flag'),
   });

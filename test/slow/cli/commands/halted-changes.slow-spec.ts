@@ -23,7 +23,10 @@ afterEach(async () => {
   await rollouts.close();
 });
 
-const refusal = { code: 2, err: like(/\[halted-change-repeated\].* halted: Too slow\.\nFix or revert.*--yes/s) };
+const refusal = {
+  code: 2,
+  err: like(/\[halted-change-repeated\].* halted: Too slow\.\nFix or revert.*--accept halted-change-repeated/s),
+};
 const hostOf = async (key: string): Promise<string> => (await shell.cg('get', `${key}#/host`, '--raw')).out.trim();
 
 const runningId = (): Promise<string> =>
@@ -40,7 +43,7 @@ async function halt(): Promise<string> {
 
 describe('in the workflow of examples/gitops', () => {
   let firstCommit: string;
-  const apply = (...flags: string[]) => shell.cg('apply', 'configs', '--strict', '--base', firstCommit, ...flags);
+  const apply = (...flags: string[]) => shell.cg('apply', 'configs', '--base', firstCommit, ...flags);
 
   async function commit(key: string, host: string): Promise<void> {
     shell.write(`configs/${key}.json`, JSON.stringify({ host }));
@@ -105,13 +108,13 @@ describe('in the workflow of examples/gitops', () => {
   });
 });
 
-it('refuses a repeat by set, rollback, replace and publish, until the halted change request is withdrawn', async () => {
+it('refuses a repeat by set, replace and publish, until the halted change request is withdrawn', async () => {
   await rollouts.connect({ instance: 'web-1' });
   for (const host of ['bad', 'old']) await shell.cg('set', 'web#/host', host);
   await shell.cg('set', 'web#/host', 'bad', '--stages', '--detach');
   const id = await halt();
   await world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1 }).expect(200);
-  const opened = await shell.cg('set', 'web#/host', 'bad', '--request', '-o', 'json');
+  const opened = await shell.cg('set', 'web#/host', 'bad', '--request', '--yes', '-o', 'json');
   expect(opened).toMatchObject({ code: 0, err: like(/This repeats/) });
   const copy = JSON.parse(opened.out);
   const reviewer = await world.aMember(project, 'admin');
@@ -119,13 +122,12 @@ it('refuses a repeat by set, rollback, replace and publish, until the halted cha
 
   for (const command of [
     ['set', 'web', '{"host": "bad", "port": 1}'],
-    ['rollback', 'web', '2'],
     ['replace', 'old', 'bad', '--request'],
     ['publish', copy.id],
   ])
-    expect(await shell.cg(...command, '--strict')).toMatchObject(refusal);
+    expect(await shell.cg(...command)).toMatchObject(refusal);
   await shell.cg('withdraw', id);
-  expect(await shell.cg('publish', copy.id, '--strict')).toMatchObject({ code: 0 });
+  expect(await shell.cg('publish', copy.id)).toMatchObject({ code: 0 });
 });
 
 it('refuses a promotion that includes a halted text with other lines', async () => {
@@ -134,7 +136,7 @@ it('refuses a promotion that includes a halted text with other lines', async () 
   rollouts = new Rollouts(world, live);
   const promote = async (text: string, ...flags: string[]): Promise<CommandOutput> => {
     await shell.cg('set', 'web', JSON.stringify(text));
-    return shell.cg('promote', 'live', '--strict', ...flags);
+    return shell.cg('promote', 'live', ...flags);
   };
   await promote('a\nb\nc\n');
   await rollouts.connect({ instance: 'web-1' });

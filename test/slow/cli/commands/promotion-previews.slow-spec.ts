@@ -23,16 +23,10 @@ beforeAll(async () => {
 });
 afterAll(() => shell.remove());
 
-/** Promotes through a proxy that replaces the response to the dry run, and rejects `strict` as 0.6.0 does. */
+/** Promotes through a proxy that replaces the response to the dry run. */
 async function promoteWithPreview(status: number, preview: object, ...flags: readonly string[]) {
   const proxy = createServer((request, response) => {
     void buffer(request).then((body) => {
-      const unknownParameter = {
-        type: '/problems/validation-failed',
-        code: 'validation-failed',
-        errors: [{ parameter: 'strict', message: 'is not recognized' }],
-      };
-      if (request.url?.includes('strict=')) return response.writeHead(400).end(JSON.stringify(unknownParameter));
       if (body.includes('"dryRun":true'))
         return response.writeHead(status, { 'X-Config-Index': 1 }).end(JSON.stringify(preview));
       const { url, method, headers } = request;
@@ -47,11 +41,8 @@ async function promoteWithPreview(status: number, preview: object, ...flags: rea
 }
 
 describe('cg promote', () => {
-  it('warns if the preview is rejected, and changes nothing with --strict', async () => {
+  it('warns if the preview is rejected', async () => {
     await shell.cg('set', 'app#/port', '1');
-    expect(
-      await promoteWithPreview(413, { type: '/problems/payload-too-large', code: 'payload-too-large' }, '--strict'),
-    ).toMatchObject({ code: 2 });
     expect(
       await promoteWithPreview(413, {
         type: '/problems/payload-too-large',
@@ -61,7 +52,7 @@ describe('cg promote', () => {
     ).toEqual({
       code: 0,
       out: 'update app 2\n',
-      err: like(/^Warning: Could not check for effects on secrets.*: Too large/),
+      err: like(/^Warning: Could not check for affected change requests: Too large/),
     });
   });
 
@@ -69,14 +60,15 @@ describe('cg promote', () => {
     await shell.cg('set', 'app#/port', '2');
     expect(await promoteWithPreview(500, { code: 'internal' }, '--request')).toMatchObject({
       code: 0,
-      err: like(/Could not check for effects/),
+      err: like(/Could not check for affected/),
     });
   });
 
-  it('names the configs with secrets whose values the preview omits', async () => {
-    const changes = [{ pointer: '', kind: 'changed', isCut: true }];
-    const items = ['app', 'plain'].map((key) => ({ projectId, key, operation: 'update', changes }));
-    const { err } = await promoteWithPreview(200, { changesets: [{ items }], kept: [], ended: [] });
-    expect(err.match(/(?<=replaces a secret in )\w+/g)).toEqual(['app']);
+  it("is still refused by the server's own checks after a failed preview", async () => {
+    await shell.cg('set', 'app#/password', 'typed', '--plain');
+    expect(await promoteWithPreview(500, { code: 'internal' })).toMatchObject({
+      code: 2,
+      err: like(/--accept secret-replaced/),
+    });
   });
 });

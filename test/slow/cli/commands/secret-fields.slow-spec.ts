@@ -35,13 +35,13 @@ const servedContent = async (): Promise<unknown> =>
   (await world.http('get', `/v1/read/${project.apiKey}/app`).expect(200)).body.content;
 
 it('stores the matching fields as secrets, which services get unchanged', async () => {
-  expect(await setWithSecrets('--infer-schema', '--strict')).toMatchObject({ code: 0 });
+  expect(await setWithSecrets('--infer-schema')).toMatchObject({ code: 0 });
   expect((await get('configs/app')).content).toEqual(references);
   expect(await servedContent()).toEqual(values);
 });
 
 it('points out plain passwords, and moves them to secrets without printing their old values', async () => {
-  const { code, err } = await shell.cg('set', 'app', '-f', '.env', '--infer-schema', '--strict');
+  const { code, err } = await shell.cg('set', 'app', '-f', '.env', '--infer-schema', '--accept', 'plain-password');
   expect([code, codesPrintedIn(err)]).toEqual([0, ['plain-password', 'plain-password']]);
   expect(err).toContain('--secrets');
   expect(await setWithSecrets('--publish-on-approval')).toMatchObject({ code: 0 });
@@ -52,8 +52,8 @@ it('never rotates a secret, and says so', async () => {
   await setWithSecrets('--infer-schema');
   shell.write('.env', 'PORT=9090\nDB_PASSWORD=hidden3\nJWT_SECRET=hidden4\n');
   const warning = expect.stringContaining('cg secret set app.DB_PASSWORD');
-  expect(await setWithSecrets('--strict')).toMatchObject({ code: 2, err: warning });
-  expect(await setWithSecrets()).toMatchObject({ code: 0, err: warning });
+  expect(await setWithSecrets()).toMatchObject({ code: 2, err: warning });
+  expect(await setWithSecrets('--accept', 'secret-kept')).toMatchObject({ code: 0, err: warning });
   expect(await servedContent()).toEqual({ ...values, PORT: 9090 });
 });
 

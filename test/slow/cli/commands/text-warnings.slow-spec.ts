@@ -37,12 +37,12 @@ async function setTemplate(path: string): Promise<void> {
 describe('a placeholder that services would get as it is written', () => {
   it('is reported by cg replace', async () => {
     await create('url', 'app:hunter2@db');
-    expect(await cg('replace', 'hunter2', '{{secret db}}')).toMatch(/Warning:.*\{\{secret db\}\}.*--template/);
+    expect(await cg('replace', 'hunter2', '{{secret db}}')).toContain('[placeholder-unresolved]');
   });
 
   it('is reported by cg set in a file of values', async () => {
     shell.write('app.properties', 'url=app:{{secret db}}@db\n');
-    expect(await cg('set', 'app', '-f', 'app.properties', '--schema', anything.id)).toMatch(
+    expect(await cg('set', 'app', '-f', 'app.properties', '--schema', anything.id, '--yes')).toMatch(
       /app#\/url .*\[placeholder-unresolved\]/,
     );
   });
@@ -55,7 +55,7 @@ describe('a placeholder that services would get as it is written', () => {
     shell.write('configs/new.conf', '{{secret db}}\n');
     shell.write('configs/old.conf', '{{secret db}}\nb\n');
     shell.write('configs/app.json', '{"urls": ["{{secret db}}"]}');
-    const messages = await cg('apply', 'configs');
+    const messages = await cg('apply', 'configs', '--yes');
     expect(messages).toMatch(/new\.conf .*\[placeholder-unresolved\].* template: true/s);
     expect(messages).toMatch(/app#\/urls\/0 .*\[placeholder-unresolved\]/);
     expect(messages).not.toContain('Warning: old.conf');
@@ -72,8 +72,8 @@ it('cg replace warns about a scheduled edit of a text only if its own lines have
   await Promise.all([create('other-line', 'port 80\nhost db.old\n'), create('same-line', 'port 80\nhost db.old\n')]);
   await cg('set', 'other-line', JSON.stringify('port 81\nhost db.old\n'), '--at', '+1h');
   await cg('set', 'same-line', JSON.stringify('port 80\nhost db.old:1\n'), '--at', '+1h');
-  const messages = await cg('replace', 'db.old', 'db.new', '--yes');
-  const warnings = messages.split('\n').filter((line) => line.startsWith('Warning:') && line.includes('db.old'));
+  const messages = await cg('replace', 'db.old', 'db.new', '--yes', '--accept', 'replaced-text-returns');
+  const warnings = messages.split('\n').filter((line) => line.endsWith('[replaced-text-returns]'));
   expect(warnings).toEqual([expect.stringContaining('same-line')]);
 });
 

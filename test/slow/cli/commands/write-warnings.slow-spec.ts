@@ -67,16 +67,23 @@ function importOf(contents: Readonly<Record<string, JsonValue>>): Call {
 
 async function expectRefusal(request: Call, code: string): Promise<void> {
   const version = await scene.version();
-  const { status, body, text } = await call(request, { strict: true });
+  const { status, body, text } = await call(request);
   expect([status, body.code, codesOf(body)]).toEqual([409, 'risky-change', [code]]);
   expect(text).not.toMatch(new RegExp(`typed|${haltReason}`));
   expect(await scene.version()).toBe(version);
 }
 
-/** A strict request is refused, and a plain one succeeds with the same warning. */
+/** The request is refused, and succeeds with the same warning if it accepts the risk. */
 async function expectRisk(request: Call, code: string): Promise<void> {
   await expectRefusal(request, code);
-  expect(codesOf(await scene.send(...request))).toEqual([code]);
+  const { ok, body } = await call(request, { accept: code });
+  expect([ok, codesOf(body)]).toEqual([true, [code]]);
+}
+
+/** A recovery succeeds even if it is strict. */
+async function expectReport(request: Call, code: string): Promise<void> {
+  const { ok, body } = await call(request, { strict: true });
+  expect([ok, codesOf(body)]).toEqual([true, [code]]);
 }
 
 describe.each(mistakes)('$code', ({ code, level, content, prepare }) => {
@@ -86,11 +93,10 @@ describe.each(mistakes)('$code', ({ code, level, content, prepare }) => {
     ['PUT', put],
     ['a changeset', changeset],
     ['a change request', changeRequest],
-  ])('is reported for %s', async (_name, build) => {
+  ])('refuses %s only if it is a risk', async (_name, build) => {
     const request = await build(content);
     if (level === 'risk') return expectRisk(request, code);
-    const { ok, body } = await call(request, { strict: true });
-    expect([ok, codesOf(body)]).toEqual([true, [code]]);
+    expect((await call(request, { strict: true })).ok).toBe(true);
   });
 
   it('is reported by the dry runs of a changeset and an import, and by cg', async () => {
@@ -100,33 +106,33 @@ describe.each(mistakes)('$code', ({ code, level, content, prepare }) => {
     expect((await call(importOf({ app: content }), { dryRun: true })).body.warnings).toEqual(warnings);
     await shell.cg('pull', 'configs');
     shell.write('configs/app.json', JSON.stringify(content));
-    const result = await shell.cg('apply', 'configs', '--strict');
+    const result = await shell.cg('apply', 'configs');
     expect([result.code, codesPrintedIn(result.err)]).toEqual([level === 'risk' ? 2 : 0, [code]]);
   });
 });
 
-describe('strict and accept', () => {
-  it('omits the field without warnings, and computes no hints for a plain write', async () => {
+describe('accept', () => {
+  it('omits the field without warnings, and computes no costly hints for a write', async () => {
     expect(await scene.send(...(await put({ ...initialContent, timeuot: 1 })))).not.toHaveProperty('warnings');
   });
 
   it('accepts only the named risks, and rejects an unknown code', async () => {
     const request = await put({});
-    await call(request, { strict: true, accept: 'secret-replaced' }).expect(409);
-    const { body: problem } = await call(request, { strict: true, accept: 'emptied' }).expect(400);
+    await call(request, { accept: 'secret-replaced' }).expect(409);
+    const { body: problem } = await call(request, { accept: 'emptied' }).expect(400);
     expect(problem.errors).toMatchObject([{ parameter: 'accept', message: expect.stringContaining('warning codes') }]);
-    const { body } = await call(request, { strict: true, accept: 'secret-replaced,config-emptied' }).expect(200);
+    const { body } = await call(request, { accept: 'secret-replaced,config-emptied' }).expect(200);
     expect(codesOf(body)).toEqual(['config-emptied']);
   });
 
   it('reports a version conflict or a missing role instead of the risk', async () => {
     const [, path, body] = await put({});
     await world
-      .as(await world.aMember(scene.project, 'viewer'), 'put', `${path}?strict=true`)
+      .as(await world.aMember(scene.project, 'viewer'), 'put', path)
       .send(body)
       .expect(403);
     await scene.request(withHost('new'));
-    expect((await call(['put', path, body], { strict: true })).body.code).toBe('version-conflict');
+    expect((await call(['put', path, body])).body.code).toBe('version-conflict');
   });
 
   it.each([put, changeset, changeRequest])(
@@ -134,7 +140,7 @@ describe('strict and accept', () => {
     async (build) => {
       const request = await build({ ...initialContent, token: '{cipher}a' });
       const key = unique('retry');
-      const send = () => call(request, { strict: true }).set('Idempotency-Key', key);
+      const send = () => call(request, { accept: 'cipher-unresolved' }).set('Idempotency-Key', key);
       const first = await send();
       expect(codesOf(first.body)).toEqual(['cipher-unresolved']);
       await scene.request({ ...initialContent, token: initialContent.password });
@@ -143,26 +149,27 @@ describe('strict and accept', () => {
     },
   );
 
-  it('writes no part of an import whose last changeset has a risk, which the capped list names first', async () => {
+  it('writes no part of an import whose last changeset has a risk, which the capped list still names', async () => {
     const others = Object.fromEntries(Array.from({ length: 200 }, (_, n) => [`a${n}`, '{cipher}a']));
     for (const request of [false, true]) {
-      const { body } = await call(importOf({ ...others, app: {} }), { strict: true, request }).expect(409);
-      expect(codesOf(body)).toEqual(['config-emptied', ...Array<string>(20).fill('cipher-unresolved')]);
+      const { body } = await call(importOf({ ...others, app: {} }), { accept: 'cipher-unresolved', request }).expect(
+        409,
+      );
+      expect(codesOf(body)).toEqual([...Array<string>(20).fill('cipher-unresolved'), 'config-emptied']);
     }
     expect((await scene.send('get', `${scene.path}/configs`)).items).toHaveLength(1);
   });
 
   it('repeats the warnings of a retried import', async () => {
     const key = unique('retry');
-    const send = async () => codesOf((await call(importOf({ app: {} })).set('Idempotency-Key', key)).body);
+    const send = async () =>
+      codesOf((await call(importOf({ app: {} }), { accept: 'config-emptied' }).set('Idempotency-Key', key)).body);
     expect([await send(), await send()]).toEqual([['config-emptied'], ['config-emptied']]);
   });
 
   it('ignores a temporary value that expires before the scheduled time', async () => {
     await scene.request(withHost('standby'), { until: inAnHour() });
-    const { body } = await call(await changeRequest(withHost('new'), { publishAt: inAnHour() }), {
-      strict: true,
-    }).expect(201);
+    const { body } = await call(await changeRequest(withHost('new'), { publishAt: inAnHour() })).expect(201);
     expect(body).not.toHaveProperty('warnings');
   });
 
@@ -174,46 +181,40 @@ describe('strict and accept', () => {
   it('checks a content that needs the worker thread', async () => {
     await expectRisk(await put({ password: 'typed', text: 'x'.repeat(20_000) }), 'secret-replaced');
   });
-
-  it('leaves cg set with an empty argument allowed', async () => {
-    const { code, err } = await shell.cg('set', 'app', '{}', '--strict');
-    expect([code, codesPrintedIn(err)]).toEqual([0, ['config-emptied']]);
-  });
 });
 
 describe('a rollback', () => {
-  it('is risky if it replaces a secret', async () => {
+  it('reports that it replaces a secret', async () => {
     await scene.request({ password: 'typed' });
     await scene.request(initialContent);
-    await expectRisk(await rollback(2), 'secret-replaced');
+    await expectReport(await rollback(2), 'secret-replaced');
   });
 
-  it('is risky if a secret was rotated since', async () => {
+  it('reports that a secret was rotated since', async () => {
     await scene.request(withHost('new'));
     await scene.send('put', `${scene.path}/secrets/db`, { value: 'second' });
-    const { code, err } = await shell.cg('rollback', 'app', '1', '--strict');
-    expect([code, codesPrintedIn(err)]).toEqual([2, ['secret-rotated-since']]);
-    await expectRisk(await rollback(1), 'secret-rotated-since');
+    const { code, err } = await shell.cg('rollback', 'app', '1');
+    expect([code, codesPrintedIn(err)]).toEqual([0, ['secret-rotated-since']]);
   });
 
-  it('is risky after the undo of a rotation only if its version had the undone value', async () => {
+  it('reports an undone rotation only if its version had the undone value', async () => {
     await scene.request(withHost('new'));
     await scene.send('put', `${scene.path}/secrets/db`, { value: 'second', keepPrevious: true });
     await scene.send('post', `${scene.path}/secrets/db/undo`, {});
-    await call(await rollback(1), { strict: true }).expect(200);
-    await expectRefusal(await rollback(3), 'secret-rotated-since');
+    expect(await scene.send(...(await rollback(1)))).not.toHaveProperty('warnings');
+    await expectReport(await rollback(3), 'secret-rotated-since');
   });
 
-  it('is risky if it reverses a rollback', async () => {
+  it('reports that it reverses a rollback', async () => {
     await scene.request(withHost('new'));
-    await call(await rollback(1), { strict: true }).expect(200);
-    await expectRisk(await rollback(2), 'rollback-reversed');
+    expect(await scene.send(...(await rollback(1)))).not.toHaveProperty('warnings');
+    await expectReport(await rollback(2), 'rollback-reversed');
   });
 
-  it('is risky if it restores a temporary value', async () => {
+  it('reports that it restores a temporary value', async () => {
     const { id } = await scene.request(withHost('new'), { until: inAnHour() });
     await scene.send('post', `/v1/requests/${id}/expire`, {});
-    await expectRisk(await rollback(2), 'temporary-value-restored');
+    await expectReport(await rollback(2), 'temporary-value-restored');
   });
 });
 
@@ -251,7 +252,7 @@ describe('in a protected project', () => {
       { items: [await scene.update(withHost('new')), await other.update(withHost('new'))] },
     );
     await scene.send(...(await approve(opened)));
-    await call(['post', `/v1/changesets/${opened.id}/revert`, {}], { strict: true }).expect(201);
+    expect(await scene.send('post', `/v1/changesets/${opened.id}/revert`, {})).not.toHaveProperty('warnings');
   });
 
   it('warns that a rollback in the undo window halts a rollout', async () => {
@@ -260,7 +261,7 @@ describe('in a protected project', () => {
     const staged = await scene.request(withHost('newer'), { stages: longStages });
     await approve(staged);
     await scene.startRollout(staged.id);
-    await expectRisk(await rollback(1), 'rollout-interrupted');
+    await expectReport(await rollback(1), 'rollout-interrupted');
   });
 
   it('warns about undoing part of an approved change', async () => {
@@ -280,12 +281,12 @@ describe('around rollouts', () => {
     const retry = await changeRequest(withHost('bad'), { stages: longStages, ignore: ['latency'] });
     expect(await scene.send(...retry)).not.toHaveProperty('warnings');
     await scene.send('post', `/v1/requests/${id}/withdraw`, {});
-    await call(await put(withHost('bad')), { strict: true }).expect(200);
+    await call(await put(withHost('bad'))).expect(200);
   });
 
   it('warns that an emergency change halts a rollout', async () => {
     await scene.startRollout((await scene.request(withHost('new'), { stages: longStages })).id);
-    await expectRisk(await put(withHost('fix'), { emergency: 'Outage' }), 'rollout-interrupted');
+    await expectReport(await put(withHost('fix'), { emergency: 'Outage' }), 'rollout-interrupted');
   });
 
   it('warns the author and the reviewers of a requested undo that it halts a rollout', async () => {
@@ -293,10 +294,11 @@ describe('around rollouts', () => {
     await scene.startRollout((await scene.request(withHost('newer'), { stages: longStages })).id);
     const { items, reverts } = await scene.send('post', `/v1/activity/${index}/undo`, {});
     const undo = { title: 'Undo', items, reverts };
-    await expectRefusal(['post', '/v1/requests', undo], 'rollout-interrupted');
-    const { id } = await scene.send('post', '/v1/requests', { ...undo, publishAt: inAnHour() });
+    const opened = await scene.send('post', '/v1/requests', { ...undo, publishAt: inAnHour() });
+    const { id } = opened;
+    expect(codesOf(opened)).toEqual(['rollout-interrupted']);
     expect(codesOf(await scene.send('get', `/v1/requests/${id}`))).toEqual(['rollout-interrupted']);
-    await expectRefusal(['put', `/v1/requests/${id}`, undo], 'rollout-interrupted');
+    await expectReport(['put', `/v1/requests/${id}`, undo], 'rollout-interrupted');
   });
 
   it('warns that a new value halts the rollout of a rotation', async () => {
@@ -305,17 +307,14 @@ describe('around rollouts', () => {
     await expectRisk(['put', path, { value: 'typed' }], 'rollout-interrupted');
   });
 
-  it('warns about any rotation without stages after a halted one, whatever its value', async () => {
+  it('gives a hint for a rotation without stages after a halted one', async () => {
     const path = `${scene.path}/secrets/db`;
     await scene.startAndHalt(
       (await scene.send('post', `${path}/rotations`, { value: 'typed', stages: longStages })).id,
     );
-    await expectRefusal(['post', `${path}/rotations`, { value: 'typed' }], 'rotation-halted');
-    await expectRefusal(['put', path, { value: 'typed' }], 'rotation-halted');
-    await expectRefusal(['put', path, { value: 'other' }], 'rotation-halted');
     const { code, err } = await shell.with({ CG_STRICT: '1' }, 'other', 'secret', 'set', 'db');
     expect([code, codesPrintedIn(err)]).toEqual([0, ['rotation-halted']]);
-    await call(['put', path, { value: 'next' }], { strict: true }).expect(200);
+    expect(await scene.send('put', path, { value: 'next' })).not.toHaveProperty('warnings');
   });
 });
 
@@ -336,7 +335,7 @@ describe('a promotion', () => {
       ['post', '/v1/requests', { title: 'All', promotion: { projectId: live.id } }],
       'config-emptied',
     );
-    await expectRisk(['post', live.promotions, { dryRun: true }], 'config-emptied');
+    await call(['post', live.promotions, { dryRun: true }], { strict: true }).expect(409);
     await expectRisk(['post', live.promotions, {}], 'config-emptied');
   });
 
@@ -358,7 +357,11 @@ describe('a promotion', () => {
     await scene.request({ host: 'new' });
     const live = await anEnvironment('live');
     const promotion = { projectId: live.id, from: 'staging' };
-    const { id } = await scene.send('post', '/v1/requests', { title: 'All', promotion, publishAt: inAnHour() });
+    const { id } = await scene.send('post', '/v1/requests?accept=promotion-outdated', {
+      title: 'All',
+      promotion,
+      publishAt: inAnHour(),
+    });
     expect(codesOf(await scene.send('get', `/v1/requests/${id}`))).toEqual(['promotion-outdated']);
     await expectRisk(['post', live.promotions, { from: 'staging', keys: ['app'] }], 'promotion-outdated');
   });

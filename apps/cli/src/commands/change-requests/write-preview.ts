@@ -1,5 +1,6 @@
 // Asks the server what a write would do, before anything is changed. Only a dry run has all hints, and names the
 // pending change requests that the write touches.
+import type { JsonValue } from '@config-guardian/values';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Context } from '../shared/command';
@@ -28,6 +29,13 @@ export function toDryRunFields(options: ChangeOptions): object {
 }
 
 /** A dry run that fails becomes `not-checked`, unless the write itself will report the same error. */
+function toFailureWarnings(error: unknown): readonly Finding[] {
+  if (!(error instanceof ApiError)) throw error;
+  // The size limit of a changeset does not apply to the write of one config.
+  const isErrorOfWrite = error.status < 500 && error.status !== 413 && !error.isTemporary;
+  return isErrorOfWrite ? [] : [createRisk('not-checked', `Could not preview the change: ${error.message}`)];
+}
+
 export async function previewWrite(
   { api }: Pick<Context, 'api'>,
   { items, reverts }: PreviewedWrite,
@@ -39,14 +47,33 @@ export async function previewWrite(
     const dryRun = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body, { retryTimeoutMs: 0 });
     return { items: dryRun.items, warnings: dryRun.warnings ?? [] };
   } catch (error) {
-    if (!(error instanceof ApiError)) throw error;
-    // The size limit of a changeset does not apply to the write of one config.
-    const isErrorOfWrite = error.status < 500 && error.status !== 413 && !error.isTemporary;
-    const warnings = isErrorOfWrite
-      ? []
-      : [createRisk('not-checked', `Could not preview the change: ${error.message}`)];
-    return { items: [], warnings };
+    return { items: [], warnings: toFailureWarnings(error) };
   }
+}
+
+export interface NewConfig {
+  readonly key: string;
+  readonly content: JsonValue;
+  /** The name of a schema that does not exist yet. */
+  readonly schemaName: string;
+}
+
+/**
+ * Returns the warnings of new configs before their schemas are created. Only an import can be previewed without them.
+ * Risks do not depend on the schema, so it gets one that allows any content.
+ */
+export async function previewNewConfigs(
+  { api }: Pick<Context, 'api'>,
+  projectId: string,
+  configs: readonly NewConfig[],
+): Promise<readonly Finding[]> {
+  const schema = configs[0]?.schemaName;
+  if (schema === undefined) return [];
+  const entries = configs.map(({ key, content }) => [key, { schema, content, hasTemplates: true }] as const);
+  const body = { format: 1, schemas: { [schema]: {} }, configs: Object.fromEntries(entries) };
+  return api
+    .check<ApiSchemas['ImportDto']>(`/v1/projects/${projectId}/import`, body, { query: { dryRun: true } })
+    .then(({ warnings = [] }) => warnings, toFailureWarnings);
 }
 
 /** The preview of a rollback or undo knows which change to undo instead, so that a temporary value keeps its expiry. */

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import {
-  anyJsonSchemaId,
   fieldNameOf,
   formatNames,
   hasTemplateConstructs,
@@ -58,7 +57,7 @@ import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { describeUnquotedJson } from './consul-warnings';
 import type { ValueDestination } from './infer-types';
 import { wholeContent } from './infer-types';
-import { previewWrite } from '../change-requests/write-preview';
+import { previewNewConfigs } from '../change-requests/write-preview';
 import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
 
 interface Options extends ChangeOptions, ExpandOptions {
@@ -233,10 +232,8 @@ async function createConfig(context: Context, creation: Creation, options: Optio
   const { note, emergency, confirm } = options;
   const config = { projectId: project.id, key };
   const advice = adviceFor(options);
-  const toItem = (schemaId: string, content: JsonValue) =>
-    ({ ...config, operation: 'create', schemaId, content }) as const;
   const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
-    const item = toItem(schemaId, content);
+    const item = { ...config, operation: 'create', schemaId, content } as const;
     const change = { title: `Create ${key}`, note, item, locate: locatorOf(input, configPath), advice };
     const body = { key, schemaId, content, note, emergency, confirm };
     return applyOneOrOpenRequest(context, options, change, (query) =>
@@ -252,8 +249,7 @@ async function createConfig(context: Context, creation: Creation, options: Optio
       return submitWith(schema.existingId);
     }
     const content = input.isUntyped ? guessTypes(input.value) : input.value;
-    // Risks do not depend on the schema, so a refusal can come before it is created.
-    const { warnings } = await previewWrite(context, { items: [toItem(anyJsonSchemaId, content)] }, options);
+    const warnings = await previewNewConfigs(context, project.id, [{ key, content, schemaName: schema.name }]);
     await context.risks.review(withAdvice(warnings, advice));
     return withInferredSchema(context, schema, { ...config, content }, (schemaId) => submit(schemaId, content));
   };

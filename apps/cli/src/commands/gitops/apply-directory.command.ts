@@ -309,7 +309,7 @@ async function planApply(
   };
   const prepared = await prepare(selectedSteps.filter((step) => !stepsWithoutSchema.includes(step)));
   const allSteps = [...prepared.steps, ...stepsWithoutSchema];
-  const preview = await previewSteps(context, comparison, { ...prepared, steps: allSteps }, options);
+  const preview = await previewSteps(context, comparison, { ...prepared, missingSchemas }, options);
   const isMoved = ({ code, key = '' }: Finding): boolean =>
     movedKeys.includes(key) && (code === 'plain-password' || code === 'secret-replaced');
   const warnings = preview.warnings.filter((warning) => !isMoved(warning));

@@ -14,6 +14,7 @@ import { findTemporaryDeletionsOrWarn, warnAboutTemporaryMatches } from './compa
 import { findUnmappedFiles } from './checks/unmapped-files';
 import { previewSteps } from './apply/preview-steps';
 import { findTemporaryLists } from './checks/temporary-lists';
+import { toWriteItem } from './apply/send-changeset';
 
 export const diffCommand = (): Command =>
   defineCommand('diff', 'Compare local files with the server. Exits with 1 if they differ', [
@@ -55,12 +56,15 @@ async function diffDirectory(
     ...listDifferences(comparison, { ...comparison.plan, steps }, temporaryDeletions),
     ...listLinkedEdits(comparison),
   ];
+  // New configs may have no schema yet. `cg apply --dry-run` checks those too.
+  const updates = steps.filter((step) => step.kind !== 'create');
+  const items = updates.map((step) => toWriteItem(comparison.project.id, step));
   await risks.report([
     ...findLinkedEdits(comparison.linkedFiles),
     ...toStaleRisks(comparison, await findStaleValues(api, comparison, comparison.plan.steps)),
     ...findTemporaryLists(steps),
     // A viewer may not send a dry run, and gets none of these.
-    ...(await previewSteps(context, comparison, { steps, items: [] }, {})).warnings,
+    ...(await previewSteps(context, comparison, { steps: updates, items }, {})).warnings,
   ]);
   if (differences.length > 0) process.exitCode = exitCodes.differs;
   else out.message(`No differences from ${comparison.project.name}.`);

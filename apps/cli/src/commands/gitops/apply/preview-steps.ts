@@ -1,41 +1,36 @@
-import { anyJsonSchemaId } from '@config-guardian/values';
 import { type ChangeOptions, opensChangeRequest } from '../../change-requests/change-options';
 import type { ChangesetItem } from '../../change-requests/open-request';
-import { type WritePreview, previewWrite } from '../../change-requests/write-preview';
+import { type WritePreview, previewNewConfigs, previewWrite } from '../../change-requests/write-preview';
 import type { Context } from '../../shared/command';
 import { withAdvice } from '../../shared/risky-changes';
-import { splitIntoParts } from './changeset-parts';
-import { toWriteItem } from './send-changeset';
+import { type Part, splitIntoParts } from './changeset-parts';
 import type { Comparison } from '../comparison/compare-directory';
 import { mappingsFileName } from '../directory/file-mappings';
 import { toOrderedPatch } from '../plan/ordered-patch';
-import type { Step } from '../plan/plan';
+import { type MissingSchema } from '../plan/proposed-schemas';
 
-/**
- * Returns the server's dry run of all steps. `items` are those of the steps whose schemas exist. Risks do not depend on
- * the schema, so the other new configs are previewed with the one that allows any content.
- */
+/** Returns the server's dry run of the steps, and of the new configs whose schemas are missing. */
 export async function previewSteps(
   context: Context,
   { project, directory, commitRange, targetFlags }: Comparison,
-  { steps, items }: { readonly steps: readonly Step[]; readonly items: readonly ChangesetItem[] },
+  { steps, items, missingSchemas = [] }: Part & { readonly missingSchemas?: readonly MissingSchema[] },
   options: ChangeOptions,
 ): Promise<WritePreview> {
-  const itemsByKey = new Map(items.map((item) => [item.key, item]));
-  const toItem = (step: Step): ChangesetItem => {
-    const patch = opensChangeRequest(options) ? toOrderedPatch(project.id, step) : undefined;
-    if (patch?.sendAs === 'patch') return patch.item;
-    if (step.kind !== 'create') return toWriteItem(project.id, step);
-    const { key, value: content } = step.local;
-    return (
-      itemsByKey.get(key) ?? { projectId: project.id, key, operation: 'create', schemaId: anyJsonSchemaId, content }
-    );
-  };
+  const sentItems = items.map((item, position): ChangesetItem => {
+    const step = steps[position];
+    const patch = step && opensChangeRequest(options) ? toOrderedPatch(project.id, step) : undefined;
+    return patch?.sendAs === 'patch' ? patch.item : item;
+  });
   const previews: WritePreview[] = [];
-  for (const part of splitIntoParts({ steps, items: steps.map(toItem) }))
+  for (const part of splitIntoParts({ steps, items: sentItems }))
     previews.push(await previewWrite(context, part, options));
+  const newConfigs = missingSchemas.map(({ key, name, step }) => ({
+    key,
+    content: step.local.value,
+    schemaName: name,
+  }));
   const warnings = withAdvice(
-    previews.flatMap((preview) => preview.warnings),
+    [...previews.flatMap((preview) => preview.warnings), ...(await previewNewConfigs(context, project.id, newConfigs))],
     {
       'placeholder-unresolved': `To store a whole text as a template, add template: true to its entry in ${mappingsFileName}.`,
       'plain-password': commitRange
