@@ -65,7 +65,7 @@ describe('a schema whose configs are written continuously', () => {
     expect(proposals.length).toBeLessThanOrEqual(4);
   });
 
-  it('reports the contention if a node on an older release cannot pause writes', async () => {
+  it('reports the contention if writes continue in spite of the hold', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     addConfig(machine, 'p1', 'app', schemaId, '5');
     const node = createServices(machine, () => writeConfig(createServices(machine).direct as Node, 'app', 4));
@@ -73,7 +73,6 @@ describe('a schema whose configs are written continuously', () => {
       code: 'schema-changed',
       message: expect.stringContaining('kept changing concurrently') as string,
     });
-    expect(machine.log.some(({ data }) => data && Buffer.from(data).includes('"schema.hold"'))).toBe(false);
   });
 });
 
