@@ -78,7 +78,7 @@ export async function prepareTarget(
     await call(`${url}/v1/projects/${projectId}/secrets/${name}`, 'PUT', { value }, authorization);
   const configs = `/v1/projects/${projectId}/configs`;
   const create = (key: string, content: object) =>
-    call(`${url}${configs}`, 'POST', { key, schemaId, content }, authorization);
+    call(`${url}${configs}?accept=plain-password`, 'POST', { key, schemaId, content }, authorization);
   for (let n = 0; n < configCount; n++) await create(`config-${n}`, sampleConfig(n));
   for (const [key, content] of Object.entries(extraConfigs)) await create(key, content);
   return { url, pid, authorization, apiKey, configs };

@@ -1,6 +1,6 @@
 import { chmodSync } from 'node:fs';
 import { loadavg } from 'node:os';
-import { JsonText, jsonText } from '@config-guardian/values';
+import { JsonText, jsonText, warningLevels } from '@config-guardian/values';
 import { maxEnvironments } from '../../apps/server/src/access/projects/environment.rules';
 import { maxTeamRoles } from '../../apps/server/src/access/teams/commands/set-team-role.command';
 import { maxCopiedRoles } from '../../apps/server/src/changes/environments/commands/create-project-like.command';
@@ -19,8 +19,8 @@ import { median, printTable } from './load-run';
 
 /**
  * Sends the most expensive writes that the limits allow to the leader of three nodes. Fails if they cause an election,
- * and reports the slowest linearizable read on any node. The cases named `checks` fail if a strict write or a dry run
- * delays a read much more than the plain write. `npm run bench -- stalls [pattern of cases]`
+ * and reports the slowest linearizable read on any node. The cases named `checks` fail if a dry run
+ * delays a read much more than the write. `npm run bench -- stalls [pattern of cases]`
  */
 const [filter = ''] = process.argv.slice(2);
 /** The probes share the CPUs with the nodes, so frequent ones would cause the delays that they measure. */
@@ -222,8 +222,9 @@ interface Delays {
 
 type Probe = (work: () => Promise<unknown>) => Promise<Delays>;
 
-const writeKinds = ['plain', 'strict', 'dry run'] as const;
+const writeKinds = ['write', 'dry run'] as const;
 type WriteKind = (typeof writeKinds)[number];
+const acceptedRisks = Object.keys(warningLevels).filter((code) => code !== 'not-checked');
 
 /** Creates the config `c0`. The result replaces its content. */
 async function prepareWriter(project: Project, content: unknown) {
@@ -233,7 +234,7 @@ async function prepareWriter(project: Project, content: unknown) {
   let expectedVersion = 1;
   return async (kind: WriteKind, newContent: JsonText): Promise<void> => {
     const items = [{ projectId, key: 'c0', operation: 'update', content: newContent, expectedVersion }];
-    const query = kind === 'strict' ? '?strict=true&accept=secret-replaced,config-emptied' : '';
+    const query = kind === 'write' ? `?strict=true&accept=${acceptedRisks.join()}` : '';
     const body = jsonText({ title: 'Edit', items, dryRun: kind === 'dry run' });
     const { status, text } = await client.sendUntilServed({ method: 'POST', path: `/v1/changesets${query}`, body });
     if (status >= 300) throw new Error(`${kind}: ${status} ${text.slice(0, 500)}`);
@@ -245,16 +246,16 @@ async function prepareWriter(project: Project, content: unknown) {
 async function compareChecks(project: Project, contentAt: ContentAt, probe: Probe): Promise<readonly string[]> {
   const [before, after] = [new JsonText(jsonText(contentAt(0))), new JsonText(jsonText(contentAt(1)))];
   const write = await prepareWriter(project, before);
-  const samples: Record<WriteKind, Delays[]> = { plain: [], strict: [], 'dry run': [] };
+  const samples: Record<WriteKind, Delays[]> = { write: [], 'dry run': [] };
   for (let round = 0; round < roundsOfChecks; round++)
     for (const kind of writeKinds) {
       samples[kind].push(await probe(() => write(kind, after)));
-      if (kind !== 'dry run') await probe(() => write('plain', before));
+      if (kind !== 'dry run') await probe(() => write('write', before));
     }
   const mediansOf = (delay: keyof Delays): number[] =>
     writeKinds.map((kind) => median(samples[kind].map((sample) => sample[delay])));
-  const [plainMs = 0, ...checkedMs] = mediansOf('readMs');
-  const extraMs = Math.max(...checkedMs) - plainMs;
+  const [writeMs = 0, dryRunMs = 0] = mediansOf('readMs');
+  const extraMs = dryRunMs - writeMs;
   if (extraMs > maxExtraDelayMs) process.exitCode = 1;
   const format = (delay: keyof Delays): string => mediansOf(delay).map(Math.round).join(' / ');
   return [format('readMs'), extraMs.toFixed(0), format('busyMs')];
@@ -286,7 +287,7 @@ async function checkDuringFlood(
   while (progress.isFlooding) {
     const startedAt = performance.now();
     // The server refuses a strict write that it could not check, which throws.
-    await write('strict', contentOf(++count));
+    await write('write', contentOf(++count));
     maxMs = Math.max(maxMs, performance.now() - startedAt);
   }
   const servedCount = (await dryRuns).filter(({ status }) => status === 'fulfilled').length;
@@ -361,7 +362,7 @@ async function main(): Promise<void> {
     if (rows.length > 0)
       printTable(['case', 'accepted writes', 'elections', 'longest read, ms', 'leader busy, ms'], rows);
     const checkColumns = [
-      'plain / strict / dry run',
+      'write / dry run',
       'longest read, ms',
       `more, ms (max. ${maxExtraDelayMs})`,
       'leader busy, ms',
