@@ -148,15 +148,15 @@ function recordedSettings<Setting>({ answers }: Release, name: string): readonly
     .map(({ path, text }) => ({ ...(JSON.parse(text) as Setting), project: dirname(path) }));
 }
 
-const protectionsOf = (release: Release) =>
-  recordedSettings<{ approvals: number; secrets?: boolean }>(release, 'protection').filter(
-    ({ approvals }) => approvals > 0,
-  );
+function protectionsOf(release: Release) {
+  const protections = recordedSettings<{ approvals: number; secrets?: boolean }>(release, 'protection');
+  return protections.filter(({ approvals }) => approvals > 0);
+}
 
-const safeguardedProjectsOf = (release: Release): readonly string[] =>
-  recordedSettings<{ stages: unknown }>(release, 'safeguards').flatMap(({ project, stages }) =>
-    stages ? project : [],
-  );
+function safeguardedProjectsOf(release: Release): readonly string[] {
+  const safeguards = recordedSettings<{ stages: unknown }>(release, 'safeguards');
+  return safeguards.flatMap(({ project, stages }) => (stages ? project : []));
+}
 
 /** A new protection covers secrets by default, but a stored one must keep its meaning. */
 async function expectProtected(release: Release, admin: ApiClient): Promise<void> {
