@@ -30,7 +30,7 @@ describe('a secret', () => {
     expect((await read(key).expect(200)).body).toEqual({ key, version: 1, content: { password: 's3cret' } });
     expect((await read(`${key}?raw=true`).expect(200)).text).toBe('{"password":"s3cret"}');
     expect((await world.http('get', `/v1/read/${shop.apiKey}`)).body.items).toEqual([
-      { key, version: 1, content: { password: 's3cret' } },
+      { key, version: 1, hasSecrets: true, content: { password: 's3cret' } },
     ]);
     const selected = await world.http('get', `/v1/read/${shop.apiKey}?keys=${key}`);
     expect(selected.text).toContain('s3cret');

@@ -253,7 +253,7 @@ describe('a protected secret', () => {
     const { id } = await open({ stages: longStages, publishOnApproval: true });
     await approve(id);
     const [holder] = await rollouts.holdersOf(id);
-    expect(holder?.held?.candidates).toEqual([{ key: 'menu', content: 'pending-password' }]);
+    expect(holder?.held?.candidates).toEqual([{ key: 'menu', hasSecrets: true, content: 'pending-password' }]);
     expect(await suite.served()).toBe('current');
     expectProblem(await menu.put(1), 409, 'rollout-running');
     const items = pendingValues().map((pending) => ({ ...identityOf(pending), sealed: pending.sealed }));

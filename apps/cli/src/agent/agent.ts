@@ -145,7 +145,15 @@ class Agent {
     if (reportsUnreadFiles(settings))
       this.#unreadCandidates = new UnreadCandidates(settings, hadFiles, () => this.#served.inspect(), log);
     if (turns) {
-      const parts = { projects: this.#projects, health: this.#health, service: this.#service, log, hadFiles };
+      const isServiceUp = (): boolean => this.#isServiceUp;
+      const parts = {
+        projects: this.#projects,
+        health: this.#health,
+        service: this.#service,
+        log,
+        hadFiles,
+        isServiceUp,
+      };
       this.#turns = new ServiceTurns(settings, turns, parts);
       this.#projects.failures.trackTurns(this.#turns.running);
     }

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, readdirSync, readlinkSync, statSync, symlinkSync, watch } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, readlinkSync, statSync, symlinkSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { describeUnless, withoutProc, withoutTools } from '../../../support/runner/skip-reasons';
@@ -137,8 +137,9 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     expect([(await shell.cg('agent', '--check', ...listen)).code, cg.out]).toEqual([2, '']);
     await waitUntilApplied(await fixture.create('env', { VALUE: 5 }));
     await cg.waitForOutput('started 5');
-    await eventually('the values are cached', () =>
-      readdirSync(pathOf('cache')).some((name) => name.endsWith('.json')),
+    await eventually(
+      'the values are cached',
+      () => existsSync(pathOf('cache')) && readdirSync(pathOf('cache')).some((name) => name.endsWith('.json')),
     );
 
     await fixture.remove('env');
@@ -288,7 +289,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     await addSecret();
     await cg.waitForOutput('holds secrets');
     await cg.stop();
-    const offline = await shell.cg(...args, '--once', '--url', `http://127.0.0.1:${await freePort()}`, '--wait', '1s');
+    const offline = await shell.cg(...args, '--once', '--url', `http://127.0.0.1:${await freePort()}`);
     expect(offline).toMatchObject({ code: 2, err: like(/holds secrets/) });
     expect([shell.read('app.json'), shell.read('cache/.gitignore')]).toEqual([like(/"VALUE": 1/), '*\n']);
   });

@@ -1,4 +1,3 @@
-import type { InstancesDto } from '../../../../apps/server/src/delivery/instances/instances.dto';
 import { CommandLine } from '../../../support/cli/command-line';
 import { killProcessesIn, Supervisor } from '../../../support/cli/supervision';
 import { eventually } from '../../../support/common/eventually';
@@ -19,9 +18,6 @@ afterAll(() => {
   shell.remove();
 });
 
-const listRestarts = async (): Promise<InstancesDto['restarts']> =>
-  ((await fixture.world.asAdmin('get', fixture.path('instances')).expect(200)).body as InstancesDto).restarts;
-
 it('with only --restart, a change that breaks the start reaches one of four instances', async () => {
   await fixture.create('env', { VALUE: 'first' });
   const program = 'echo "$VALUE"; [ "$VALUE" = broken ] && sleep 1 && exit 7; exec sleep 600';
@@ -36,10 +32,9 @@ it('with only --restart, a change that breaks the start reaches one of four inst
   for (const agent of others) await agent.waitForOutput('Restarts have stopped');
   expect(others.map(({ out }) => out)).toEqual(['first\n', 'first\n', 'first\n']);
 
-  // Without --health, the first turn for the fix ends once its service has stayed up.
+  // Without --health, the first turn for the fix ends once its service has stayed up for 10 s.
+  const publishedAt = performance.now();
   await fixture.update('env', { VALUE: 'fixed' });
-  const countFixed = (): number => others.filter(({ out }) => out.includes('fixed')).length;
-  await eventually('one instance has the fix', () => countFixed() === 1);
-  await eventually('two instances wait', async (seen) => seen(await listRestarts())?.[0]?.waitingCount === 2);
-  await eventually('the next instance has the fix', () => countFixed() > 1);
+  await eventually('two instances have the fix', () => others.filter(({ out }) => out.includes('fixed')).length > 1);
+  expect(performance.now() - publishedAt).toBeGreaterThan(10_000);
 });

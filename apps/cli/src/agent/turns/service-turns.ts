@@ -38,6 +38,8 @@ export interface AgentParts {
   readonly log: AgentLog;
   /** Whether files from an earlier run exist, without which the service cannot have been serving. */
   readonly hadFiles: boolean;
+  /** Whether the service has finished starting. Until then, a failed reload says nothing about the values. */
+  readonly isServiceUp: () => boolean;
 }
 
 /** The state after a write of the files. */
@@ -62,6 +64,7 @@ interface ReloadRun {
   readonly keys: readonly string[];
   /** Whether the service may have had a candidate before this run, and so may still have it if the run fails. */
   readonly mayReplaceCandidate: boolean;
+  readonly wasServiceUp: boolean;
 }
 
 export class ServiceTurns implements ReloadGate {
@@ -153,17 +156,23 @@ export class ServiceTurns implements ReloadGate {
   beforeActions(): void {
     this.#taker.onRestarting();
     const { outdatedKeys, mayRunCandidate } = this.running;
-    this.#currentRun = { values: this.#latestValues, keys: outdatedKeys, mayReplaceCandidate: mayRunCandidate };
+    this.#currentRun = {
+      values: this.#latestValues,
+      keys: outdatedKeys,
+      mayReplaceCandidate: mayRunCandidate,
+      wasServiceUp: this.agent.isServiceUp(),
+    };
     this.running.recordLoad();
   }
 
   afterActions(hasSucceeded: boolean): void {
     if (!this.#currentRun) return;
-    const { values, keys, mayReplaceCandidate } = this.#currentRun;
+    const { values, keys, mayReplaceCandidate, wasServiceUp } = this.#currentRun;
     this.#currentRun = undefined;
     if (!hasSucceeded) {
       this.running.markUncertain(keys);
       if (mayReplaceCandidate) this.running.markCandidateUncertain();
+      if (!wasServiceUp) this.#taker.giveBackTurn();
       return this.#taker.onRestartFailed(values);
     }
     // A reload gives the service the values that were current when the reload began.

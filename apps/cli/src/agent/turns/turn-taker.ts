@@ -191,7 +191,14 @@ export class TurnTaker {
     const wasWaiting = this.#isWaiting;
     this.#isStopped = true;
     this.#endWaiting('idle');
-    if (wasWaiting) this.#giveBackTurn();
+    if (wasWaiting) this.giveBackTurn();
+  }
+
+  /** Ends a turn without a result, if the agent has asked for one. */
+  giveBackTurn(): void {
+    const values = this.#lastStart?.values ?? unknownValues;
+    const at = this.#lastStart?.at ?? this.deps.clock.now();
+    this.#outbox.withdraw(() => ({ ...values, result: 'skipped', serviceUptimeMs: this.#msSince(at) }));
   }
 
   /** Calls back once no result is left to send to the cluster, so that the agent can exit. */
@@ -305,7 +312,7 @@ export class TurnTaker {
     this.#endWaiting('idle');
     if (this.#askedKeys.length > 0) this.deps.log.info('No turn is needed: the service runs with the current values.');
     this.#askedKeys = [];
-    if (wasWaiting) this.#giveBackTurn();
+    if (wasWaiting) this.giveBackTurn();
     this.deps.onDecision('skip');
   }
 
@@ -327,12 +334,6 @@ export class TurnTaker {
 
   #recordStart(values: TurnValues, keys: readonly string[]): void {
     this.#lastStart = { values, keys, at: this.deps.clock.now(), outcome: 'unknown' };
-  }
-
-  #giveBackTurn(): void {
-    const values = this.#lastStart?.values ?? unknownValues;
-    const at = this.#lastStart?.at ?? this.deps.clock.now();
-    this.#outbox.withdraw(() => ({ ...values, result: 'skipped', serviceUptimeMs: this.#msSince(at) }));
   }
 
   #report({ values, at }: Start, outcome: TurnOutcome): void {
