@@ -17,8 +17,12 @@ export default defineConfig(({ command }) => ({
     target: 'es2022',
     license: { fileName: 'assets/licenses.md' },
     modulePreload: { polyfill: false },
-    // One file compresses better than the many small chunks that the entry shares with the screens.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'shell', tags: ['$initial'] }] } } },
+    rolldownOptions: {
+      // Otherwise the entry would contain every module of this library that any screen uses, because of its index.ts.
+      treeshake: { moduleSideEffects: [{ test: /libs[\\/]values[\\/]/, sideEffects: false }] },
+      // One file compresses better than the many small chunks that the entry shares with the screens.
+      output: { codeSplitting: { groups: [{ name: 'shell', tags: ['$initial'] }] } },
+    },
     reportCompressedSize: false,
     chunkSizeWarningLimit: 1_000,
   },
