@@ -61,6 +61,7 @@ describeConsole("the server's warnings in the console", () => {
     expect(await user.a11yViolationsOnAllDevices()).toEqual([]);
     expect(await scene.version()).toBe(1);
     await press('Publish');
+    await press(/^Accept risk/);
     await page.getByText('Version 2 published').waitFor();
   });
 
@@ -76,7 +77,7 @@ describeConsole("the server's warnings in the console", () => {
     await field(page, 'Key').fill('mail');
     await press('Continue without a schema');
     await enterJson({ password: '{cipher}typed' });
-    await expectOnce('mail#/password', 'hint');
+    await expectOnce('mail#/password');
   });
 
   it('warns about a rollback past a rotation', async () => {
@@ -140,16 +141,14 @@ describeConsole("the server's warnings in the console", () => {
     await expectOnce('This change empties app.');
   });
 
-  it('rotates a secret after a halted rotation only on the second attempt', async () => {
+  it('reports the hint of a rotation that follows a halted one', async () => {
     const rotation = { value: 'typed', stages: longStages };
     await scene.startAndHalt((await scene.send('post', `${scene.path}/secrets/db/rotations`, rotation)).id);
     await open('/secrets');
     await press('Rotate: db');
     await page.getByLabel('Value', { exact: true }).fill('typed');
     await press('Rotate secret');
-    await expectOnce('This one has no stages');
-    expect(await scene.version()).toBe(1);
-    await press('Rotate secret');
+    await expectOnce('This one has no stages', 'hint');
     await page.getByText('Saved secret db.').waitFor();
     expect(await scene.version()).toBe(2);
   });

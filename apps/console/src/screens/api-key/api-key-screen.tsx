@@ -143,9 +143,11 @@ function ProjectApiKey({ projectId }: { projectId: string }) {
 
 function RevokeButton({ projectId, name, keyUse }: { projectId: string; name: string; keyUse: KeyUse }) {
   const revoke = useChange(
-    (keyName: string, header) =>
+    (keyName: string, header, query) =>
       dataOf(
-        api.DELETE('/v1/projects/{projectId}/api-keys/{keyName}', { params: { path: { projectId, keyName }, header } }),
+        api.DELETE('/v1/projects/{projectId}/api-keys/{keyName}', {
+          params: { path: { projectId, keyName }, header, query },
+        }),
       ),
     { invalidates: [['project', projectId]], successMessage: () => 'API key revoked.' },
   );
