@@ -817,7 +817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the configs of a project
@@ -974,7 +974,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a config
@@ -1122,7 +1122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1191,7 +1191,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Validate config content
@@ -1255,7 +1255,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Search configs across projects
@@ -1308,7 +1308,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the latest config change in each project
@@ -1361,7 +1361,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the revisions of a config
@@ -1405,7 +1405,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a revision of a config
@@ -1466,7 +1466,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Compare two versions of a config
@@ -1637,7 +1637,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1696,7 +1696,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1747,7 +1747,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a schema
@@ -1807,7 +1807,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -1887,7 +1887,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Preview the impact of a schema change
@@ -1924,7 +1924,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the cluster and its members
@@ -1986,7 +1986,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2036,7 +2036,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2090,7 +2090,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2140,7 +2140,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2206,7 +2206,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2256,7 +2256,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the webhooks of a project
@@ -2322,7 +2322,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2375,7 +2375,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a webhook
@@ -2443,7 +2443,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2497,7 +2497,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2548,7 +2548,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2602,7 +2602,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2653,7 +2653,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2698,7 +2698,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List webhook deliveries
@@ -2740,7 +2740,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a webhook delivery
@@ -2790,7 +2790,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2832,7 +2832,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the retention policy of a project
@@ -2892,7 +2892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -2963,7 +2963,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3077,7 +3077,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3155,7 +3155,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Check whether a rollout could start
@@ -3221,7 +3221,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List rollouts
@@ -3346,7 +3346,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a rollout
@@ -3403,7 +3403,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3462,7 +3462,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3524,7 +3524,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3590,7 +3590,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3632,7 +3632,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the safeguards of a project
@@ -3700,7 +3700,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3755,7 +3755,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
       security:
         - apiKey: []
       summary: Ask for a turn to restart
@@ -3816,7 +3816,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3858,7 +3858,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the protection settings of a project
@@ -3925,7 +3925,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -3968,7 +3968,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4060,7 +4060,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List change requests
@@ -4251,7 +4251,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a change request
@@ -4388,7 +4388,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4450,7 +4450,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4513,7 +4513,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4722,7 +4722,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-19990"
+          $ref: "#/components/responses/no-leader-5643f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4848,7 +4848,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -4892,7 +4892,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the comments on a change request
@@ -4953,7 +4953,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5015,7 +5015,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5077,7 +5077,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Find out who could approve a change
@@ -5117,7 +5117,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Find out who can approve a change request
@@ -5238,7 +5238,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the environments of a project
@@ -5306,7 +5306,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5438,7 +5438,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the overrides of a config
@@ -5485,7 +5485,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List changesets
@@ -5672,7 +5672,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a changeset
@@ -5808,7 +5808,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5865,7 +5865,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -5910,7 +5910,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the consumers of shared configs
@@ -6082,7 +6082,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the configs that are shared with a project
@@ -6122,7 +6122,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the delegation settings of a project
@@ -6180,7 +6180,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6224,7 +6224,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the secrets of a project
@@ -6297,7 +6297,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-19990"
+          $ref: "#/components/responses/no-leader-5643f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6346,7 +6346,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6465,7 +6465,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List schemas
@@ -6543,7 +6543,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6588,7 +6588,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the versions of a schema
@@ -6633,7 +6633,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a version of a schema
@@ -6693,7 +6693,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Validate a value against a schema
@@ -6754,7 +6754,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6806,7 +6806,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Exchange a login grant for tokens
@@ -6884,11 +6884,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
-          content:
-            application/problem+json:
-              schema:
-                $ref: "#/components/schemas/ProblemDto"
+          $ref: "#/components/responses/no-leader-146e9"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -6939,7 +6935,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a user
@@ -6994,7 +6990,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7038,7 +7034,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List a user's API tokens
@@ -7120,7 +7116,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7173,7 +7169,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7222,7 +7218,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List teams
@@ -7282,7 +7278,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7324,7 +7320,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a team with its members and roles
@@ -7369,7 +7365,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7412,7 +7408,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7454,7 +7450,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7496,7 +7492,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the teams of a user, with their roles
@@ -7536,7 +7532,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the team roles of a project
@@ -7607,7 +7603,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7665,7 +7661,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7707,7 +7703,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7749,7 +7745,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the group roles of a project
@@ -7809,7 +7805,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7867,7 +7863,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7909,7 +7905,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -7974,7 +7970,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List projects
@@ -8037,7 +8033,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8089,7 +8085,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get a project
@@ -8152,7 +8148,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8217,7 +8213,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8289,7 +8285,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8330,7 +8326,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List API keys
@@ -8370,7 +8366,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get your permissions in a project
@@ -8407,7 +8403,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the current user
@@ -8449,7 +8445,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the roles of a user
@@ -8491,7 +8487,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List the members of a project
@@ -8561,7 +8557,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8625,7 +8621,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8672,7 +8668,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8718,7 +8714,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the display names of SSO users
@@ -8771,7 +8767,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Log in
@@ -8821,7 +8817,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Refresh tokens
@@ -8861,7 +8857,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       summary: Log out
@@ -8920,7 +8916,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -8961,7 +8957,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List your sessions
@@ -9010,7 +9006,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9059,7 +9055,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List users
@@ -9117,7 +9113,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9179,7 +9175,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9232,7 +9228,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the names of deleted users
@@ -9272,7 +9268,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -9339,7 +9335,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Export configs to a file
@@ -9533,7 +9529,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Compare projects, environments or points in time
@@ -9599,7 +9595,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Preview a find-and-replace across configs
@@ -9706,7 +9702,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List values by environment
@@ -9746,7 +9742,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Check whether values have changed
@@ -9857,7 +9853,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List recent changes
@@ -9911,7 +9907,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List projects with their environments and connected services
@@ -9965,7 +9961,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List who can read or change each project
@@ -10005,7 +10001,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List what a user leaves behind
@@ -10046,7 +10042,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List what a member leaves behind in a project
@@ -10110,7 +10106,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Preview the undo of a change
@@ -10177,7 +10173,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Preview a point-in-time restore
@@ -10230,7 +10226,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
       security:
         - apiKey: []
       summary: Report applied changes
@@ -10285,7 +10281,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List instances
@@ -10354,7 +10350,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10415,7 +10411,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10481,7 +10477,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
         "504":
           $ref: "#/components/responses/outcome-unknown"
       security:
@@ -10586,7 +10582,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: List audit records
@@ -10623,7 +10619,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Verify the audit log
@@ -10660,7 +10656,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Get the Redis mirror status
@@ -10703,7 +10699,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Rebuild the Redis mirror
@@ -10747,7 +10743,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader-48ee5"
+          $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
       summary: Take a backup
@@ -10810,7 +10806,7 @@ paths:
         "500":
           $ref: "#/components/responses/internal-error"
         "503":
-          $ref: "#/components/responses/no-leader"
+          $ref: "#/components/responses/no-leader-e9c6f"
       security:
         - bearer: []
       summary: Restore a backup
@@ -11445,10 +11441,10 @@ components:
             - $ref: "#/components/schemas/OfferedWindowDto"
         acceptsUnreadKeys:
           type: boolean
-          description: True if reports may have `unreadKeys`, `startupKeys` and `baseline`.
+          description: "Always true: reports may have `unreadKeys`, `startupKeys` and `baseline`."
         acceptsTurns:
           type: boolean
-          description: True if instances can ask for turns to restart.
+          description: "Always true: instances can ask for turns to restart."
       required:
         - window
     ConfigSourceDto:
@@ -23439,7 +23435,13 @@ components:
           schema:
             $ref: "#/components/schemas/ProblemDto"
     no-leader:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    no-leader-146e9:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `cluster-upgrading`: Cluster upgrade in progress."
       content:
         application/problem+json:
           schema:
@@ -23450,8 +23452,14 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/ProblemDto"
-    no-leader-48ee5:
-      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `too-stale`: State too stale. `index-not-reached`: Log index not reached."
+    no-leader-5643f:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out. `secrets-key-missing`: Encryption key missing. `cluster-upgrading`: Cluster upgrade in progress."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/ProblemDto"
+    no-leader-e9c6f:
+      description: "`no-leader`: No leader. `not-ready`: Node not ready. `overloaded`: Node overloaded. `timeout`: Operation timed out."
       content:
         application/problem+json:
           schema:

@@ -30,7 +30,7 @@ export const itemFieldsOf = ({ note, confirm }: ChangeIntent): IntentFields => (
 export const withIntent = (summary: string, { emergency }: IntentFields): string =>
   emergency ? `${summary} in an emergency (${emergency.reason})` : summary;
 
-/** The options that a change request stores and its approvals cover. All need cluster version 4. */
+/** The options that a change request stores and its approvals cover. */
 export interface RequestOptions {
   /** The log index of the change that the items undo. */
   readonly reverts?: number | null | undefined;
@@ -39,9 +39,9 @@ export interface RequestOptions {
   /** The stages and checks of its rollout, as JSON text. */
   readonly stages?: string | null | undefined;
   readonly checks?: string | null | undefined;
-  /** The signals that its rollout ignores, as JSON text. This needs cluster version 6. */
+  /** The signals that its rollout ignores, as JSON text. */
   readonly ignore?: string | null | undefined;
-  /** Whether each stage needs successful work with the change. This needs cluster version 8. */
+  /** Whether each stage needs successful work with the change. */
   readonly requireWork?: boolean | null | undefined;
   /** Whether its risks are only reported. It does not affect what is published, so the hash omits it. */
   readonly isRollback?: boolean | null | undefined;

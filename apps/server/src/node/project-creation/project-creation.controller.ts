@@ -71,7 +71,7 @@ export class ProjectCreationController {
   })
   @Writes(CreatedProjectDto, {
     status: 201,
-    problems: ['project-not-found', 'name-taken', 'nested-environment', 'too-many-environments'],
+    problems: ['project-not-found', 'name-taken', 'nested-environment', 'too-many-environments', 'cluster-upgrading'],
   })
   createEnvironment(
     @Param('projectId') projectId: string,

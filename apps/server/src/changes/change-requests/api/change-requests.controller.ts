@@ -271,7 +271,7 @@ export class ChangeRequestsController {
       'Applies the changes atomically. The change request must have all required approvals, and its scheduled ' +
       'time, if any, must have passed. Requires the same roles as making the changes directly.',
   })
-  @WritesChangeRequest(...writeProblems, 'risky-change')
+  @WritesChangeRequest(...writeProblems, 'risky-change', 'cluster-upgrading')
   publish(
     @Param('requestId') id: string,
     @Body() dto: DecideRequestDto,

@@ -104,9 +104,9 @@ export class HealthEventDto {
   @ApiProperty({ type: OfferedWindowDto, nullable: true, description: 'Null if there is nothing to report.' })
   readonly window: OfferedWindowDto | null;
 
-  @ApiPropertyOptional({ description: 'True if reports may have `unreadKeys`, `startupKeys` and `baseline`.' })
+  @ApiPropertyOptional({ description: 'Always true: reports may have `unreadKeys`, `startupKeys` and `baseline`.' })
   readonly acceptsUnreadKeys?: boolean;
 
-  @ApiPropertyOptional({ description: 'True if instances can ask for turns to restart.' })
+  @ApiPropertyOptional({ description: 'Always true: instances can ask for turns to restart.' })
   readonly acceptsTurns?: boolean;
 }

@@ -1,5 +1,6 @@
 // Reduces the evidence that the leader records during a rollout (recording.rules.ts) to a summary. The API returns it,
 // and it is stored through the log after the rollout has ended, so its format must stay backward compatible.
+import type { Count } from '../../instances/counters.rules';
 import type { Row } from './findings.rules';
 import type { Recording } from './recording.rules';
 import { endRecovery } from './recovery.rules';
@@ -26,9 +27,14 @@ const maxSeries = 10;
 /** Leaves room for the rest of the log entry within 64 KB. */
 const maxStoredBytes = 63_000;
 
+const toCount = ({ all, bad }: Count): Count => ({ all, bad });
+
 export const summarize = ({ rows, recoveryWatch }: Recording): EvidenceSummary => ({
   rows: rows.map(({ samples, ...row }, position) => ({
     ...row,
+    with: toCount(row.with),
+    without: toCount(row.without),
+    before: toCount(row.before),
     series: position < maxSeries ? toPoints(samples) : undefined,
   })),
   recovery: recoveryWatch?.recovery ?? null,
