@@ -62,7 +62,7 @@ async function rollOutThroughFaults(cluster: ClusterOfProcesses, services: Servi
     for (const instance of ['web-1', 'web-2']) services.push(await startService(urls, consumer, instance));
   const countWith = (value: string): number => services.filter((config) => config.get('kafka') === value).length;
 
-  const { id, hash } = await admin.do('POST', `${secretPath}/rotations`, { value: 'new', stages });
+  const { id, hash } = await admin.do('POST', `${secretPath}/rotations`, { value: 'new', stages, requireWork: false });
   const rolloutPath = `/v1/rollouts/${String(id)}`;
   await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
   await admin.do('POST', `${rolloutPath}/pause`, {});

@@ -49,7 +49,11 @@ function checkReads({ reads }: NodeView, project: Project): void {
     const read = reads.get(project)!.find(({ key }) => key === config.key);
     if (read) adoptListOrder(config.source ?? config, read.content.tags);
     const { key, version, content } = config;
-    expectEqual(config.name, read, content && { key, version, content: toDocument(content, config.resolve) });
+    expectEqual(
+      config.name,
+      read,
+      content && { key, version, hasSecrets: true, content: toDocument(content, config.resolve) },
+    );
   }
 }
 

@@ -77,7 +77,8 @@ export class StagedProject {
   toRequest(key: string, stages: readonly Stage[]): object {
     const content: Value = { origin: 'candidate' };
     const item = { projectId: this.project.projectId, key, operation: 'update', content, expectedVersion: 1 };
-    return { title: key, items: [item], stages };
+    // Most of these fleets get no requests.
+    return { title: key, items: [item], stages, requireWork: false };
   }
 
   /** Opens a change request and starts its rollout. Returns its ID. */

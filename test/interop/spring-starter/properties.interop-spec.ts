@@ -138,7 +138,11 @@ describeUnless(withoutTools('flock', 'mvn'), 'the Spring Boot starter', () => {
         expect(await actuator('info')).toContain('spring.datasource.url in greeting');
 
         const changeset = await changesetFor(project.projectId, { 'spring.datasource.url': 'jdbc:h2:mem:third' });
-        const { id, hash } = await admin.do('POST', '/v1/requests', { ...changeset, stages: shortStage });
+        const { id, hash } = await admin.do('POST', '/v1/requests', {
+          ...changeset,
+          stages: shortStage,
+          requireWork: false,
+        });
         await admin.do('POST', '/v1/rollouts', { requestId: id, hash });
         const rollout = async (): Promise<RolloutDto> =>
           (await admin.do('GET', `/v1/rollouts/${String(id)}`)) as unknown as RolloutDto;

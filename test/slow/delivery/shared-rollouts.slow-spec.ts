@@ -66,7 +66,7 @@ it('rotates a secret of 25 consumers with one request and one approval, and halt
   const rotate = async (value: string, stages: readonly object[]): Promise<string> => {
     const { body } = await world
       .as(author, 'post', `/v1/projects/${owner.id}/secrets/password/rotations`)
-      .send({ value, stages, publishOnApproval: true })
+      .send({ value, stages, publishOnApproval: true, requireWork: false })
       .expect(201);
     expect(await requests.decide(body.id, 'approve', approver)).toMatchObject({ status: 200 });
     return body.id;

@@ -72,7 +72,7 @@ describeConsole('environments in the console', () => {
     await dialog.getByRole('checkbox', { name: /^\d of 3 configs/ }).check();
     await dialog.getByRole('status', { name: 'require a rollout' }).getByText('production').waitFor();
     await press(author, 'Open change requests');
-    await see(author, 'Not live yet in 3 environments');
+    await see(author, 'Not live yet. Publish or start each one');
     const unchanged = { content: { host } };
     expect(await Promise.all([base, staging, production].map(flagsOf))).toMatchObject([
       unchanged,

@@ -222,9 +222,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
     onClose();
     if (!isSplit) return;
     for (const queryKey of affectedQueryKeys) void queryClient.invalidateQueries({ queryKey });
-    notifyWarning(
-      `Not live yet in ${formatCount(stagedIds.length, 'environment')} with required stages. Continue under Change requests.`,
-    );
+    notifyWarning('Not live yet. Publish or start each one under Change requests.');
   };
   const selectedCount = formatCount(selectedItems.length, isUndo ? 'change' : 'config');
   return (

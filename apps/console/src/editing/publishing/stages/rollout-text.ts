@@ -16,8 +16,7 @@ const ignoreFlag = new RegExp(String.raw` with --ignore (${Object.keys(signalDes
 /** Rewords a sentence about a rollout, which the server writes for `cg`: it has qualified app names and flags. */
 export function rewordForConsole(text: string, rollout?: Rollout): string {
   const { apps = [], assessments = [], bystanders = [] } = rollout ?? {};
-  return spellOutApps(text, [...apps, ...assessments, ...bystanders]).replace(
-    ignoreFlag,
-    (_match, signal: IgnorableSignal) => ` and ignore ${signalDescriptions[signal]}`,
-  );
+  return spellOutApps(text, [...apps, ...assessments, ...bystanders])
+    .replace(ignoreFlag, (_match, signal: IgnorableSignal) => ` and ignore ${signalDescriptions[signal]}`)
+    .replace(' with --no-require-work', ' with “Require work” set to “Never”');
 }
