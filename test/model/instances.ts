@@ -54,7 +54,9 @@ export class Instances {
       const rotation = rollout instanceof Rotation ? rollout : undefined;
       const request = rollout instanceof Rotation ? undefined : rollout?.request;
       const ids = request ? this.scenario.requests.get(request) : rotation?.ids;
-      const candidates = candidate && [{ key, content: toDocument(candidate, (rotation ?? project).resolve) }];
+      const candidates = candidate && [
+        { key, hasSecrets: true, content: toDocument(candidate, (rotation ?? project).resolve) },
+      ];
       // The design does not say where an undo puts a restored list entry.
       const comparable = (offers: readonly object[]): unknown =>
         JSON.parse(JSON.stringify(offers), (field, value: unknown) =>
