@@ -20,7 +20,9 @@ let shell: CommandLine;
 let projectName: string;
 
 async function cg(...args: string[]): Promise<{ out: string; err: string }> {
-  const result = await shell.cg(...args);
+  // The story includes risky steps on purpose, to check what cg says about them.
+  const isWrite = ['set', 'unset', 'promote'].includes(args[0] ?? '');
+  const result = await shell.cg(...args, ...(isWrite ? ['--yes'] : []));
   expect({ args, ...result }).toMatchObject({ code: 0 });
   return result;
 }

@@ -307,7 +307,10 @@ it('asks for --yes only to revoke the API key that instances use', async () => {
     .expect(204);
   expect(await cg('api-key', 'list', '-p', name)).toMatch(/^web +mail,web,web-\* .* 1 +\d{4}-.*$/m);
   expect(await shell.cg('project', 'new-key', name)).toMatchObject({ code: 0, err: like(/stay valid: web\./) });
-  expect(await shell.cg('api-key', 'revoke', 'web', '-p', name)).toMatchObject({ code: 2, err: like(/In use by 1 /) });
+  expect(await shell.cg('api-key', 'revoke', 'web', '-p', name)).toMatchObject({
+    code: 2,
+    err: like(/locks out 1 instance/),
+  });
   await cg('api-key', 'revoke', 'web', '--yes', '-p', name);
   await world.http('get', `/v1/read/${apiKey}`).expect(401);
 });
@@ -320,12 +323,15 @@ it('treats revoking an API key that an anonymous client has used as risky', asyn
     [defaultKey, ['project', 'new-key', name]],
   ] as const) {
     await world.http('get', `/v1/read/${apiKey}`).expect(200);
-    expect(await shell.cg(...command, '--strict')).toMatchObject({ code: 2, err: like(/A client used [^]*--yes/) });
+    expect(await shell.cg(...command)).toMatchObject({
+      code: 2,
+      err: like(/a client that used [^]*--accept key-in-use/),
+    });
     await world.http('get', `/v1/read/${apiKey}`).expect(200);
-    expect(await shell.cg(...command)).toMatchObject({ code: 0, err: like(/^Warning: A client used /) });
+    expect(await shell.cg(...command, '--accept', 'key-in-use')).toMatchObject({ code: 0 });
     await world.http('get', `/v1/read/${apiKey}`).expect(401);
   }
-  await cg('project', 'new-key', name, '--strict');
+  await cg('project', 'new-key', name);
 });
 
 it('delete, apply --prune, promote and new-key report how many instances are affected', async () => {
@@ -350,7 +356,7 @@ it('delete, apply --prune, promote and new-key report how many instances are aff
     expect(await shell.cg('project', 'new-key', project.name)).toMatchObject({
       code: 2,
       out: '',
-      err: like(/would revoke the API key of .* immediately\.\n +In use by 1 running instance\.\n.*--grace 24h/),
+      err: like(/locks out 1 instance .*\n.*--grace 24h/),
     });
     await cg('pull', 'configs', ...flags);
     rmSync(join(shell.folder, 'configs/mail.json'));

@@ -29,14 +29,9 @@ afterEach(() => {
 });
 
 describeUnless(withoutTools('script'), 'on a terminal', () => {
-  it('asks before a rollback that reverses a rollback', async () => {
-    await ada.cg('set', 'web#/port', '2', '--emergency', 'It is down.');
-    await ada.cg('rollback', 'web');
-    const declined = await ada.onTerminal(['rollback', 'web'], [['Return to version 2? (y/n): ', 'n\r']]);
-    expect(declined).toMatchObject({ code: 2, out: like(/\nNothing was changed\.\n$/) });
-  });
-
   it('asks before it empties a config, even if the value was piped', async () => {
+    const { id } = await world.aSchema(true);
+    await ada.cg('set', 'web#/port', '2', '--schema', id, '--emergency', 'Allow any content.');
     const answering = (answer: string) =>
       ada.bash(`echo ${answer} | script -qec 'echo {} | cg set web -f - --request' /dev/null`, { SHELL: '/bin/sh' });
     expect(await answering('n')).toMatchObject({ code: 2, out: like(/empties web.*\(y\/n\).*Nothing was changed/s) });

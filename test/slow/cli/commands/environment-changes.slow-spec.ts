@@ -102,10 +102,10 @@ describe('promoting from staging', () => {
     await promoteEverywhere('a\nb\nc\n');
     await change(patch(staging, '', 'A\nb\nc\n'), patch(production, '', 'a\nb\nlive\n')).expect(201);
     const including = [...fromStaging, '--include', 'app#', '--no-merge-text'];
-    expect(await shell.cg(...including, '--strict')).toMatchObject({ code: 2, out: '' });
-    expect(await shell.cg(...including)).toMatchObject({
+    expect(await shell.cg(...including)).toMatchObject({ code: 2, out: '' });
+    expect(await shell.cg(...including, '--yes')).toMatchObject({
       code: 0,
-      err: like(/^Warning: .* production keeps its own app#.*Nothing was promoted to production\.\n$/s),
+      err: like(/^Warning: .* keeps its override of app.*Nothing was promoted to production\.\n$/s),
     });
     const { err } = await shell.cg(...fromStaging, '--dry-run');
     expect(err.match(/(?<=^ +)[+-]\w+$/gm)).toEqual(['-c', '+live']);
@@ -114,7 +114,7 @@ describe('promoting from staging', () => {
   it('names a copied field that the base project has since reverted', async () => {
     await promoteEverywhere({ on: false });
     await change(patch(project.id, '/on', true)).expect(201);
-    await shell.cg('promote', 'production', 'app#/on');
+    await shell.cg('promote', 'production', 'app#/on', '--accept', 'override-created');
     await change(patch(project.id, '/on', false)).expect(201);
     expect((await shell.cg('promote', 'production')).err).toMatch(/keep \S*production different[^]*true, not false/);
   });
@@ -125,7 +125,7 @@ describe('promoting from staging', () => {
       201,
     );
     await promote(production).expect(200);
-    expect(await shell.cg(...fromStaging, '--strict')).toMatchObject({ code: 2, err: like(/app gets older values/) });
+    expect(await shell.cg(...fromStaging)).toMatchObject({ code: 2, err: like(/app gets older values/) });
     await shell.cg('set', 'app#/sale', 'true', '--until', '+1h', '-p', staging);
     for (const [argument, message] of [
       ['app', /cannot be mixed/],
@@ -145,8 +145,16 @@ describe('promoting from staging', () => {
       201,
     );
     await promote(staging).expect(200);
-    const { out, ...result } = await shell.cg(...fromStaging, '--publish-on-approval', '--note', 'Go.', '-o', 'json');
-    expect(result).toEqual({ code: 1, err: like(/app is not promoted.*same lines.*--keep-conflicts/) });
+    const { out, ...result } = await shell.cg(
+      ...fromStaging,
+      '--publish-on-approval',
+      '--note',
+      'Go.',
+      '--yes',
+      '-o',
+      'json',
+    );
+    expect(result).toEqual({ code: 0, err: like(/app is not promoted.*same lines.*--keep-conflicts/) });
     expect(await get(`/v1/requests/${JSON.parse(out).id}`)).toMatchObject({
       note: like(/^Go\.\n\n.*app is not promoted.*same lines/),
       items: [{ key: 'new' }],
@@ -289,10 +297,10 @@ it('promote skips and names a config that holds a temporary value', async () => 
   const until = new Date(Date.now() + 3_600_000).toISOString();
   await post('/v1/requests', { title: 'Debug', until, items: [patch(project.id, '/level', 'debug')] }).expect(201);
   for (const flags of [[], ['--request']])
-    expect(await shell.cg('promote', 'production', ...flags)).toEqual({
+    expect(await shell.cg('promote', 'production', '--yes', ...flags)).toEqual({
       code: 0,
       out: '',
-      err: like(/^Skipped app: it holds a temporary value in .*\nNothing was promoted to production\.\n$/),
+      err: like(/\nSkipped app: it holds a temporary value in .*\nNothing was promoted to production\.\n$/),
     });
   expect((await configOf(production)).content).toEqual({ level: 'info' });
 });

@@ -15,9 +15,9 @@ let schema: string;
 const fromStaging = ['promote', 'production', '--from', 'staging'];
 const stages = [{ percent: 100, seconds: 3_600 }];
 
-/** Runs a command that must succeed, in strict mode. */
+/** Runs a command that must succeed. */
 async function cg(...args: readonly string[]) {
-  const result = await shell.with({ CG_STRICT: '1' }, '', ...args);
+  const result = await shell.cg(...args);
   expect(result).toMatchObject({ code: 0, err: result.code === 0 ? result.err : '' });
   return result;
 }
@@ -30,7 +30,7 @@ const set = ({ id }: TestProject, path: string, value: unknown, ...flags: readon
 
 async function expectRefusal(args: readonly string[], warning: RegExp): Promise<void> {
   const before = await listConfigs();
-  expect(await shell.cg(...args, '--strict')).toEqual({ code: 2, out: expect.any(String), err: like(warning) });
+  expect(await shell.cg(...args)).toEqual({ code: 2, out: expect.any(String), err: like(warning) });
   expect(await listConfigs()).toEqual(before);
 }
 
@@ -75,26 +75,31 @@ describe('promote', () => {
     await cg(...fromStaging, 'app#/db/host', 'app#/db/pool');
   });
 
-  it.each([
-    ['a temporary value', ['set', 'app', '"A\\nb\\n"', '--until', '+1h'], /skips app: it holds a temporary value/],
-    ['a deletion that overrides block', ['delete', 'app', '--yes'], /skips app: the base project deleted it/],
-  ])('refuses to skip %s, but only if its key is named', async (_name, baseChange, warning) => {
-    await createEverywhere('a\nb\n');
-    await set(production, 'app', 'a\nlive\n');
-    await cg(...baseChange);
-    await expectRefusal(['promote', 'production', 'app'], warning);
-    await cg('promote', 'production');
-    expect((await shell.cg('promote', 'production', 'app')).code).toBe(0);
+  it('refuses to skip a config with a temporary value, whether or not it is named', async () => {
+    await createEverywhere({ a: 1 });
+    await set(base, 'app#/a', 2, '--until', '+1h');
+    for (const keys of [['app'], []])
+      await expectRefusal(['promote', 'production', ...keys], /skips app: it holds a temporary value/);
+    await cg('promote', 'production', '--accept', 'promotion-incomplete');
   });
 
-  it('merges an edited text, and refuses to skip a named one that conflicts', async () => {
+  it('refuses to skip a deletion that overrides block, but only if its key is named', async () => {
+    await createEverywhere('a\nb\n');
+    await set(production, 'app', 'a\nlive\n');
+    await cg('delete', 'app', '--yes');
+    await expectRefusal(['promote', 'production', 'app'], /skips app: the base project deleted it/);
+    await cg('promote', 'production');
+  });
+
+  it('merges an edited text, and refuses to skip one that conflicts', async () => {
     await createEverywhere('a\nb\nc\n');
     await set(production, 'app', 'a\nb\nlive\n');
     await set(base, 'app', 'A\nb\nc\n');
     await cg('promote', 'production');
     expect((await cg('get', 'app', '--text', '-p', production.id)).out).toBe('A\nb\nlive\n');
     await set(base, 'app', 'A\nb\nC\n');
-    await expectRefusal(['promote', 'production', 'app'], /skips app: .* has edited this text/);
+    for (const keys of [['app'], []])
+      await expectRefusal(['promote', 'production', ...keys], /skips app: .*--keep-conflicts/s);
   });
 
   it("prints the target's own diff of a merged text", async () => {
@@ -121,19 +126,17 @@ describe('promote', () => {
     await set(staging, 'app#/limits', { a: 2, b: 2 });
     await cg(...fromStaging, 'app#/limits/a', '--until', '+1h');
     for (const path of ['app#/limits/a', 'app#/limits'])
-      await expectRefusal([...fromStaging, path], /app#\/limits\/a is temporary .* use cg set/);
+      await expectRefusal([...fromStaging, path], /app#\/limits\/a is temporary .* use cg set/s);
     await cg(...fromStaging, 'app#/same', 'app#/limits/b');
     await set(production, 'app#/limits/a', 2);
     await cg(...fromStaging, 'app#/limits');
   });
 
-  it('refuses a key whose promotion would still expire, but not one with a temporary override', async () => {
+  it('refuses a key whose promotion would still expire', async () => {
     await createEverywhere({ a: 1, b: 1 });
-    await set(production, 'app#/b', 9, '--until', '+1h');
-    await cg('promote', 'production', 'app');
     await set(base, 'app#/a', 2);
     await cg('promote', 'production', 'app', '--until', '+1h');
-    await expectRefusal(['promote', 'production', 'app'], /app#\/a is temporary/);
+    await expectRefusal(['promote', 'production', 'app'], /its temporary values still expire/);
   });
 });
 
@@ -173,16 +176,6 @@ it('set refuses the published value while instances use that of a rollout', asyn
   }
 });
 
-it('rollback refuses a version whose secret has been rotated since', async () => {
-  const setSecret = (value: string) => world.asAdmin('put', `/v1/projects/${base.id}/secrets/db`).send({ value });
-  await setSecret('old');
-  await set(base, 'app', { user: 'a', password: { $secret: 'db' } }, '--schema', schema);
-  await set(base, 'app#/user', 'b');
-  await setSecret('new').expect(200);
-  await expectRefusal(['rollback', 'app', '1'], /secret db has changed since version 1/);
-  await cg('rollback', 'app', '1', '--yes');
-});
-
 it('schema change names the environment of the only config that it breaks', async () => {
   await set(staging, 'app', 1, '--schema', schema);
   expect((await shell.cg('schema', 'change', schema, '{"type": "string"}')).err).toContain(`${base.name}/staging app`);
@@ -192,7 +185,7 @@ describe('replace', () => {
   it('refuses a text that an expiry brings back', async () => {
     await createEverywhere({ a: 'old', b: 'old' });
     await set(base, 'app#/a', 'standby', '--until', '+1h');
-    await expectRefusal(['replace', 'old', 'new', '--request'], /app will contain "old"/);
+    await expectRefusal(['replace', 'old', 'new', '--request'], /text returns to app/);
   });
 
   it('names the environment of a single match', async () => {

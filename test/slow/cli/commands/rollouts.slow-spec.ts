@@ -79,9 +79,9 @@ describe('--stages', () => {
   it('rolls out one promoted field', async () => {
     const production = await anEnvironment('production');
     await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
-    await shell.cg('set', 'web', '{"port": 2}');
+    await shell.cg('set', 'web', '{"port": 2}', '--confirm');
     await anInstance({ instance: 'web-1' }, production.apiKey);
-    const started = await shell.cg('promote', 'production', 'web#/port', '--stages', '--detach');
+    const started = await shell.cg('promote', 'production', 'web#/port', '--stages', '--detach', '--yes');
     expect(started).toMatchObject({ code: 0, out: like(/\/port 1 → 2/), err: like(/Started rollout/) });
     expect(started.out).not.toContain('hosts');
   });
@@ -89,7 +89,7 @@ describe('--stages', () => {
   it('follows a promotion through an outage, and exits with 1, the reason and the former holders when it halts', async () => {
     const production = await anEnvironment('production');
     await world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({}).expect(200);
-    const change = { content: { port: 2 }, expectedVersion: 1 };
+    const change = { content: { port: 2, hosts }, expectedVersion: 1 };
     await world.asAdmin('put', `/v1/projects/${project.id}/configs/web`).send(change).expect(200);
     const holder = await anInstance({ instance: 'web-1' }, production.apiKey);
     const proxy = await aProxy();

@@ -124,7 +124,7 @@ describe('cg apply, for a commit that creates, updates and deletes configs', () 
     await finish(id);
     const setWeb = (value: string) => shell.cg('set', 'web', value, '--emergency', 'Incident.');
     await setWeb('1');
-    expect(await apply('--stages')).toMatchObject({ code: 1, err: like(/web was undone.*may still need old/) });
+    expect(await apply('--stages')).toMatchObject({ code: 2, err: like(/web was undone.*may still need old/) });
     await setWeb('2');
     await shell.git('revert', '--no-edit', 'HEAD');
     const revert = apply('--stages');
@@ -189,7 +189,7 @@ it('cg rollback, activity and set name a rollout', async () => {
   const rollback = ['rollback', '--as-of', updatedAt, '--halt-rollouts', '--yes'];
 
   for (const [code, ...args] of [
-    [0, 'set', 'web', '1'],
+    [2, 'set', 'web', '1'],
     [1, 'set', 'web', '1', '--emergency', 'Back to 1.'],
     [2, 'rollback', 'web'],
   ] as const)

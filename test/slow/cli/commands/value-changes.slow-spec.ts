@@ -153,11 +153,11 @@ it('shows a removal that is repeated as one step', async () => {
   expect(out.match(/\/old .*/g)).toEqual(['/old is removed']);
 });
 
-it('warns that a second rollback returns to the version that was rolled back', async () => {
+it('refuses a second rollback, and names the version that goes further back', async () => {
   await create('menu', { n: 1 });
   for (const n of [2, 3]) await write('menu', { n });
   expect((await cg('rollback', 'menu')).err).toBe('');
-  expect((await cg('rollback', 'menu')).err).toMatch(/rollback from version 3\..*\n.* run: cg rollback menu 1\n$/);
+  expect((await shell.cg('rollback', 'menu')).err).toMatch(/rollback from version 3,.*\n.* run: cg rollback menu 1\n/);
 });
 
 it('schedules and applies a rollback of more configs than fit in one changeset', async () => {

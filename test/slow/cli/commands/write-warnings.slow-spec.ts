@@ -229,7 +229,7 @@ describe('in a protected project', () => {
 
   it('shows the risks to reviewers, and checks them again on publishing', async () => {
     await protect();
-    const opened = await scene.request({});
+    const opened = await scene.request({}, {});
     expect(codesOf(await scene.send('get', `/v1/requests/${opened.id}`))).toEqual(['config-emptied']);
     expect((await shell.cg('requests', 'show', opened.id)).out).toContain('[config-emptied]');
     await expectRisk(await approve(opened), 'config-emptied');
@@ -257,7 +257,7 @@ describe('in a protected project', () => {
 
   it('warns that a rollback in the undo window halts a rollout', async () => {
     await protect();
-    await scene.send(...(await approve(await scene.request(withHost('new')))));
+    await scene.send(...(await approve(await scene.request(withHost('new'), {}))));
     const staged = await scene.request(withHost('newer'), { stages: longStages });
     await approve(staged);
     await scene.startRollout(staged.id);

@@ -29,7 +29,13 @@ import type { Project } from '../../api/find-project';
 import { missingSecretHints } from '../shared/missing-secrets';
 import { yesOption } from '../shared/risky-changes';
 import { planFields } from './promoted-fields';
-import { type Promotion, findingsOf, reportTargetOverrides, reportUnpromoted } from './promotion-report';
+import {
+  type Promotion,
+  findSkippedChanges,
+  findingsOf,
+  reportTargetOverrides,
+  reportUnpromoted,
+} from './promotion-report';
 import { findBaseProject } from './environments.command';
 import { inPromotionOrder, listEnvironments } from '../shared/sibling-environments';
 import type { Query } from '../../api/api';
@@ -140,7 +146,7 @@ export const promoteCommand = (): Command =>
           if (!(error instanceof ApiError)) throw error;
         });
         if (preview) warnAboutAffectedRequests(context, itemsOf(preview));
-        await risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview) : [])]);
+        await risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview, keys) : [])]);
         requireOneRollout(options, (preview?.changesets.length ?? 0) > 1);
         const submit = async (): Promise<Promotion | undefined> => {
           if (!options.stages || !preview?.changesets.length)
@@ -161,12 +167,7 @@ export const promoteCommand = (): Command =>
           reportUnpromoted(context, result, names);
           if (result.changesets.length === 0) reportRunningChanges(context, pending);
         };
-        const requireComplete = (): void => {
-          const result = promotion ?? preview ?? noChanges;
-          const unmerged = result.unmerged?.map(({ key }) => key) ?? [];
-          if (mergesText && unmerged.length > 0) abortCommand('differs', `Could not merge ${unmerged.join(', ')}.`);
-        };
-        if (!promotion) return preview && report(preview).then(requireComplete);
+        if (!promotion) return preview && report(preview);
         const items = itemsOf(promotion);
         const labels = new Map([baseProject, source].map((other) => [other?.id, `  (${other?.name})`]));
         out.object(
@@ -182,7 +183,9 @@ export const promoteCommand = (): Command =>
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
             out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
-        requireComplete();
+        // Without a preview, nobody has accepted that.
+        if (!preview && findSkippedChanges(promotion).length > 0)
+          abortCommand('differs', 'Incomplete: a config was skipped.');
         if (items.length === 0) return;
         if (!items.some(({ projectId }) => projectId === environment.id))
           return out.message(`${dryRun ? 'Dry run: nothing would be' : 'Nothing was'} promoted to ${name}.`);

@@ -146,8 +146,8 @@ async function applyDirectory(
     );
     if (!(await offerSecrets(context, passwords))) return apply();
   }
-  for (const { file } of passwordFiles)
-    if (!canHoldReferences(file)) out.message(describeManualMove(file, targetFlags));
+  const unmovable = passwordFiles.filter((each) => !movable.includes(each));
+  out.message(unmovable.map((each) => describeManualMove(each, targetFlags)));
   if (!options.dryRun) return withSecretFiles(context, movable, apply);
   await reviewKeptSecrets(context, movable);
   for (const { file } of movable) out.message(`The passwords of ${file.path} would become secrets.`);

@@ -32,11 +32,11 @@ export async function findPasswordFiles(
   return found.map((file) => ({ file, current: configsByKey.get(file.key) })).filter(({ current }) => !current?.source);
 }
 
-export function describeManualMove(file: LocalConfig, targetFlags: string): string {
+export function describeManualMove({ file, current }: PasswordFile, targetFlags: string): string {
   const remedy =
     file.format === 'text'
       ? 'Store each with cg secret set NAME, write {{secret NAME}} in its place, and add template: true to its entry in .files.yaml.'
-      : `Run ${formatSetCommand(file)} --secrets${targetFlags}, remove the file, and run cg pull.`;
+      : `Run ${formatSetCommand(file)} --secrets${current ? '' : ' --infer-schema'}${targetFlags}, remove the file, and run cg pull.`;
   return `--secrets cannot move the passwords of ${file.path}, whose format has no references. ${remedy}`;
 }
 

@@ -12,10 +12,11 @@ import { type MissingSchema } from '../plan/proposed-schemas';
 /** Returns the server's dry run of the steps, and of the new configs whose schemas are missing. */
 export async function previewSteps(
   context: Context,
-  { project, directory, commitRange, targetFlags }: Comparison,
+  comparison: Comparison,
   { steps, items, missingSchemas = [] }: Part & { readonly missingSchemas?: readonly MissingSchema[] },
-  options: ChangeOptions,
+  options: ChangeOptions & { readonly secrets?: true },
 ): Promise<WritePreview> {
+  const { project } = comparison;
   const sentItems = items.map((item, position): ChangesetItem => {
     const step = steps[position];
     const patch = step && opensChangeRequest(options) ? toOrderedPatch(project.id, step) : undefined;
@@ -33,10 +34,13 @@ export async function previewSteps(
     [...previews.flatMap((preview) => preview.warnings), ...(await previewNewConfigs(context, project.id, newConfigs))],
     {
       'placeholder-unresolved': `To store a whole text as a template, add template: true to its entry in ${mappingsFileName}.`,
-      'plain-password': commitRange
-        ? 'Change the password, because git keeps it. Store the new one with cg secret set NAME, and commit {"$secret": "NAME"} in its place.'
-        : `To move passwords from the files into secrets, run: cg apply ${directory} --secrets${targetFlags}`,
+      'plain-password': options.secrets ? undefined : adviseOnPasswords(comparison),
     },
   );
   return { items: previews.flatMap((preview) => preview.items), warnings };
 }
+
+const adviseOnPasswords = ({ directory, commitRange, targetFlags }: Comparison): string =>
+  commitRange
+    ? 'Change the password, because git keeps it. Store the new one with cg secret set NAME, and commit {"$secret": "NAME"} in its place.'
+    : `To move passwords from the files into secrets, run: cg apply ${directory} --secrets${targetFlags}`;
