@@ -2971,6 +2971,99 @@ paths:
       summary: Erase the content of versions of a config
       tags:
         - Retention
+  /v1/deleted-projects:
+    get:
+      description: Lists the projects and environments that can no longer be restored, until their history is erased. A project stands for its environments too. Requires a system administrator.
+      operationId: listDeletedProjects
+      parameters:
+        - $ref: "#/components/parameters/consistency"
+        - $ref: "#/components/parameters/maxStaleness"
+        - $ref: "#/components/parameters/minIndex"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/cursor"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            X-Config-Age:
+              $ref: "#/components/headers/X-Config-Age"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfDeletedProjectDto"
+        "400":
+          $ref: "#/components/responses/validation-failed-81c09"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader"
+      security:
+        - bearer: []
+      summary: List the deleted projects whose history can be erased
+      tags:
+        - Retention
+  /v1/deleted-projects/{projectId}/erasures:
+    post:
+      description: Permanently erases the contents of all versions, the values in change requests and the comments of a project that was deleted over a day ago, and of its environments. Authors, times and notes stay. Repeat the request until `isComplete` is true. Requires a system administrator.
+      operationId: eraseProjectHistory
+      parameters:
+        - $ref: "#/components/parameters/projectId"
+        - $ref: "#/components/parameters/Idempotency-Key"
+      responses:
+        "200":
+          description: OK
+          headers:
+            X-Config-Index:
+              $ref: "#/components/headers/X-Config-Index"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProjectErasureDto"
+        "400":
+          $ref: "#/components/responses/validation-failed"
+        "401":
+          $ref: "#/components/responses/unauthenticated"
+        "403":
+          $ref: "#/components/responses/forbidden"
+        "404":
+          $ref: "#/components/responses/project-not-found"
+        "408":
+          $ref: "#/components/responses/request-timeout"
+        "409":
+          description: "`version-in-use`: Version is in use."
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/ProblemDto"
+        "413":
+          $ref: "#/components/responses/payload-too-large"
+        "415":
+          $ref: "#/components/responses/unsupported-media-type"
+        "422":
+          $ref: "#/components/responses/value-not-representable"
+        "429":
+          $ref: "#/components/responses/rate-limited"
+        "500":
+          $ref: "#/components/responses/internal-error"
+        "503":
+          $ref: "#/components/responses/no-leader-146e9"
+        "504":
+          $ref: "#/components/responses/outcome-unknown"
+      security:
+        - bearer: []
+      summary: Erase the history of a deleted project
+      tags:
+        - Retention
   /v1/watch/counters:
     post:
       description: Records how an instance fares after a published change. SDKs call this while a `health` event asks for it. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
@@ -14110,6 +14203,53 @@ components:
         - remainingCopies
         - isSearchComplete
         - dryRun
+    DeletedProjectDto:
+      type: object
+      properties:
+        id:
+          type: string
+          example: a63db2fc-a0cd-45d7-83c0-4a13991cab88
+        summary:
+          type: string
+          example: remove deleted environment staging for good
+          description: The summary of the audit record of its removal, which is the only place that keeps its name.
+        parentName:
+          type: string
+          nullable: true
+          example: shop
+          description: The base project of an environment.
+        removedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: When it was removed permanently, usually a day after its deletion.
+      required:
+        - id
+        - summary
+        - parentName
+        - removedAt
+    PageOfDeletedProjectDto:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeletedProjectDto"
+        nextCursor:
+          type: string
+          nullable: true
+          description: Pass as `cursor` to get the next page. Null on the last page.
+      required:
+        - items
+        - nextCursor
+    ProjectErasureDto:
+      type: object
+      properties:
+        isComplete:
+          type: boolean
+          description: False if the history is too long for one request. Repeat the request until this is true.
+      required:
+        - isComplete
     CountDto:
       type: object
       properties:

@@ -34,6 +34,7 @@ import {
 } from '../../apps/server/src/access/users/commands/create-first-admin.command';
 import { createErasableUser, createUser } from '../../apps/server/src/access/users/commands/create-user.command';
 import { hardDeleteUser } from '../../apps/server/src/access/users/commands/hard-delete-user.command';
+import { eraseProjectHistory } from '../../apps/server/src/changes/retention/deleted-projects/erase-project-history.command';
 import { resetPassword } from '../../apps/server/src/access/users/commands/reset-password.command';
 import { updateUser } from '../../apps/server/src/access/users/commands/update-user.command';
 import { accountNameSteps, accountSteps, groupsProblemSteps } from './golden-account-steps';
@@ -454,4 +455,11 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...passwordChangeSteps,
   ...inheritanceSteps,
   ...groupsProblemSteps,
+  step(
+    'erase-history-of-existing-project',
+    eraseProjectHistory,
+    { projectId: 'shop', firstIndex: 1, lastIndex: 700 },
+    'root',
+  ),
+  step('erase-history', eraseProjectHistory, { projectId: 'purged', firstIndex: 1, lastIndex: 700 }, 'root'),
 ];

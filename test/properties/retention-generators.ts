@@ -2,6 +2,7 @@ import { configs } from '../../apps/server/src/content/configs/tables/configs.ta
 import { eraseVersions } from '../../apps/server/src/changes/retention/commands/erase-versions.command';
 import { pruneVersions } from '../../apps/server/src/changes/retention/commands/prune-versions.command';
 import { setRetention } from '../../apps/server/src/changes/retention/commands/set-retention.command';
+import { eraseProjectHistory } from '../../apps/server/src/changes/retention/deleted-projects/erase-project-history.command';
 import type { GeneratorContext } from './generator-context';
 import { generatorFor } from './proposal-generator';
 import type { ProposalGenerator } from './proposal-generator';
@@ -34,4 +35,10 @@ export const retentionGenerators: readonly ProposalGenerator[] = [
     const { version, checked } = aRemoval(context);
     return { ...checked, versions: [version], dependencies: [] };
   }),
+  // The part is before the first entry, because `redactedRow` does not model what a project's erasure clears.
+  generatorFor(eraseProjectHistory, (context) => ({
+    projectId: context.pick.chance(0.5) ? context.projectId() : context.newId('purged'),
+    firstIndex: 0,
+    lastIndex: 0,
+  })),
 ];

@@ -362,6 +362,9 @@ const apiTokenRows: Readonly<Record<string, Row>> = {
 const retention: Readonly<Record<string, Row>> = {
   getRetention: row(may.systemAdmin),
   setRetention: row(may.systemAdmin, () => ({ body: { versions: null, days: null } })),
+  listDeletedProjects: row(may.systemAdmin),
+  // A project that can no longer be restored would need a day to pass.
+  eraseProjectHistory: row(may.systemAdmin, () => ({}), 409),
   eraseVersions: row(may.systemAdmin, async (fixture) => {
     const { key } = await aConfig(fixture);
     const path = `/v1/projects/${fixture.project.id}/configs/${key}`;

@@ -165,7 +165,7 @@ export const contentFreeOperations: readonly string[] = `
   listWebhookDeliveries getWebhookDelivery redeliverWebhook
   getProtection setProtection liftProtection getSafeguards setSafeguards previewRollout
   listComments addComment deleteComment previewApprovers getApprovers
-  getRetention setRetention eraseVersions
+  getRetention setRetention eraseVersions listDeletedProjects eraseProjectHistory
   pauseRollout resumeRollout haltRollout finishRollout reportHealth reportCounters askForTurn reportRestart
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
   getOverview listProjects createProject getProject updateProject restoreProject getProjectPermissions

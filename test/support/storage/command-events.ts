@@ -162,6 +162,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'config.rollback': (_result, applied) => [...copyEvents(applied), 'config.rolled-back'],
   'config.delete': ['config.deleted'],
   'comment.delete': ['comment.deleted'],
+  'project.erase-history': ['project.history-erased'],
   'config.erase': (_result, applied) => repeatEvent(erasedProjects(applied), 'config.versions-erased'),
   // The configs that reference the secret change together.
   'secret.put': (_result, applied) => ['secret.put', ...bundledEvents(applied)],

@@ -35,6 +35,12 @@ export const deletedProjectsQuery = () =>
     dataOf(api.GET('/v1/projects', { params: { query: { limit: 100, cursor, deleted: true } }, signal })),
   );
 
+/** The projects that can no longer be restored, but still have a history. Only for system administrators. */
+export const erasableProjectsQuery = () =>
+  pagedQuery(['erasable-projects'], (cursor, signal) =>
+    dataOf(api.GET('/v1/deleted-projects', { params: { query: { limit: 100, cursor } }, signal })),
+  );
+
 export const deletedConfigsQuery = (projectId: string) =>
   pagedQuery(['project', projectId, 'configs', { deleted: true }], (cursor, signal) => {
     const params = { path: { projectId }, query: { limit: 50, cursor, deleted: true } };

@@ -17,6 +17,7 @@ import {
 import { withRiskOptions, yesOption } from '../shared/risky-changes';
 import { createProjectCommand } from './create-project.command';
 import { delegateCommand } from './delegate-project.command';
+import { eraseProjectCommand } from './erase-project.command';
 import { resolveNewName } from './project-names';
 import { showKey } from './show-key';
 
@@ -35,6 +36,7 @@ export const projectCommand = (): Command =>
     newKeyCommand(),
     deleteCommand(),
     restoreCommand(),
+    eraseProjectCommand(),
   ]);
 
 const listCommand = (): Command =>
@@ -142,7 +144,7 @@ const deleteCommand = (): Command =>
           `Deleted ${description}.${describeRestore(preview, `project restore ${project.id}${targetFlags}`)}`,
         );
         out.message(
-          'Its history stays in the database and in backups. To erase or prune it, restore the project first.',
+          `Its history stays in the database and in backups. After a day, a system administrator can run: cg project erase ${project.id}${targetFlags}`,
         );
       }),
     );

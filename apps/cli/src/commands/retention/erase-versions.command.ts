@@ -105,8 +105,7 @@ function describeCopies({ remainingCopies: copies, dryRun }: Erasure, key: strin
   // A deleted environment has no name.
   const deletedIds = new Set(copies.flatMap(({ projectId, projectName }) => (projectName === null ? projectId : [])));
   const restoreCommands = Array.from(deletedIds, (id) => `cg project restore ${id}${profileFlag}`);
-  const restoreAdvice =
-    'Restore deleted environments first. A day after the deletion, their copies can no longer be erased:';
+  const restoreAdvice = 'Restore deleted environments first, or run cg project erase a day after their deletion:';
   const requestAdvice = dryRun
     ? 'Withdraw unpublished change requests BEFORE you erase (cg withdraw ID). The erasure skips them, and cannot search for them later.'
     : 'To clear a change request, withdraw it if it is unpublished (cg withdraw ID), then erase the version that it was based on.';

@@ -4,7 +4,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useSearch } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
 import { copyableProjectsQuery } from '../../api/delegation';
-import { deletedProjectsQuery } from '../../api/deletion';
+import { deletedProjectsQuery, erasableProjectsQuery } from '../../api/deletion';
 import { overviewQuery } from '../../api/overview';
 import { currentUserQuery } from '../../api/queries';
 import { Empty } from '../../ui/empty';
@@ -18,6 +18,9 @@ import './home.css';
 const SetupChecklist = lazy(async () => ({ default: (await import('./setup-checklist')).SetupChecklist }));
 const CreateProject = lazy(async () => ({ default: (await import('../projects/create-project')).CreateProject }));
 const DeletedProjects = lazy(async () => ({ default: (await import('../projects/deleted-projects')).DeletedProjects }));
+const ErasableProjects = lazy(async () => ({
+  default: (await import('../retention/erasable-projects')).ErasableProjects,
+}));
 
 export function HomeScreen() {
   const { q = '', setup } = useSearch({ from: '/' });
@@ -25,6 +28,10 @@ export function HomeScreen() {
   const { data: currentUser } = useQuery(currentUserQuery());
   const { data: projects } = useInfiniteQuery(overviewQuery(''));
   const { data: deletedProjects = [] } = useInfiniteQuery(deletedProjectsQuery());
+  const { data: erasableProjects = [] } = useInfiniteQuery({
+    ...erasableProjectsQuery(),
+    enabled: currentUser?.isAdmin === true,
+  });
   const { data: copyable = [] } = useQuery({
     ...copyableProjectsQuery(),
     enabled: currentUser?.isAdmin === false && currentUser.roles.some(({ role }) => role === 'admin'),
@@ -63,6 +70,7 @@ export function HomeScreen() {
         </div>
       )}
       <Suspense>{deletedProjects.length > 0 && <DeletedProjects />}</Suspense>
+      <Suspense>{erasableProjects.length > 0 && <ErasableProjects />}</Suspense>
       <Suspense>{isCreating && <CreateProject onClose={createDialog.close} />}</Suspense>
     </Screen>
   );

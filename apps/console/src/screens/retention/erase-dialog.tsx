@@ -126,7 +126,9 @@ function RemainingCopies({ erasure, configKey }: { readonly erasure: Erasure; re
             ))}
           </ul>
           {copies.some(({ projectName }) => projectName === null) && (
-            <p>Restore deleted environments first. A day after the deletion, their copies can no longer be erased.</p>
+            <p>
+              Restore deleted environments first, or erase their history on the home page a day after their deletion.
+            </p>
           )}
           {copies.some(({ version }) => version !== null) && (
             <p>Erase each version in its own project. Replace a current version first.</p>

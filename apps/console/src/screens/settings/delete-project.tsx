@@ -64,7 +64,7 @@ export function DeleteProject({ project }: { project: Project }) {
         >
           <p>
             Its history, with all config values, stays in the database and in backups. Once the project can no longer be
-            restored, that history cannot be erased or pruned. Have a system administrator erase leaked values first.
+            restored, a system administrator can erase that history on the home page.
           </p>
         </DeletionDialog>
       )}

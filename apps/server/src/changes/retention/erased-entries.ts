@@ -6,10 +6,12 @@ import { versionsErased } from '../../content/configs/config.events';
 import { ConsensusNode } from '../../storage/consensus/consensus-node';
 import { DomainEvents } from '../../storage/consensus/domain-events';
 import { NodeDatabase } from '../../storage/database/node-database';
+import { projectHistoryErased } from './deleted-projects/project-erasure.events';
 
 const retryDelayMs = 5_000;
 const lastErasureSql = `SELECT greatest(
   (SELECT max(index) FROM content_removals WHERE reason = 'erased'),
+  (SELECT max(index) FROM project_erasures),
   (SELECT max(index) FROM comment_removals WHERE reason = 'erased')) AS index`;
 
 /** Purges this node's Raft log up to the last erasure, because earlier entries hold the erased values. */
@@ -29,6 +31,7 @@ export class ErasedEntries implements OnModuleInit, OnModuleDestroy {
     // Nodes that share a database have no Raft log.
     if (this.node.sharesDatabase) return;
     this.events.on(versionsErased, ({ index }) => this.node.log.purge?.(index));
+    this.events.on(projectHistoryErased, ({ index }) => this.node.log.purge?.(index));
     this.events.on(commentDeleted, ({ index, payload }) => {
       if (payload.erase) this.node.log.purge?.(index);
     });

@@ -15,6 +15,8 @@ export const retentionProjectRef = deletedWithProject(retentionPolicies);
 /** Replaces the hash of a change request whose values were removed. */
 export const redactedHash = '0'.repeat(64);
 
+export const redactedHaltReason = 'The reason was erased, because it may have quoted an erased value.';
+
 /** Matches the rows of the key ($2) that still have content. If the reason ($5) is `erased`, pruned rows match too. */
 const clearableInKey = `key = $2 AND (content_removed IS NULL OR (content_removed = 'pruned' AND $5 = 'erased'))`;
 const clearableInConfig = `project_id = $1 AND ${clearableInKey}`;
@@ -45,7 +47,7 @@ const redactionSql = `WITH revisions AS (
     UPDATE closed_requests SET hash = '${redactedHash}' WHERE content_index = ANY ($6)
       AND opened_index = ANY (ARRAY(SELECT opened_index FROM request_events WHERE index = ANY ($6)))
   ), halts AS (
-    UPDATE rollout_events SET reason = 'The reason was erased, because it may have quoted an erased value.'
+    UPDATE rollout_events SET reason = '${redactedHaltReason}'
     WHERE $5 = 'erased' AND type = 'halted' AND actor_id IS NULL AND index < $7::bigint
       AND request_id = ANY (ARRAY(SELECT request_id FROM request_events WHERE index = ANY ($6) AND type IN ('opened', 'edited')))
   ), evidence AS (

@@ -28,7 +28,10 @@ export async function holdSnapshotIfPruning(dataSource: DataSource): Promise<Hel
   }
 }
 
+const laterRemovalSql = `SELECT FROM content_removals WHERE index > $1
+  UNION ALL SELECT FROM project_erasures WHERE index > $1 LIMIT 1`;
+
 export async function requireNoRemovalAfter(dataSource: DataSource, index: number): Promise<void> {
-  const removals = await dataSource.query<unknown[]>('SELECT FROM content_removals WHERE index > $1 LIMIT 1', [index]);
+  const removals = await dataSource.query<unknown[]>(laterRemovalSql, [index]);
   if (removals.length > 0) throw new Error('versions were erased or pruned during the backup: take it again');
 }
