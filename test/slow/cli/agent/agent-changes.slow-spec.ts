@@ -1,5 +1,15 @@
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdirSync, readdirSync, readlinkSync, statSync, symlinkSync, watch } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readlinkSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  watch,
+} from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../../../support/cli/command-line';
 import { describeUnless, withoutProc, withoutTools } from '../../../support/runner/skip-reasons';
@@ -289,6 +299,8 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of co
     await addSecret();
     await cg.waitForOutput('holds secrets');
     await cg.stop();
+    // A file that may be newer than the cache would be kept in any case.
+    utimesSync(pathOf('app.json'), 0, 0);
     const offline = await shell.cg(...args, '--once', '--url', `http://127.0.0.1:${await freePort()}`);
     expect(offline).toMatchObject({ code: 2, err: like(/holds secrets/) });
     expect([shell.read('app.json'), shell.read('cache/.gitignore')]).toEqual([like(/"VALUE": 1/), '*\n']);
