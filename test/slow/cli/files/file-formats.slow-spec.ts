@@ -146,7 +146,7 @@ describe('--template', () => {
       err: like(/cg secret set db/),
     });
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
-    expect((await cg('set', 'db', '-f', 'db.conf')).err).toMatch(/is not a template.* add --template\.\n$/s);
+    expect((await cg('set', 'db', '-f', 'db.conf', '--yes')).err).toMatch(/is not a template.* add --template\.\n$/s);
     expect(await servedText('db')).toBe(text);
 
     expect(await cg('set', 'db', '-f', 'db.conf', '--template')).toMatchObject({
@@ -156,7 +156,7 @@ describe('--template', () => {
     expect((await cg('get', 'db', '--text')).out).toBe(text);
     expect(await shell.cg('set', 'db', '-f', 'db.conf')).toMatchObject({
       code: 2,
-      err: like(/^db is a template, .* the secret db\. Nothing was changed\./),
+      err: like(/replaces the secret db.* add --template\./s),
     });
     expect(await edit('db', 'sed -i s/app/shop/ "$1"')).toMatchObject({
       code: 0,
@@ -166,7 +166,7 @@ describe('--template', () => {
 
     await shell.with({}, 'hunter3', 'secret', 'set', 'db');
     expect((await shell.cg('rollback', 'db')).err).toMatch(/the last change to db was a new value of the secret db/);
-    await cg('set', 'db', '-f', 'db.conf', '--plain');
+    await cg('set', 'db', '-f', 'db.conf', '--plain', '--accept', 'placeholder-unresolved');
     expect(await servedText('db')).toBe(text);
   });
 
@@ -174,7 +174,7 @@ describe('--template', () => {
     const text = '{"$template": "{{secret db}}"}\n';
     shell.write('note.txt', text);
     await create('note', null);
-    await cg('set', 'note', '-f', 'note.txt');
+    await cg('set', 'note', '-f', 'note.txt', '--accept', 'placeholder-unresolved');
     expect(await contentOf('note')).toBe(text);
   });
 
@@ -184,7 +184,7 @@ describe('--template', () => {
     expect(await servedText('url')).toBe('app@db');
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
     await cg('set', 'url', '{{secret db}}', '--template');
-    await cg(...args);
+    await cg(...args, '--accept', 'secret-replaced');
     expect(await shell.cg('set', 'url', 'app:{{secret db}}@db')).toMatchObject({
       code: 2,
       err: like(/add --template/),
@@ -195,7 +195,7 @@ describe('--template', () => {
     await create('app', { greeting: { $template: 'hello' } });
     await shell.with({}, 'hunter2', 'secret', 'set', 'db');
     await cg('set', 'app#/greeting', '{{secret db}}', '--template');
-    expect(await shell.cg('set', 'app#/greeting', 'hello', '--template')).toMatchObject({
+    expect(await shell.cg('set', 'app#/greeting', 'hello', '--template', '--yes')).toMatchObject({
       code: 1,
       err: like(/stored the template in app as plain data/),
     });

@@ -83,14 +83,14 @@ class History {
       'configs/web.json',
       JSON.stringify(withValue((await this.#readServer()).get('web') ?? {}, 'a', 'last')),
     );
-    expect(await this.#cg('apply', 'configs', 'web', '--strict')).toMatchObject({ code: 0 });
+    expect(await this.#cg('apply', 'configs', 'web')).toMatchObject({ code: 0 });
     expect((await this.#readServer()).get('web')).toMatchObject({ a: 'last' });
   }
 
-  /** With --strict, a warning stops the command, so only the user's edits may reach the server. */
+  /** A risk stops the command, so only the user's edits may reach the server. */
   async #apply(directory: string, ...flags: readonly string[]): Promise<CommandOutput> {
     const before = await this.#readServer();
-    const result = await this.#cg('apply', directory, '--prune', '--strict', '--infer-schema', ...flags);
+    const result = await this.#cg('apply', directory, '--prune', '--infer-schema', ...flags);
     const changes = changesBetween(before, await this.#readServer());
     if (result.code !== 0) expect([changes, result.err]).toEqual([[], expect.stringContaining('Nothing was changed')]);
     expect(changes.filter((change) => !this.#edits.delete(change))).toEqual([]);

@@ -26,7 +26,17 @@ afterEach(() => {
 
 const { user, password } = hardCases.basicAuth;
 const credentials = { SPRING_CLOUD_CONFIG_USERNAME: user, SPRING_CLOUD_CONFIG_PASSWORD: password };
-const command = ['import', 'spring', hardCases.directory, '--out', 'configs', '--search-paths', hardCases.searchPaths];
+const acceptance = ['--accept', 'plain-password'];
+const command = [
+  'import',
+  'spring',
+  hardCases.directory,
+  '--out',
+  'configs',
+  '--search-paths',
+  hardCases.searchPaths,
+  ...acceptance,
+];
 const importWith = (...args: readonly string[]) => shell.with(credentials, '', ...command, ...args);
 
 function changeOldSource(file: string, change: Readonly<Record<string, string | number | undefined>>): void {
@@ -46,7 +56,7 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
     const imported = await importWith('--put-secrets', oldServer.url);
     expect(imported).toMatchObject({ code: 0, err: like(/vault.on.default#\/db\/password: Looks like a password/) });
     expect(shell.read('configs/application.yaml')).toContain('# Behind the load balancer');
-    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0 });
+    expect(await shell.cg('apply', 'configs', ...acceptance)).toMatchObject({ code: 0 });
     const verified = await importWith('--put-secrets', '--verify', oldServer.url, '--api-key-file', 'api-key');
     expect(verified).toMatchObject({ code: 0, out: '', err: like(/Nothing to change[^]*Left 3 existing[^]*Verified/) });
     expect(verified.err).toMatch(/Exception: documents: .* alpha before zeta[^]*matches, with \d+ exceptions?\./);
@@ -92,7 +102,7 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
     mkdirSync(join(shell.folder, 'repo'));
     const importPassword = (password: string) => {
       shell.write('repo/orders.yml', `db:\n  password: '${password}'\n`);
-      return shell.cg('import', 'spring', 'repo', '--out', 'configs');
+      return shell.cg('import', 'spring', 'repo', '--out', 'configs', ...acceptance);
     };
     const reference = (name: string) => shell.write('configs/orders.yaml', `db:\n  password: { $secret: ${name} }\n`);
     await importPassword('plain');
@@ -168,7 +178,7 @@ describe('a Spring repository that stays in use', () => {
   const writeOrders = (pool: number, cipher = '01'): void =>
     shell.write('repo/orders.yml', `pool: ${pool}\npassword: '{cipher}${cipher}'\n`);
   const importAgain = () => shell.cg('import', 'spring', 'repo', '--out', 'repo/configs');
-  const apply = (...flags: readonly string[]) => shell.cg('apply', 'repo/configs', '--strict', ...flags);
+  const apply = (...flags: readonly string[]) => shell.cg('apply', 'repo/configs', ...flags);
   const setSecret = (...flags: readonly string[]) =>
     shell.with({}, 'old', 'secret', 'set', 'orders.password', ...flags);
   const removeFolder = (path: string): void => rmSync(join(shell.folder, path), { recursive: true });

@@ -29,7 +29,8 @@ async function applyAndInterrupt(): Promise<void> {
     const body = method === 'GET' ? null : await text(request);
     const forwarded = { Authorization: headers.authorization ?? '', 'Content-Type': 'application/json' };
     const upstream = await fetch(world.url + url, { method, body, headers: forwarded });
-    if (method === 'POST' && url === '/v1/changesets') return void applying.kill('SIGINT');
+    if (method === 'POST' && url === '/v1/changesets' && !body?.includes('"dryRun":true'))
+      return void applying.kill('SIGINT');
     response.writeHead(upstream.status, relayedHeaders(upstream)).end(await upstream.text());
   };
   const proxy = createServer((request, response) => void relay(request, response)).listen(0, '127.0.0.1');

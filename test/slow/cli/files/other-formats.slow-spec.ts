@@ -5,6 +5,7 @@ import { sharedWorld } from '../../../support/runner/shared-node';
 import { itUnless, withoutTools } from '../../../support/runner/skip-reasons';
 import type { TestProject, World } from '../../../support/node/world';
 import { unique } from '../../../support/node/world';
+import { acceptingRisks } from '../../../support/http/accepted-risks';
 
 let world: World;
 let project: TestProject;
@@ -37,7 +38,7 @@ const create = (key: string, content: unknown) =>
 async function update(key: string, content: unknown, newSchemaId = schemaId): Promise<void> {
   const { version: expectedVersion } = (await world.asAdmin('get', urlOf(key)).expect(200)).body;
   const items = [{ projectId: project.id, key, operation: 'update', content, schemaId: newSchemaId, expectedVersion }];
-  await world.asAdmin('post', '/v1/changesets').send({ title: 'Update', items }).expect(201);
+  await world.asAdmin('post', '/v1/changesets').query(acceptingRisks).send({ title: 'Update', items }).expect(201);
 }
 
 /** Runs a command on `configs/`, which must succeed. */
@@ -167,7 +168,7 @@ it.each(['the last pull', 'a commit'])('prunes only if both file and entry were 
   await expectRefusal(/site.conf.bak looks like the file for proxy/);
   renameSync(pathOf('site.conf.bak'), pathOf('site.conf'));
   await expectRefusal(/site.conf is no longer mapped to proxy/);
-  expect(await run('apply', ...args)).toContain('site.conf is no longer mapped to proxy');
+  expect(await run('apply', '--accept', 'file-skipped', ...args)).toContain('site.conf is no longer mapped to proxy');
   expect(await contentOf('proxy')).toBe(nginx);
   rmSync(pathOf('site.conf'));
   expect(await run('apply', '--prune', ...args)).toContain('Deleted proxy');

@@ -39,24 +39,24 @@ describe('apply, in a working copy', () => {
     await shell.cg('pull', 'configs');
     await shell.git('stash');
     shell.write('configs/mail.json', '{"port": 3}');
-    expect(await applyWith()).toMatchObject({ code: 1, err: like(/web#\/port.*--base HEAD/s) });
+    expect(await applyWith()).toMatchObject({ code: 2, err: like(/web#\/port.*--base HEAD/s) });
     expect(await applyWith('--yes', '--dry-run')).toMatchObject({ code: 0, out: like(/2 → 1/) });
     expect(await applyWith('--base', 'HEAD')).toMatchObject({ code: 0, out: '~ mail\n    /port 1 → 3\n' });
     await shell.cg('pull', 'configs', '--force');
     await commit();
     shell.write('configs/web.json', '{"port": 1}');
     await commit();
-    expect(await applyWith('--strict')).toMatchObject({ code: 0, out: '~ web\n    /port 2 → 1\n' });
-    // Reverting one's own apply is only a warning.
+    expect(await applyWith()).toMatchObject({ code: 0, out: '~ web\n    /port 2 → 1\n' });
+    // Reverting one's own apply is a risk too.
     await shell.git('reset', '--hard', 'HEAD~1');
-    expect(await applyWith()).toMatchObject({ code: 0, err: like(/^Warning: .*web#\/port/) });
+    expect(await applyWith()).toMatchObject({ code: 2, err: like(/^Warning: .*web#\/port/) });
   });
 
   it('warns if an edit or a rename discards a pulled value that only another branch has', async () => {
     const old = await commit();
     await shell.cg('set', 'web#/port', '2');
     await shell.cg('pull', 'configs');
-    const check = () => applyWith('--strict', '--infer-schema', '--dry-run');
+    const check = () => applyWith('--infer-schema', '--dry-run');
     shell.write('configs/web.json', '{"port": 3}');
     expect(await check()).toMatchObject({ code: 0 });
     shell.write('configs/web.json', '{"port": 2, "host": "a"}');
@@ -79,7 +79,7 @@ describe('apply, in a working copy', () => {
       rmSync(join(shell.folder, 'configs/old.json'));
       await applyWith('--base', 'HEAD');
       await shell.git('restore', 'configs');
-      expect(await applyWith(...flags)).toEqual({
+      expect(await applyWith(...flags, '--accept', 'uncommitted-change-reverted')).toEqual({
         code: 0,
         out: like(/^\+ old\n.*~ web\n +\/port 3 → 1\n$/s),
         err: like(/discards a change to web#\/port/),
@@ -96,16 +96,16 @@ describe('apply, in a working copy', () => {
     expect(await apply()).toMatchObject({ code: 0, err: like(/^Warning: Could not check/) });
   });
 
-  it('refuses in strict mode to skip a named key', async () => {
+  it('refuses to skip a named key', async () => {
     rmSync(join(shell.folder, 'configs/old.json'));
-    expect(await shell.cg('apply', 'configs', 'old', '--strict')).toMatchObject({
+    expect(await shell.cg('apply', 'configs', 'old')).toMatchObject({
       code: 2,
       err: like(/old is not applied/),
     });
-    expect(await applyWith('old', '--strict')).toMatchObject({ code: 0 });
+    expect(await applyWith('old')).toMatchObject({ code: 0 });
   });
 
-  it('refuses in strict mode to ignore an edit of .schemas.yaml', async () => {
+  it('refuses to ignore an edit of .schemas.yaml', async () => {
     const name = unique('other');
     await world.aSchema(true, name);
     await commit();
@@ -113,28 +113,28 @@ describe('apply, in a working copy', () => {
     await shell.cg('set', 'mail#/port', '1', '--schema', name);
     shell.write('configs/.schemas.yaml', shell.read('configs/.schemas.yaml').replace(/^web: .*/m, `web: ${name}`));
     for (const flags of [[], ['--base', 'HEAD']])
-      expect(await applyWith('--strict', ...flags)).toMatchObject({
+      expect(await applyWith(...flags)).toMatchObject({
         code: 2,
         err: like(/^Warning: web keeps the schema/),
       });
     await shell.cg('set', 'web', '-f', 'configs/web.json', '--schema', name);
-    expect(await applyWith('--strict')).toMatchObject({ code: 0 });
+    expect(await applyWith()).toMatchObject({ code: 0 });
   });
 
-  it('refuses in strict mode an --until that moves no expiry', async () => {
+  it('refuses an --until that moves no expiry', async () => {
     shell.write('configs/web.json', '{"port": 2}');
-    expect(await applyWith('--strict', '--until', '+1h')).toMatchObject({ code: 0 });
-    expect(await applyWith('--strict', '--until', '+2h')).toMatchObject({ code: 2, err: like(/web keeps its expiry/) });
+    expect(await applyWith('--until', '+1h')).toMatchObject({ code: 0 });
+    expect(await applyWith('--until', '+2h')).toMatchObject({ code: 2, err: like(/web keeps its expiry/) });
   });
 
-  it('refuses in strict mode to end the expiry of a value that the file does not change', async () => {
+  it('refuses to end the expiry of a value that the file does not change', async () => {
     await world.aConfig(project, await world.aSchema(true), 'app', {});
     await shell.cg('pull', 'configs');
     shell.write('configs/app.json', '{"limits": {"acme": 1}}');
     await applyWith('--until', '+1h');
     shell.write('configs/app.json', '{"limits": {"acme": 1, "beta": 2}}');
     for (const flags of [['--dry-run'], []])
-      expect(await applyWith('--strict', ...flags)).toMatchObject({ code: 2, err: like(/also ends the expiry/) });
+      expect(await applyWith(...flags)).toMatchObject({ code: 2, err: like(/also ends the expiry/) });
   });
 
   it('requests a further uncommitted edit with --base HEAD', async () => {
@@ -165,7 +165,7 @@ describe('apply, in a working copy', () => {
 
 describe('apply --base, in a pipeline', () => {
   it('names the values that differ from git, and the overrides of a renamed config', async () => {
-    const flags = ['--base', await commit(), '--infer-schema'];
+    const flags = ['--base', await commit(), '--infer-schema', '--accept', 'schema-lost'];
     await shell.cg('env', 'create', 'live');
     await shell.cg('promote', 'live');
     await shell.cg('set', 'old#/port', '9', '-p', `${project.name}/live`);
@@ -184,17 +184,17 @@ describe('apply --base, in a pipeline', () => {
   it('warns if a new file recreates a config that was deleted outside git, and rejects an unknown base', async () => {
     await commit();
     await world.asAdmin('delete', `/v1/projects/${project.id}/configs/old`).expect(204);
-    expect(await applyWith('--base', '0'.repeat(40), '--strict')).toMatchObject({
+    expect(await applyWith('--base', '0'.repeat(40))).toMatchObject({
       code: 2,
       err: like(/discards a change to old/),
     });
     expect(await applyWith('--base', '0123456')).toMatchObject({ code: 2, err: like(/fetch-depth: 0/) });
   });
 
-  it('fails on a skipped file with --strict, and infers its schema once it is mapped', async () => {
-    const flags = ['--base', await commit(), '--strict', '--infer-schema'];
+  it('fails on a skipped file, and infers its schema once it is mapped', async () => {
+    const flags = ['--base', await commit(), '--infer-schema'];
     shell.write('configs/db.properties', 'port=5\n');
-    expect(await applyWith(...flags)).toMatchObject({ code: 2, err: like(/^Skipped configs\/db.properties/) });
+    expect(await applyWith(...flags)).toMatchObject({ code: 2, err: like(/^Warning: Skipped configs\/db.properties/) });
     shell.write('configs/.files.yaml', 'db.properties:\n');
     shell.write('configs/.schemas.yaml', `db: ${project.name}.db\n`);
     expect(await applyWith(...flags, '--dry-run', '--stages')).toMatchObject({
@@ -302,7 +302,7 @@ describe('apply --base, in a pipeline', () => {
   });
 
   it('refuses to infer a schema for a renamed config, and prints the entry that keeps its own', async () => {
-    const flags = ['--base', await commit(), '--strict', '--infer-schema'];
+    const flags = ['--base', await commit(), '--infer-schema'];
     await shell.git('mv', 'configs/old.json', 'configs/new.json');
     shell.write('configs/new.json', '{"port": 2}');
     const refused = await applyWith(...flags);
@@ -327,11 +327,11 @@ describe('apply --base, in a pipeline', () => {
       await shell.cg('set', key, hotfix, '--until', '+1h', '--infer-schema');
       shell.write(`configs/${key}.json`, file);
       await commit();
-      const refused = await applyWith('--base', base, '--strict');
+      const refused = await applyWith('--base', base);
       expect(refused).toMatchObject({ code: 2, err: like(/still expires/) });
-      expect(await applyWith('--base', 'HEAD', '--strict')).toMatchObject({ code: 0 });
+      expect(await applyWith('--base', 'HEAD')).toMatchObject({ code: 0 });
       expect(await shell.bash(/run: (.*)/.exec(refused.err)?.[1] ?? 'false', {})).toMatchObject({ code: 0 });
-      expect(await applyWith('--base', base, '--strict')).toMatchObject({
+      expect(await applyWith('--base', base)).toMatchObject({
         code: 0,
         err: expect.not.stringMatching(/expire/),
       });

@@ -13,6 +13,7 @@ let menu: ValueChanges;
 let shell: CommandLine;
 
 const initial = { host: 'db.old', allow: ['a'] };
+const restoring = ['--accept', 'temporary-value-restored'];
 const inAnHour = (): string => new Date(Date.now() + 3_600_000).toISOString();
 const setTemporarily = (host: string) => menu.open([replace('/host', host)], { until: inAnHour() });
 
@@ -56,9 +57,9 @@ it('warns that a deletion and a restore lose an expiry, and restores only once',
 it('warns once that a replacement ends an expiry, and names the change that brings the text back', async () => {
   await setTemporarily('db.old-failover');
   await menu.open([{ op: 'add', path: '/spare', value: 'db.old' }], { publishAt: inAnHour() });
-  const messages = await cg('replace', 'db.old', 'db.new', '--yes');
+  const messages = await cg('replace', 'db.old', 'db.new', '--no-whole', '--yes', '--accept', 'replaced-text-returns');
   expect(messages.match(/ends the expiry of menu#\/host/g)).toHaveLength(1);
-  expect(messages).toMatch(/menu will contain "db.old" when change request/);
+  expect(messages).toMatch(/text returns to menu when .* is published/);
 });
 
 it('names the change requests that cg apply withdraws or leaves as they are', async () => {
@@ -70,7 +71,7 @@ it('names the change requests that cg apply withdraws or leaves as they are', as
   try {
     await setTemporarily('db.spare');
     await cg('pull', directory);
-    expect(await apply('db.one', '--at', '+1h')).toContain('ends the expiry of menu#/host');
+    expect(await apply('db.one', '--at', '+30m')).toContain('ends the expiry of menu#/host');
     expect(await apply('db.two', '--at', '+2h')).toMatch(
       /Withdrew change request \w+ \(Apply menu\), which was scheduled/,
     );
@@ -229,7 +230,7 @@ describe('a directory of config files', () => {
     for (const id of ids) await menu.expire(id).expect(200);
     await cg('pull', directory);
     expect(['sale.json', 'menu.json'].filter((name) => existsSync(join(directory, name)))).toEqual(['sale.json']);
-    expect(await cg('apply', directory, '--prune')).toMatch(/Changed 2 configs.*\nDeleted menu/);
+    expect(await cg('apply', directory, '--prune', ...restoring)).toMatch(/Changed 2 configs.*\nDeleted menu/);
     expect(messages).toMatch(/sale matches .*cg apply after.*\n.*menu matches .*cg apply --prune after/);
   });
 
@@ -250,8 +251,8 @@ describe('a directory of config files', () => {
         stdio: 'ignore',
       });
     await matchTemporaryChanges();
-    expect(await cg('apply', directory, '--base', 'HEAD', '--prune')).toMatch(
-      /deletion of menu is temporary.*\n.*change to sale is temporary/,
+    expect(await cg('apply', directory, '--base', 'HEAD', '--prune', '--accept', 'expiry-kept')).toMatch(
+      /deletion of menu is temporary.*change to sale is temporary/s,
     );
   });
 
@@ -267,7 +268,7 @@ describe('a directory of config files', () => {
     await cg('pull', directory);
     await menu.waitForState(await open('+3s', 'set', 'sale', '{"on":true}', '--schema', schema.id), 'ended');
     addSaleFile();
-    expect(await cg('apply', directory)).toContain('Changed 1 config');
+    expect(await cg('apply', directory, ...restoring)).toContain('Changed 1 config');
     rmSync(join(directory, '.cg'), { recursive: true });
     const conflict = { code: 1, err: like(/Conflict in sale/) };
     const id = await forAnHour('delete', 'sale');
@@ -287,7 +288,7 @@ describe('a directory of config files', () => {
     await cg('pull', directory);
     writeFileSync(join(directory, 'sale.json'), '{"on":true}');
     writeFileSync(join(directory, '.schemas.yaml'), `sale: ${schema.id}\n`);
-    expect(await cg('apply', directory)).toContain('Changed 1 config');
+    expect(await cg('apply', directory, ...restoring)).toContain('Changed 1 config');
   });
 
   it('does not repeat the temporary creation of another checkout', async () => {
@@ -301,7 +302,7 @@ describe('a directory of config files', () => {
     await menu.open([{ op: 'add', path: '/allow/-', value: 'b' }], { until: inAnHour() });
     await cg('pull', directory);
     edit('"a"', '"a", "c"');
-    expect(await cg('apply', directory)).toMatch(/menu#\/allow has a temporary change.*"b"\] with .*"c"\]/);
+    expect(await cg('apply', directory, '--yes')).toMatch(/menu#\/allow has a temporary change.*"b"\] with .*"c"\]/);
   });
 
   it('does not suggest recreating a temporarily deleted config', async () => {

@@ -76,7 +76,9 @@ export async function applyProposal(
   const { out, risks } = context;
   const { proposal, proposeRest, needsConfirmation, previewsByDefault, emptyMessage } = plan;
   const validCount = validItemsOf(proposal).length;
+  const isConfirmed = !needsConfirmation || options.yes || opensChangeRequest(options);
   if (proposal.items.length === 0) {
+    await (isConfirmed ? risks.review(plan.findings ?? []) : risks.report(plan.findings ?? []));
     out.object(proposal, '');
     return out.message(emptyMessage);
   }
@@ -93,7 +95,6 @@ export async function applyProposal(
   const counts = { changed: 0, requested: 0 };
   try {
     for (let round: Proposal | undefined = proposal; round;) {
-      const isConfirmed = !needsConfirmation || options.yes || opensChangeRequest(options);
       // A change request leaves the configs as they are, so the rest cannot be asked for afterwards.
       const needsRequest = opensChangeRequest(options) || (options.emergency === undefined && needsApproval(round));
       const batches: readonly Proposal[] =
