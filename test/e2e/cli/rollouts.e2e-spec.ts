@@ -151,6 +151,16 @@ it('warns about a shared name, and rollout status prints the evidence', async ()
 });
 
 describe('safeguards', () => {
+  it('decide whether --no-require-work is allowed', async () => {
+    const waive = (...flags: string[]) => shell.cg('set', 'web#/port', '2', '--no-require-work', ...flags);
+    expect(await waive()).toMatchObject({ code: 2, err: like(/--no-require-work needs --stages/) });
+    const { out } = await waive('--stages', '--at', '+1h', '--detach', '-o', 'json');
+    expect(JSON.parse(out)).toMatchObject({ requireWork: false, ignore: [] });
+
+    await put('safeguards', { requireWork: true });
+    expect(await waive('--stages')).toMatchObject({ code: 2, err: like(/safeguards require work/) });
+  });
+
   it('keep their other settings when one changes, and reach environments only with --all-environments', async () => {
     const staging = await anEnvironment('staging');
     const safeguards = (...args: string[]) => shell.cg('safeguards', ...args, project.name);
