@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { clusterVersionFloor, newestClusterVersion } from '../../apps/server/src/common/release';
 import { eventually } from '../support/common/eventually';
+import { OperatorCommand } from '../support/node/operator-command';
 import { fastDirectory } from '../support/postgres/postgres-directory';
 import { describeUnless } from '../support/runner/skip-reasons';
 import { buildRelease, releasedBuilds, withoutRelease } from './builds/released-build';
@@ -171,6 +172,18 @@ for (const [name, { clusterVersion }] of Object.entries(releasedBuilds)) {
         await first.untilReady();
         await upgradeTogether(oldReplicas);
         await expectUpgradeCompletes(cluster, versions);
+      });
+
+      scenario('lose their quorum, and this build recovers the survivor', withRaft, async (cluster, versions) => {
+        const [survivor] = cluster.nodes as [ClusterNode];
+        await cluster.waitForConvergence();
+        await Promise.all(cluster.nodes.map((node) => node.kill()));
+        const recovery = new OperatorCommand('recover', ['--yes'], await survivor.environment());
+        expect(await recovery.ended).toMatchObject({ code: 0 });
+        await upgradeTogether([survivor]);
+        await waitForVersion(cluster, newestClusterVersion);
+        await versions.write();
+        await versions.expectOn([survivor]);
       });
 
       scenario('upgrade without their read replica, which catches up later', withRaft, async (cluster, versions) => {
