@@ -71,11 +71,13 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
   const items = isUpdate ? request.items : [{ projectId, key, ...rollback }];
   const dryRun = useDryRun(access && !isIdentical ? items : []);
   const publish = useMutation({
-    mutationFn: (intent: WriteIntent) => rollBack(current, after, note, intent),
-    onSuccess: (published) => {
-      onClose();
-      notifyPublished(published, before);
+    // `current` may already be the new version when the write returns, so the old one is taken from this render.
+    mutationFn: async (intent: WriteIntent) => {
+      const published = await rollBack(current, after, note, intent);
+      // A later version belongs to another user.
+      if (published.version === before.version + 1) notifyPublished(published, before);
     },
+    onSuccess: onClose,
   });
   return (
     <Stack>
