@@ -263,8 +263,6 @@ export class TurnTaker {
 
   /** While no node responds, the service restarts only to drop a withdrawn candidate, which may be harmful. */
   #onAskFailed(reason: string): void {
-    // If the failed ask has shown that the cluster is too old for turns, the restart is decided again without them.
-    if (!this.#takesTurns) return this.requestRestart();
     this.deps.log.warnIfNew('turns', [`Cannot ask for a turn, so the service keeps running: ${reason}`]);
     if (!this.deps.describeRestart().dropsCandidate) return;
     if (this.#isDropOverdue) return this.#dropCandidate();
