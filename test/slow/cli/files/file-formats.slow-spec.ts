@@ -156,7 +156,7 @@ describe('--template', () => {
     expect((await cg('get', 'db', '--text')).out).toBe(text);
     expect(await shell.cg('set', 'db', '-f', 'db.conf')).toMatchObject({
       code: 2,
-      err: like(/replaces the secret db.* add --template\./s),
+      err: like(/add --template\..*replaces the secret db/s),
     });
     expect(await edit('db', 'sed -i s/app/shop/ "$1"')).toMatchObject({
       code: 0,

@@ -150,8 +150,8 @@ describe('cg import spring, with recorded responses of Spring Cloud Config Serve
     });
     expect((await world.asAdmin('get', `/v1/projects/${project.id}/secrets`)).body.items).toEqual([]);
     expect(await shell.cg('apply', 'configs', 'vault')).toMatchObject({
-      code: 1,
-      err: like(/its secret is missing. .*cg secret set vault.db.password/),
+      code: 2,
+      err: like(/the secret vault.db.password, which does not exist.*\[reference-unresolved\]/),
     });
     await shell.with({}, 'by hand', 'secret', 'set', 'vault-docker.db.password');
     expect(await importWith('--put-secrets', oldServer.url)).toMatchObject({ code: 0 });

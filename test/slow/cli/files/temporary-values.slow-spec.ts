@@ -75,7 +75,9 @@ it('names the change requests that cg apply withdraws or leaves as they are', as
     expect(await apply('db.two', '--at', '+2h')).toMatch(
       /Withdrew change request \w+ \(Apply menu\), which was scheduled/,
     );
-    expect(await apply('db.spare', '--until', '+5h')).toMatch(/is still scheduled for[^]*still expires on/);
+    expect(await apply('db.spare', '--until', '+5h', '--accept', 'expiry-kept')).toMatch(
+      /is still scheduled for[^]*still expires on/,
+    );
   } finally {
     rmSync(directory, { recursive: true });
   }
