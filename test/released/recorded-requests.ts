@@ -139,7 +139,7 @@ function* requestsForAdmin(
       if (key === 'database') yield { path: `${config}/erasures`, body: { versions: [1], dryRun: true } };
     }
     yield { path: '/v1/approvers', body: { changes: [{ projectId: id, operation: 'patch' }] } };
-    yield { path: `${project}/promotions`, body: { dryRun: true } };
+    yield { path: `${project}/promotions`, body: { dryRun: true, mergeText: true } };
     yield { path: `${project}/rollout-previews`, body: { keys: [] } };
     yield { path: `${project}/restorations`, body: { at: until } };
     yield { path: `/v1/compare?left=${id}@${until}&right=${id}` };

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { eventually } from '../support/common/eventually';
 import { decompress, unpackDirectory } from './archive';
 import { responseDifferences } from './compare-responses';
@@ -20,6 +21,12 @@ const whenReady = (send: () => Promise<RecordedResponse>): Promise<RecordedRespo
     const exchange = await send();
     return exchange.status === 200 ? exchange : undefined;
   });
+
+/** Up to 0.9.0, a promotion merged no texts by default. The preview of that release needs the option now. */
+function withReleasedDefaults(exchange: RecordedExchange): RecordedExchange {
+  const isPreview = exchange.path.endsWith('/promotions') && isDeepStrictEqual(exchange.body, { dryRun: true });
+  return isPreview ? { ...exchange, body: { dryRun: true, mergeText: false } } : exchange;
+}
 
 /** The environment for a node whose clock starts at this time, for recording or replaying. */
 export const variablesAt = (time: string, secretsKeys?: string): Readonly<Record<string, string>> => ({
@@ -94,7 +101,7 @@ export class Release {
     const queue = exchanges.values();
     const replayQueue = async (): Promise<void> => {
       for (const exchange of queue) {
-        const send = () => sendRequest(url, exchange, userTokens);
+        const send = () => sendRequest(url, withReleasedDefaults(exchange), userTokens);
         const differences = responseDifferences(
           exchange,
           await (exchange.path === '/ready' ? whenReady(send) : send()),

@@ -180,8 +180,8 @@ async function expectProtected(release: Release, admin: ApiClient): Promise<void
 async function expectStagesRequired(release: Release, admin: ApiClient): Promise<void> {
   const { id: schemaId } = await admin.call('POST', '/v1/schemas', { name: 'unstaged', content: {} });
   for (const project of safeguardedProjectsOf(release)) {
-    await admin.call('POST', `${project}/configs`, { key: 'unstaged', schemaId, content: 1, emergency: 'A test' });
-    const { body } = await admin.send('PUT', `${project}/configs/unstaged`, { content: 2, expectedVersion: 1 });
+    await admin.call('POST', `${project}/configs`, { key: 'stages-test', schemaId, content: 1, emergency: 'A test' });
+    const { body } = await admin.send('PUT', `${project}/configs/stages-test`, { content: 2, expectedVersion: 1 });
     expect({ project, code: body['code'] }).toEqual({ project, code: 'stages-required' });
   }
 }
