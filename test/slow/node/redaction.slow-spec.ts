@@ -88,8 +88,10 @@ async function runUserLifecycle(): Promise<Session> {
   recordCredentials('a refreshed session', first.body);
   await send(post('/v1/auth/refresh', { refreshToken: user.refreshToken }));
   await send(post('/v1/auth/login', { email: user.email, password: canaries.wrongPassword }));
+  // Reusing the refresh token has ended the session.
+  const { accessToken } = await world.logIn(user.email, user.password);
   const change = { password: canaries.newPassword, currentPassword: user.password };
-  const changed = { method: 'patch', path: `/v1/users/${user.userId}`, ...bodyOf(change, user.accessToken) };
+  const changed = { method: 'patch', path: `/v1/users/${user.userId}`, ...bodyOf(change, accessToken) };
   expect((await send(changed)).status).toBe(200);
   const again = await send(post('/v1/auth/login', { email: user.email, password: canaries.newPassword }));
   expect(again.status).toBe(200);
