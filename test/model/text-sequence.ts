@@ -217,9 +217,9 @@ export class TextSequence {
   async #send<Body>(method: string, path: string, input?: object) {
     const session = await this.node.sessionOf(adminEmail);
     const response = await this.node.send<Body>(session, method, path, input);
-    // These sequences edit lines next to temporary ones on purpose.
+    // These sequences edit lines next to temporary ones, and promote conflicting texts, on purpose.
     return isRefusedRisk(response)
-      ? this.node.send<Body>(session, method, `${path}?accept=expiry-changed`, input)
+      ? this.node.send<Body>(session, method, `${path}?accept=expiry-changed,promotion-incomplete`, input)
       : response;
   }
 

@@ -29,13 +29,7 @@ import type { Project } from '../../api/find-project';
 import { missingSecretHints } from '../shared/missing-secrets';
 import { yesOption } from '../shared/risky-changes';
 import { planFields } from './promoted-fields';
-import {
-  type Promotion,
-  findSkippedChanges,
-  findingsOf,
-  reportTargetOverrides,
-  reportUnpromoted,
-} from './promotion-report';
+import { type Promotion, findingsOf, reportTargetOverrides, reportUnpromoted } from './promotion-report';
 import { findBaseProject } from './environments.command';
 import { inPromotionOrder, listEnvironments } from '../shared/sibling-environments';
 import type { Query } from '../../api/api';
@@ -146,7 +140,7 @@ export const promoteCommand = (): Command =>
           if (!(error instanceof ApiError)) throw error;
         });
         if (preview) warnAboutAffectedRequests(context, itemsOf(preview));
-        await risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview, keys) : [])]);
+        await risks.review([...(fields?.risks ?? []), ...(preview ? findingsOf(preview) : [])]);
         requireOneRollout(options, (preview?.changesets.length ?? 0) > 1);
         const submit = async (): Promise<Promotion | undefined> => {
           if (!options.stages || !preview?.changesets.length)
@@ -183,9 +177,6 @@ export const promoteCommand = (): Command =>
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
             out.message(`Deleted ${key} from ${name}. To restore it, run: cg restore ${key} -p ${projectArgument}`);
-        // Without a preview, nobody has accepted that.
-        if (!preview && findSkippedChanges(promotion).length > 0)
-          abortCommand('differs', 'Incomplete: a config was skipped.');
         if (items.length === 0) return;
         if (!items.some(({ projectId }) => projectId === environment.id))
           return out.message(`${dryRun ? 'Dry run: nothing would be' : 'Nothing was'} promoted to ${name}.`);

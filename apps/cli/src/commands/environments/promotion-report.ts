@@ -10,7 +10,7 @@ import { describeKeptOverride, formatOverrideListItem, describeRemovedOverride }
 import type { Override } from './describe-overrides';
 import { compareFields } from './promoted-fields';
 import type { Sides } from './promoted-fields';
-import { type Finding, createRisk } from '../shared/risky-changes';
+import type { Finding } from '../shared/risky-changes';
 
 /** `kept` lists the overrides that survive the promotion, and `ended` lists those that it removes. */
 export type Promotion = WithOptional<
@@ -71,26 +71,11 @@ export async function reportTargetOverrides(
   context.out.message(listOverrides(heading, overrides, source.name));
 }
 
-/** Returns the promotion's warnings, with the way around each omission. `keys` is empty for all configs. */
-export function findingsOf(promotion: Promotion, keys: readonly string[]): readonly Finding[] {
-  const findings = [...(promotion.warnings ?? []), ...(keys.length === 0 ? findSkippedChanges(promotion) : [])];
-  return findings.map((finding) =>
-    finding.code === 'promotion-incomplete' ? { ...finding, advice: adviseOnOmission(promotion, finding) } : finding,
+/** Returns the promotion's warnings, with the way around each omission. */
+export const findingsOf = (promotion: Promotion): readonly Finding[] =>
+  (promotion.warnings ?? []).map((warning) =>
+    warning.code === 'promotion-incomplete' ? { ...warning, advice: adviseOnOmission(promotion, warning) } : warning,
   );
-}
-
-/** The server warns only about configs that a promotion names. Without keys, the user has asked for all changes. */
-export function findSkippedChanges({ skipped = [], unmerged = [] }: Promotion): readonly Finding[] {
-  const toRisk = (key: string, reason: string): Finding => ({
-    ...createRisk('promotion-incomplete', `This skips ${key}: ${reason}`),
-    key,
-  });
-  const failedMerges = unmerged.filter(({ reason }) => reason !== 'not-requested');
-  return [
-    ...skipped.map(({ key }) => toRisk(key, 'it holds a temporary value in the source.')),
-    ...failedMerges.map(({ key }) => toRisk(key, 'its text could not be merged.')),
-  ];
-}
 
 function adviseOnOmission({ kept, skipped = [], unmerged = [] }: Promotion, { key }: Finding): readonly string[] {
   const text = unmerged.find((each) => each.key === key);

@@ -17,7 +17,7 @@ const skipReasons: Readonly<Record<SkipReason, string>> = {
   'text-edited': 'the environment has edited this text, and it was not merged.',
 };
 
-/** Warns if a promotion does less than its caller named, or returns configs to older values. */
+/** Warns if a promotion does less than its caller asked for, or returns configs to older values. */
 export function findPromotionWarnings(
   state: StateView,
   { environmentId: projectId, keys, include, textMode }: PromotionInput,
