@@ -137,7 +137,6 @@ export {
   createExpiryRisk,
   findLostContent,
   findReferencesWithoutSecrets,
-  findReplacedSecrets,
   findSecretRisks,
 } from './warnings/content-risks';
 export type { ContentWrite } from './warnings/content-risks';

@@ -1,7 +1,6 @@
-import { diffJson } from '../diff/json-diff';
 import type { JsonValue } from '../json/json-value';
 import type { MaybeJson } from '../merge/merge-documents';
-import { findLostContent, findReferencesWithoutSecrets, findReplacedSecrets, findSecretRisks } from './content-risks';
+import { findLostContent, findReferencesWithoutSecrets, findSecretRisks } from './content-risks';
 
 const secret = { $secret: 'db' };
 const extended = { ...secret, note: 1 };
@@ -68,12 +67,6 @@ describe('a list whose entries move', () => {
       { ...plainMain, host: 'b', port: 2 },
     ];
     expect(risksOf([{ ...main, ...address }], after)).toEqual(['secret-replaced /0/password db']);
-  });
-
-  it('reports it from a diff too', () => {
-    const { changes } = diffJson([main], [cache, plainMain], { maxBytes: Infinity });
-    const risks = findReplacedSecrets({ projectId: 'shop', key: 'app' }, changes, new Set(['db']));
-    expect(risks).toMatchObject([{ code: 'secret-replaced', secret: 'db' }]);
   });
 
   it('names the secret of a moved reference that gets another field', () => {

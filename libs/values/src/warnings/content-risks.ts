@@ -7,7 +7,7 @@ import { textOf, templateText } from '../json/templates';
 import type { MaybeJson } from '../merge/merge-documents';
 import { shorten } from '../text/shorten';
 import { findReplacedReferences, unresolvedMarkerOf } from './replaced-references';
-import type { ChangedValue, ReplacedReference } from './replaced-references';
+import type { ReplacedReference } from './replaced-references';
 import { findShrinking } from './shrinking';
 import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
 import type { Warning } from './warning';
@@ -66,16 +66,6 @@ export function findSecretRisks(write: ContentWrite, usedSecrets: ReadonlySet<st
     usedSecrets.has(secret),
   );
   return [...describeReplacements(write, replaced), ...findUnresolvedReferences(write, replaced)];
-}
-
-/** Finds the secrets that a diff replaces with plain values. */
-export function findReplacedSecrets(
-  config: ConfigName,
-  changes: readonly ChangedValue[],
-  usedSecrets: ReadonlySet<string>,
-): readonly Warning[] {
-  const replaced = findReplacedReferences(changes).filter(({ secret }) => usedSecrets.has(secret));
-  return describeReplacements(config, replaced);
 }
 
 function describeReplacements(config: ConfigName, replaced: readonly ReplacedReference[]): readonly Warning[] {
