@@ -30,7 +30,11 @@ const ignoredFields: readonly {
     reason: 'it is human-readable text',
   },
   { path: /^\/v1\/activity/, fields: /^items\.health\.(apps\.)?message$/, reason: 'it is human-readable text' },
-  { path: /\/promotions$/, fields: /^changesets\.items\.errors\.message$/, reason: 'it is human-readable text' },
+  {
+    path: /\/promotions$/,
+    fields: /^(changesets\.items\.errors|unmerged)\.message$/,
+    reason: 'it is human-readable text',
+  },
   {
     path: /\/last-changes/,
     isCorrection: true,
