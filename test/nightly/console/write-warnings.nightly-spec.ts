@@ -136,7 +136,9 @@ describeConsole("the server's warnings in the console", () => {
     await scene.send('put', `/v1/projects/${id}/protection`, { approvals: 1 });
     const item = await scene.update({ host: 'new' });
     const items = [item, { ...item, projectId: id, content: {}, expectedVersion: 1 }];
-    await open(`/requests/${(await scene.send('post', '/v1/requests', { title: 'Clean up', items })).id}`);
+    await open(
+      `/requests/${(await scene.send('post', '/v1/requests?accept=config-emptied', { title: 'Clean up', items })).id}`,
+    );
     await page.getByRole('status', { name: 'This change is risky' }).getByText('production').waitFor();
     await expectOnce('This change empties app.');
   });
