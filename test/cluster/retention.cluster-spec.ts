@@ -30,8 +30,8 @@ async function countRevisions(node: ClusterNode, condition: string): Promise<num
 async function aLeak({ admin }: ClusterOfProcesses): Promise<() => Promise<unknown>> {
   const { projectId, schemaId } = await createProject(admin, 'leak', ['db']);
   const configs = `/v1/projects/${projectId}/configs`;
-  await admin.do('POST', configs, { key: 'db', schemaId, content: { password: leaked } });
-  await admin.do('PUT', `${configs}/db`, { content: {}, expectedVersion: 1 });
+  await admin.do('POST', `${configs}?accept=plain-password`, { key: 'db', schemaId, content: { password: leaked } });
+  await admin.do('PUT', `${configs}/db?accept=config-emptied`, { content: {}, expectedVersion: 1 });
   return () => admin.do('POST', `${configs}/db/erasures`, { versions: [1] });
 }
 

@@ -64,7 +64,8 @@ describe('an API key on three nodes, one of them with read workers', () => {
         expect(await readResults(nodes, apiKey)).toEqual([rejected]);
         expect(await readResults(nodes, next)).toEqual([accepted]);
         expect(await readResults(nodes, namedKey)).toEqual([accepted]);
-        expect(await admin.send(node.url, 'DELETE', `${keysPath}/app`, { timeoutMs })).toMatchObject({ status: 204 });
+        const revocation = await admin.send(node.url, 'DELETE', `${keysPath}/app?accept=key-in-use`, { timeoutMs });
+        expect(revocation).toMatchObject({ status: 204 });
         expect(await readResults(nodes, namedKey)).toEqual([rejected]);
         await admin.do('PUT', `/v1/projects/${projectId}/configs/app`, { content: { n: 2 }, expectedVersion: 1 });
         for (const stream of streams) await stream.ended();
