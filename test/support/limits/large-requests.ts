@@ -121,7 +121,9 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   ],
   editRequest: (state) => [{ body: `{"title":"Invalid",${buildCreateItems(state, state.strictSchemaId)}}` }],
   openRequest: ({ environmentId }) => [
-    { body: `{"title":"Promote","promotion":{"projectId":"${environmentId}","keys":["strict"]}}` },
+    {
+      body: `{"title":"Promote","publishOnApproval":true,"promotion":{"projectId":"${environmentId}","keys":["strict"]}}`,
+    },
   ],
   rejectRequest: withHash,
   withdrawRequest: withHash,
@@ -133,7 +135,8 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   listRollouts: queries('limit=200'),
   putSecret: () => [{ body: '{"value":"t"}' }, { body: `{"value":"${'t'.repeat(64 * 1024)}","keepPrevious":true}` }],
   undoSecret: () => [{ body: '{}' }],
-  createRotation: () => ['t', 't'.repeat(64 * 1024)].map((value) => ({ body: JSON.stringify({ value }) })),
+  createRotation: () =>
+    ['t', 't'.repeat(64 * 1024)].map((value) => ({ body: JSON.stringify({ value, publishOnApproval: true }) })),
   createConfig: ({ content, strictSchemaId }) => [
     { body: withContent(content(5), `"key":"invalid","schemaId":"${strictSchemaId}",`) },
   ],
