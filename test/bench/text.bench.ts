@@ -112,10 +112,7 @@ async function measureWaits(client: RawClient, health: HealthProbe, shape: Shape
   const until = new Date(Date.now() + 3_600_000).toISOString();
   const steps = {
     async merge() {
-      // An unprotected project would publish the change request immediately.
-      await client.ok('PUT', `/v1/projects/${projectId}/protection`, { approvals: 1 });
       const { id, hash } = await propose((lines) => change(lines, shape));
-      await client.ok('DELETE', `/v1/projects/${projectId}/protection`);
       await write((lines) => lines.with(-1, 'last'));
       await client.ok('POST', `/v1/requests/${id}/publish`, { hash });
     },
