@@ -65,11 +65,12 @@ export const promoteFields: Operation = {
     const items = [toPromotionItem({ projectId, key, expectedVersion: left!.version }, chosen)];
     const description = `promote ${cells.join()} ${direction}`;
     const { intent, fields: options } = anIntent(scenario);
+    // The node gets an ordinary patch, so it cannot know that the source already stores the password.
+    const addsPassword = cells.includes('/token') && !('/token' in target.content!);
     if (random.happens(0.4))
-      return openRequest(scenario, intent.by, description, plan, { items }, someOptions(scenario));
+      return openRequest(scenario, intent.by, description, plan, { items }, { ...someOptions(scenario), addsPassword });
     const input = { title: 'Change', items, ...options };
-    await scenario.perform(description, [intent.by, 'POST', '/v1/changesets', input], () =>
-      model.commit(plan(), intent),
-    );
+    const commit = () => model.commit(plan(), intent);
+    await scenario.perform(description, [intent.by, 'POST', '/v1/changesets', input], commit, { addsPassword });
   },
 };
