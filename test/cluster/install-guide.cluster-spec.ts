@@ -122,6 +122,8 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     for (const [name, secret] of Object.entries(next)) await session.saveSecret(name, secret);
     await session.logIn();
     await session.changePassword();
+    // The new password has ended all sessions of the administrator.
+    await cluster.admin.logIn();
     // No password hash uses the old pepper any more.
     await rotation.put('password-peppers', next['password-peppers']);
     await rotation.rollingRestart();

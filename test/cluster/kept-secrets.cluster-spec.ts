@@ -38,7 +38,7 @@ it.each([
       const countKept = async (): Promise<number> => (await restored.query('TABLE kept_secrets')).length;
       await restoredWorld.asAdmin('put', path).send({ value: 'third', keepPrevious: true }).expect(200);
       await eventually('a value is stored', async () => (await countKept()) === 1);
-      await restoredWorld.asAdmin('put', path).send({ value: 'fourth' }).expect(200);
+      await restoredWorld.asAdmin('put', path).send({ value: 'fourth', keepPrevious: false }).expect(200);
       await eventually('the leader purges it', async () => (await countKept()) === 0);
     });
   }),
