@@ -107,7 +107,7 @@ it('keeps the base of an environment, and never bases one on a pruned version', 
 it('erases a value from every response, table and new backup, and names the copies that remain', async () => {
   const leaked = unique('hunter2-leaked');
   const since = String((await revisions())[0]?.modIndex);
-  const added = await menu.open([{ op: 'add', path: '/password', value: leaked }]);
+  const added = await menu.open([{ op: 'add', path: '/password', value: leaked }], { publishOnApproval: true });
   const staging = await anEnvironment();
   const withdrawn = await menu.open([replace('/n', 7)], { publishAt: inAnHour() });
   await withdraw(withdrawn);

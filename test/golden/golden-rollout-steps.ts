@@ -284,6 +284,8 @@ export const requiredWorkSteps: readonly GoldenStep[] = [
 const rollback = staged('fleet-rollback', 7, 5, { isRollback: true });
 
 export const rollbackRequestSteps: readonly GoldenStep[] = [
+  step('rollback-request-open-stale', openChangeRequestV5, staged('fleet-stale', 7, 4, { isRollback: true }), 'fay'),
   step('rollback-request-open', openChangeRequestV5, rollback, 'fay'),
+  step('rollback-request-edit-missing', editChangeRequestV5, { ...rollback, requestId: 'nothing' }, 'fay'),
   step('rollback-request-edit', editChangeRequestV5, { ...rollback, title: 'Edited' }, 'fay'),
 ];

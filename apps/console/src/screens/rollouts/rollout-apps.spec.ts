@@ -2,9 +2,10 @@ import type { Rollout } from '../../api/rollouts';
 import { listRolloutApps } from './rollout-apps';
 
 const outline = (rollout: object, failingApps: readonly string[] = []) =>
-  listRolloutApps({ state: 'halted', apps: [], ...rollout } as unknown as Rollout, failingApps).map(
-    ({ name, status }) => [name, ...status],
-  );
+  listRolloutApps(
+    { state: 'halted', apps: [], evidence: [], assessments: [], ...rollout } as unknown as Rollout,
+    failingApps,
+  ).map(({ name, status }) => [name, ...status]);
 
 it('puts the app that rejected the change first, even if no app has an assessment', () => {
   const apps = [
