@@ -112,7 +112,7 @@ export const rotationWorkSteps: readonly GoldenStep[] = [
 const repetition = { hasKeptValue: false };
 const repeated = (requestId: string) => ({ ...put(13), requestId, repetition });
 /** The log index of the step `repeat-start`. */
-const repeatStartIndex = 739;
+const repeatStartIndex = 741;
 const repeatedFinish = { ...repeated('again-staged'), modIndex: repeatStartIndex };
 
 export const repeatedSecretSteps: readonly GoldenStep[] = [
