@@ -21,7 +21,7 @@ describe("OpenFeature's OFREP providers", () => {
   afterAll(() => project.close());
 
   itUnless(pythonClient.skipReason, 'Python agrees with the shared flag vectors', async () => {
-    await project.set(flagConfigs);
+    await project.set(flagConfigs, 'flag-malformed');
     const { url } = await project.startAgent('--instance', 'vectors');
     const program = await pythonClient.start('vectors', url, JSON.stringify(flagVectors));
     expect(await firstReport(program)).toEqual({ answers: flagVectors.map(({ isOn }) => isOn) });

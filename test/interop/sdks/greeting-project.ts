@@ -57,14 +57,15 @@ export class GreetingProject {
     return rollout;
   }
 
-  async publish(change: object): Promise<void> {
+  async publish(change: object, acceptedRisk?: string): Promise<void> {
     const changeset = await this.#toChangeset(change);
     // The cluster does not watch a change that is published while all workers are restarting.
     await eventually('an instance is connected', async () => {
       const { items } = await this.#get<{ items: unknown[] }>(`/v1/projects/${this.projectId}/instances`);
       return items.length > 0;
     });
-    await this.admin.do('POST', '/v1/changesets', changeset);
+    const query = acceptedRisk === undefined ? '' : `?accept=${acceptedRisk}`;
+    await this.admin.do('POST', `/v1/changesets${query}`, changeset);
   }
 
   /** Returns the health of the newest change once it is worse, has been healthy for this long, or after a timeout. */

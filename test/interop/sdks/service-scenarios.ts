@@ -26,8 +26,8 @@ async function expectHalt(project: GreetingProject, change: object, reason: RegE
   expect(rollout).toMatchObject({ state: 'halted', stage: 1, reason: expect.stringMatching(reason) as string });
 }
 
-async function expectWorse(project: GreetingProject, change: object): Promise<void> {
-  await project.publish(change);
+async function expectWorse(project: GreetingProject, change: object, acceptedRisk?: string): Promise<void> {
+  await project.publish(change, acceptedRisk);
   expect(await project.untilJudged()).toMatchObject({ state: 'worse' });
 }
 
@@ -42,7 +42,7 @@ const scenarios: readonly Scenario[] = [
       expect((await project.untilJudged(1))?.healthyMs).toBeGreaterThan(0);
       await expectHalt(project, invalid, /rejected the change/);
       await untilServes('Bonjour');
-      await expectWorse(project, invalid);
+      await expectWorse(project, invalid, 'halted-change-repeated');
     },
   },
   {

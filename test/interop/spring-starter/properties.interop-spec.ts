@@ -173,7 +173,7 @@ describeUnless(withoutTools('flock', 'mvn'), 'the Spring Boot starter', () => {
       expect(await instances()).toHaveLength(1);
 
       const change = { ...database, 'pool.size': 3, 'banner.text': 'Yo', retries: 2, 'logging.level.shop': 'info' };
-      const traffic = setInterval(() => void app.state(), 300);
+      const traffic = setInterval(() => void Promise.all([app.state(), tryGet(url)]), 300);
       const rollout = await project.rollOut(change, shortStage).finally(() => clearInterval(traffic));
       expect(rollout).toMatchObject({ state: 'finished' });
       expect(await app.state()).toMatchObject({ pool: '3', text: 'Yo', retries: '2' });

@@ -50,8 +50,9 @@ export class ServedProject {
   }
 
   /** Creates or updates the configs in one changeset. */
-  async set(configs: Configs): Promise<void> {
-    await this.#admin.do('POST', '/v1/changesets', { title: 'Change', items: await this.#itemsOf(configs) });
+  async set(configs: Configs, acceptedRisk?: string): Promise<void> {
+    const query = acceptedRisk === undefined ? '' : `?accept=${acceptedRisk}`;
+    await this.#admin.do('POST', `/v1/changesets${query}`, { title: 'Change', items: await this.#itemsOf(configs) });
   }
 
   async get(key: string): Promise<{ readonly version: number; readonly content: unknown }> {
