@@ -22,6 +22,11 @@ const textsIn = (...path: readonly string[]): readonly { readonly name: string; 
 /** Fields in the order that `JSON.parse` keeps, and strings and numbers as `JSON.stringify` prints them. */
 const canonical = (text: string): string => JSON.stringify(JSON.parse(text));
 
+/** The documents that hold a real key or password, with its pointers. All others are imported without a risk. */
+const passwordsByKey: Readonly<Record<string, readonly string[]>> = {
+  'appsettings.elmahio': ['/ElmahIo/ApiKey'],
+};
+
 describe('schemas from schemastore.org', () => {
   let world: World;
   let project: TestProject;
@@ -48,7 +53,14 @@ describe('schemas from schemastore.org', () => {
 
     for (const { name, text } of valid) {
       const key = `${folder}.${name}`;
-      const response = await send(configs(), bodyOf(key, id, text));
+      const body = bodyOf(key, id, text);
+      const passwords = passwordsByKey[key];
+      if (passwords) {
+        const refused = await send(configs(), body);
+        expectProblem(refused, 409, 'risky-change');
+        expect(refused.body.warnings).toMatchObject(passwords.map((pointer) => ({ code: 'plain-password', pointer })));
+      }
+      const response = await send(passwords ? `${configs()}?accept=plain-password` : configs(), body);
       if (response.status !== 201)
         throw new Error(`${key} is valid but was rejected: ${response.status} ${response.text.slice(0, 2000)}`);
       const config = await world.asAdmin('get', `${configs()}/${key}`).expect(200);

@@ -1,6 +1,6 @@
 import { maskDocuments, maskJson } from './masked-json';
 
-const root = { pointer: '' };
+const root = { key: 'app', pointer: '' };
 
 it('masks strings and numbers, and keeps the rest of the text', () => {
   const text =
@@ -9,7 +9,7 @@ it('masks strings and numbers, and keeps the rest of the text', () => {
 });
 
 it('names a single value after its field, or else its config', () => {
-  expect(maskJson('"hunter2"', { pointer: '/db/password' })).toBe('"********"');
+  expect(maskJson('"hunter2"', { key: 'app', pointer: '/db/password' })).toBe('"********"');
   expect(maskJson('"hunter2"', { key: 'db-password', pointer: '' })).toBe('"********"');
   expect(maskJson('"hunter2"', { key: 'db-password', pointer: '/$secret' })).toBe('"hunter2"');
 });

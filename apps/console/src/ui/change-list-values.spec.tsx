@@ -10,7 +10,7 @@ const getDisplayedValues = (): readonly unknown[] =>
 describe('long values in a list of changes', () => {
   it('are truncated around their difference, and can be expanded', async () => {
     const [before, after] = [`"${filler}internal"`, `"${filler}example"`];
-    const { user } = renderPage(<ChangeList changes={[{ pointer: '/url', before, after }]} />);
+    const { user } = renderPage(<ChangeList configKey="app" changes={[{ pointer: '/url', before, after }]} />);
     expect(getDisplayedValues()).toEqual([
       expect.stringMatching(/…x+internal"$/),
       expect.stringMatching(/…x+example"$/),
@@ -20,7 +20,9 @@ describe('long values in a list of changes', () => {
   });
 
   it('look different when the server has omitted both', () => {
-    renderPage(<ChangeList changes={toPreviewChanges([{ pointer: '/url', kind: 'changed', isCut: true }])} />);
+    renderPage(
+      <ChangeList configKey="app" changes={toPreviewChanges([{ pointer: '/url', kind: 'changed', isCut: true }])} />,
+    );
     expect(getDisplayedValues()).toEqual(['(a long value)', '(another long value)']);
   });
 });

@@ -48,7 +48,7 @@ export type SchemaRef = ApiSchemas['NamedSchemaDto'];
 
 interface ChangeListProps {
   /** It shows whether a config that is a single value is a password. */
-  readonly configKey?: string | undefined;
+  readonly configKey: string | undefined;
   readonly changes: readonly DisplayChange[];
   /** The schemas before and after. If they differ, that is listed first. */
   readonly schemas?: readonly [before: SchemaRef | null, after: SchemaRef | null] | undefined;

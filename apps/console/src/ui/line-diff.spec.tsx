@@ -4,7 +4,12 @@ import { renderPage } from '../../test/render-page';
 import { ChangeList, toPreviewChanges } from './change-list';
 
 const show = (before: unknown, after: unknown, pointer = '') =>
-  renderPage(<ChangeList changes={[{ pointer, before: JSON.stringify(before), after: JSON.stringify(after) }]} />);
+  renderPage(
+    <ChangeList
+      configKey="app"
+      changes={[{ pointer, before: JSON.stringify(before), after: JSON.stringify(after) }]}
+    />,
+  );
 const rows = (): readonly string[] =>
   [...document.querySelectorAll('.line-diff-row')].map((row) =>
     [...row.querySelectorAll('span, code')].map(({ textContent }) => textContent).join('|'),
@@ -42,7 +47,9 @@ describe('a changed text in a list of changes', () => {
 
   it("uses the server's hunks if the values are omitted", () => {
     const hunks = [{ beforeLine: 70, afterLine: 71, lines: ['-a\n', '+b\n'], isCut: true }];
-    renderPage(<ChangeList changes={toPreviewChanges([{ pointer: '', kind: 'changed', isCut: true, hunks }])} />);
+    renderPage(
+      <ChangeList configKey="app" changes={toPreviewChanges([{ pointer: '', kind: 'changed', isCut: true, hunks }])} />,
+    );
     expect(rows()).toEqual(['70||-|a', '|71|+|b']);
     screen.getByText('This preview is shortened.');
   });

@@ -63,11 +63,11 @@ export type ShownHunk = LineHunk & { readonly isCut?: boolean };
 interface LineDiffProps {
   readonly hunks: readonly ShownHunk[];
   /** The name of the text's field can make all of it a password. */
-  readonly location?: ValueLocation | undefined;
+  readonly location: ValueLocation;
 }
 
 /** A unified diff with line numbers. It masks plain passwords until the user asks to see them. */
-export function LineDiff({ hunks, location: { key, pointer } = { pointer: '' } }: LineDiffProps) {
+export function LineDiff({ hunks, location: { key, pointer } }: LineDiffProps) {
   const isCut = hunks.some((hunk) => hunk.isCut);
   const [visibleCount, setVisibleCount] = useState(firstPageSize);
   const [isRevealed, setIsRevealed] = useState(false);

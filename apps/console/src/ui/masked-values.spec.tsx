@@ -10,7 +10,7 @@ it.each<[string, DisplayChange]>([
   ['a line of a text', { pointer: '', before: '"port=1\\n"', after: '"port=1\\npassword=hunter2\\n"' }],
   ["the server's diff", { pointer: '', hunks: [{ beforeLine: 1, afterLine: 1, lines: ['+password=hunter2\n'] }] }],
 ])('masks a password in %s until the user asks for it', async (_name, change) => {
-  const { user } = renderPage(<ChangeList changes={[change]} />);
+  const { user } = renderPage(<ChangeList configKey="app" changes={[change]} />);
   const list = screen.getByRole('list');
   expect(list.textContent).toContain('********');
   expect(list.textContent).not.toContain('hunter');
@@ -19,6 +19,6 @@ it.each<[string, DisplayChange]>([
 });
 
 it('has no button for a change without a password', () => {
-  renderPage(<ChangeList changes={[{ pointer: '/host', before: '"a"', after: '"b"' }]} />);
+  renderPage(<ChangeList configKey="app" changes={[{ pointer: '/host', before: '"a"', after: '"b"' }]} />);
   expect(screen.queryByRole('button')).toBeNull();
 });

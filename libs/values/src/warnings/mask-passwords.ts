@@ -17,20 +17,41 @@ const privateKeyBody =
 const urlPassword = /(:\/\/[^\s/:@]*:)([^\s/@]+)@/g;
 /** The start of `name = value`, `"name": "value"` or `<name>value`. */
 const assignment = /(?<![\w.-])([\w.-]+)["']?[ \t]*[:=>][ \t]*/g;
-/** The assigned value: the contents of quotes, a placeholder, or a word. */
-const assignedValue = /"([^"\n]*)|'([^'\n]*)|(\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|[^\s"'<,;&]*)/y;
+/** Matches at a name that starts its line, after any indentation, comment sign, list marker or `export`. */
+const lineStart = /(?<=^[ \t#-]*(?:export[ \t]+)?["']?)/my;
+/** The contents of quotes, including escaped quotes. */
+const quotedValue = /(?<=")[^"\\\n]*(?:\\.[^"\\\n]*)*|(?<=')[^'\n]*(?:''[^'\n]*)*/y;
+const elementText = /[^<\r\n]*/y;
+const restOfLine = /[^\r\n]*/y;
+/** A placeholder, or a word that ends at a separator of a connection string. */
+const inlineValue = /\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|[^\s"'<,;&]*/y;
+/** A comma, a semicolon or a comment after a value. */
+const lineEnding = /[,;]?(?:[ \t]#.*)?$/s;
+
+function matchAt(pattern: RegExp, text: string, index: number): string | undefined {
+  pattern.lastIndex = index;
+  return pattern.exec(text)?.[0];
+}
+
+/** Finds the value of the assignment at `index`, whose name and operator are `prefix`. */
+function findAssignedValue(text: string, index: number, prefix: string): { start: number; value: string } {
+  const start = index + prefix.length;
+  const isQuoted = text[start] === '"' || text[start] === "'";
+  if (isQuoted) return { start: start + 1, value: matchAt(quotedValue, text, start + 1) ?? '' };
+  if (text[index - 1] === '<') return { start, value: matchAt(elementText, text, start) ?? '' };
+  const startsLine = matchAt(lineStart, text, index) !== undefined;
+  return { start, value: matchAt(startsLine ? restOfLine : inlineValue, text, start) ?? '' };
+}
 
 function maskAssignments(text: string): string {
   let masked = '';
   let position = 0;
   for (const { 0: prefix, 1: name = '', index } of text.matchAll(assignment)) {
     if (index < position || !isPasswordName(name)) continue;
-    assignedValue.lastIndex = index + prefix.length;
-    const [, doubleQuoted, singleQuoted, word] = assignedValue.exec(text) ?? [];
-    const value = doubleQuoted ?? singleQuoted ?? word ?? '';
-    if (!looksLikePassword(name, value)) continue;
-    masked += text.slice(position, assignedValue.lastIndex - value.length) + passwordMask;
-    position = assignedValue.lastIndex;
+    const { start, value } = findAssignedValue(text, index, prefix);
+    if (!looksLikePassword(name, value.replace(lineEnding, '').trimEnd())) continue;
+    masked += text.slice(position, start) + passwordMask;
+    position = start + value.length;
   }
   return masked + text.slice(position);
 }
@@ -58,7 +79,8 @@ function maskValue(value: JsonValue, name: string): JsonValue {
 
 /** Where a value is. The key stands in for the field's name if the pointer has none. */
 export interface ValueLocation {
-  readonly key?: string | undefined;
+  /** Undefined only for a value that is no config's content. */
+  readonly key: string | undefined;
   readonly pointer: string;
 }
 
@@ -73,9 +95,8 @@ export const maskPasswords = (value: JsonValue, location: ValueLocation): JsonVa
 /** Masks both sides of a change. */
 export function maskChange<Shown extends ValueLocation & { readonly before?: JsonValue; readonly after?: JsonValue }>(
   change: Shown,
-  key = change.key,
 ): Shown {
-  const { pointer, before, after } = change;
+  const { key, pointer, before, after } = change;
   return {
     ...change,
     ...(before !== undefined && { before: maskPasswords(before, { key, pointer }) }),

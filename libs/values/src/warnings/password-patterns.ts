@@ -12,6 +12,12 @@ const otherName =
 /** Empty values, switches, and placeholders without a default, such as `${DB_PASSWORD}`. */
 const harmlessValue =
   /^(?:|true|false|yes|no|on|off|none|null|user_provided|[01]|[|>][-+]?|[{[]|\$\{[^:}]*:?\}|\$\w+|\$?\{\{.*\}\}|\$\(\w+\)|#\{.*\}#?|%\w+%|<[^<>]*>)$/i;
+/** A tokenizer's special token such as `[PAD]`, or a note such as `[REDACTED]`. */
+const bracketedWord = /^\[[A-Z_]+\]$/;
+/** The values of the `credentials` option of `fetch`. */
+const credentialsMode = /^(?:include|omit|same-origin)$/;
+/** A short phrase that starts with a capital and has no digits or symbols. */
+const phrase = /^[A-Z][A-Za-z']{0,20}(?: [A-Za-z']{1,20}){1,10}[.:?!]?$/;
 /** The path of a file that holds the password. Base64 can start with a slash too, but has no dots. */
 const filePath = /^(?:(?:[.~]{0,2}\/|file:|classpath:)[\w./-]*\.\w+|(?:\/var)?\/run\/secrets\/[\w./-]+)$/;
 /** A private key, a URL with a password, or a password parameter in a connection string. */
@@ -34,9 +40,24 @@ export function isPasswordName(name: string): boolean {
   return passwordEnding.test(words) && !otherName.test(words);
 }
 
+/** Whether the text spells out a name of several words, as in `"forgotPassword": "Forgot your password?"`. */
+export function isPasswordLabel(name: string, text: string): boolean {
+  if (!phrase.test(text) || !isPasswordName(name)) return false;
+  const nameWords = wordsOf(name).split(' ');
+  const textWords = wordsOf(text).split(' ');
+  return nameWords.length > 1 && nameWords[0] === textWords[0] && nameWords.every((word) => textWords.includes(word));
+}
+
+const isHarmless = (name: string, text: string): boolean =>
+  harmlessValue.test(text) ||
+  filePath.test(text) ||
+  bracketedWord.test(text) ||
+  (credentialsMode.test(text) && wordsOf(name).endsWith('credentials')) ||
+  isPasswordLabel(name, text);
+
 /** Judges a field's value by its name and by well-known syntax. */
 export const looksLikePassword = (name: string, text: string): boolean =>
-  (isPasswordName(name) && !harmlessValue.test(text) && !filePath.test(text)) || embeddedSecret.test(text);
+  (isPasswordName(name) && !isHarmless(name, text)) || embeddedSecret.test(text);
 
 /** Matches, in canonical JSON, every field that `passwordEnding` matches and every value that `embeddedSecret` does. */
 const possiblePassword =

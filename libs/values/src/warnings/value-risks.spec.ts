@@ -99,6 +99,24 @@ describe('a password in plain text', () => {
     expect(risksOf({}, { password })).toEqual([]);
   });
 
+  it.each<JsonValue>([
+    { credentials: 'include' },
+    { credentials: 'omit' },
+    { credentials: 'same-origin' },
+    { pad_token: '[PAD]' },
+    { forgotPassword: 'Forgot your password?', confirm_password: 'Confirm password', password: 'Password' },
+  ])('is not suspected in the ordinary values %j', (after) => expect(risksOf({}, after)).toEqual([]));
+
+  it.each(['password', 'Password', 'include', 'Password of mine', 'Correct horse battery staple'])(
+    'is recognized in the weak value %s',
+    (password) => expect(risksOf({}, { password })).toEqual(['plain-password /password']),
+  );
+
+  it('is recognized among labels', () => {
+    const after = { forgotPassword: 'Forgot your password?', password: 'password', dbPassword: 'My db password' };
+    expect(risksOf({}, after)).toEqual(['plain-password /password', 'plain-password /dbPassword']);
+  });
+
   it('is recognized by the key if it is the whole config', () => {
     expect(risksOf(null, 'hunter2', 'db-password')).toEqual(['plain-password ']);
   });

@@ -5,7 +5,7 @@ import { isSecretOrTemplate, placeholderNames } from '../json/secret-references'
 import { findAdditions } from './additions';
 import type { NewValue } from './additions';
 import type { ContentWrite } from './content-risks';
-import { looksLikePassword, mayHoldPassword } from './password-patterns';
+import { isPasswordLabel, looksLikePassword, mayHoldPassword } from './password-patterns';
 import { capWarnings, createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
 import type { Warning, WarningCode } from './warning';
 
@@ -26,10 +26,19 @@ const isPlainPassword = (value: NewValue): boolean =>
   !isCipher(value) &&
   !addsPlaceholder(value);
 
+const isCapitalizedName = ({ name, text }: NewValue): boolean =>
+  /^[A-Z][a-z]+$/.test(text) && text.toLowerCase() === name;
+
+/** `"password": "Password"` is a weak password, unless other labels show that the content is a translation file. */
+function selectPlainPasswords(values: readonly NewValue[]): readonly NewValue[] {
+  const hasLabels = values.some(({ name, text }) => isPasswordLabel(name, text));
+  return values.filter((value) => isPlainPassword(value) && !(hasLabels && isCapitalizedName(value)));
+}
+
 /** Returns the pointers of all plain passwords in a value. `name` is its field's name, or the key of its config. */
 export function findPlainPasswords(value: JsonValue, name: string): readonly string[] {
   const { values } = findAdditions({ projectId: '', key: name, before: undefined, after: value });
-  return values.filter(isPlainPassword).map(({ pointer }) => pointer);
+  return selectPlainPasswords(values).map(({ pointer }) => pointer);
 }
 
 function heldPassword({ name, previous }: NewValue): boolean {
@@ -62,7 +71,7 @@ export function findValueRisks(write: ContentWrite, { isStored = false } = {}): 
         createWarning(code, { projectId, key, pointer }, `${formatConfigPath(key, pointer)} ${message}`),
       );
   const { values } = findAdditions(write);
-  const passwords = values.filter(isPlainPassword);
+  const passwords = selectPlainPasswords(values);
   const firstPasswords = passwords.filter((value) => !isStored && !heldPassword(value));
   const laterPasswords = passwords.filter((value) => isStored || heldPassword(value));
   return capWarnings([

@@ -211,7 +211,7 @@ function formatItem({
   if (contentRemoved) return [`${label} ${describeMissingChanges(contentRemoved)}`];
   return changes.length === 0
     ? [label]
-    : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown, isPlainData)));
+    : changes.flatMap((shown) => withLabel(label, describePreviewedChange(shown, { key, isPlainData })));
 }
 
 /** Puts the config's key in front of a change. The lines of a text diff follow below it. */

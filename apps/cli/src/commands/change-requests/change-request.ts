@@ -50,7 +50,7 @@ export const describeItems = (
           ...describeSchemas(item),
           ...(item.contentRemoved ? [describeMissingChanges(item.contentRemoved)] : []),
           ...describeChanges(changes, { key, isComplete: true, isPlainData: item.isPlainData }),
-          ...describeHiddenSteps(patch, changes),
+          ...describeHiddenSteps(key, patch, changes),
           ...errors.map(
             (error) =>
               `${(error.pointer ?? '').replace(/^\/items\/\d+(?:\/content|\/patch\/\d+\/path)?/, '')} ${errorMessage(error)}`,
@@ -94,6 +94,7 @@ async function describeRotationReach(
  * matters when it is scheduled or takes over a temporary value.
  */
 function describeHiddenSteps(
+  key: string,
   patch: NonNullable<ReviewedItem['patch']>,
   changes: ReviewedItem['changes'],
 ): readonly string[] {
@@ -105,7 +106,7 @@ function describeHiddenSteps(
     const action =
       op === 'remove'
         ? 'is removed'
-        : `${op === 'test' ? 'must be' : 'is set to'} ${jsonText(maskPasswords(value, { pointer: path }))}`;
+        : `${op === 'test' ? 'must be' : 'is set to'} ${jsonText(maskPasswords(value, { key, pointer: path }))}`;
     return `${path || 'The content'} ${action}`;
   });
 }

@@ -60,7 +60,9 @@ function describeConfig({
   const mark = left === null ? '+' : right === null ? '-' : '~';
   const schemas = describeSchemas({ previousSchema: left?.schema ?? null, schema: right?.schema ?? null });
   const secrets = changedSecrets.map((name) => `the secret ${name} has a new value`);
-  const values = contentRemoved ? [describeMissingChanges(contentRemoved)] : describeChanges(changes, { isPlainData });
+  const values = contentRemoved
+    ? [describeMissingChanges(contentRemoved)]
+    : describeChanges(changes, { key, isPlainData });
   const owners = [...new Set([left, right].flatMap((side) => (side?.source ? ownerOf(side.source) : [])))];
   const label = owners.length > 0 ? `  (linked to ${owners.join(' and ')})` : '';
   return hangingIndent([`${mark} ${key}${label}`, ...schemas, ...values, ...secrets], 4);

@@ -73,7 +73,7 @@ async function compareVersions(
   const project = await currentProject();
   const to = requestedTo ?? (await requireConfig(api, project, key)).version;
   const diff = await api.get<ApiSchemas['DiffDto']>(`${configUrlPath(project, key)}/diff`, { from, to });
-  const lines = [...describeSchemas(diff), ...describeChanges(diff.changes, { isPlainData: diff.isPlainData })];
+  const lines = [...describeSchemas(diff), ...describeChanges(diff.changes, { key, isPlainData: diff.isPlainData })];
   out.object(diff, lines);
   if (lines.length === 0) out.message(`Versions ${from} and ${to} of ${key} are identical.`);
 }

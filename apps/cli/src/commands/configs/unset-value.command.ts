@@ -44,7 +44,10 @@ async function unsetValue(context: Context, target: string, options: ChangeOptio
     api.change<StoredConfig>('PUT', configUrlPath(project, key), body, query),
   );
   if (!updated) return;
-  const lines = describeChanges(changesBetween(current.content, content), { isPlainData: holdsPlainData(current) });
+  const lines = describeChanges(changesBetween(current.content, content), {
+    key,
+    isPlainData: holdsPlainData(current),
+  });
   out.object(updated, hangingIndent([`Updated ${key} to version ${updated.version}.`, ...lines]));
   await remindToPromote(context, project, [key]);
 }

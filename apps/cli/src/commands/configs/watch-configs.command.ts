@@ -95,12 +95,12 @@ export class WatchedConfigs {
     else if (this.out.format === 'yaml') this.out.raw(`---\n${yamlText(output)}`);
     else if (content === undefined) this.out.print(`${key}  deleted`);
     else if (previous === undefined) this.out.print(`${key} ${version}  + ${jsonText(content)}`);
-    else this.out.print(`${key} ${version}  ${describeDifference(previous, content)}`);
+    else this.out.print(`${key} ${version}  ${describeDifference(key, previous, content)}`);
   }
 }
 
-function describeDifference(previous: JsonValue, content: JsonValue): string {
-  const changes = changesBetween(previous, content).map((change) => describeInOneLine(change));
+function describeDifference(key: string, previous: JsonValue, content: JsonValue): string {
+  const changes = changesBetween(previous, content).map((change) => describeInOneLine({ ...change, key }));
   if (changes.length > 0) return changes.join(', ');
   return findSecretReferences(content).next().done
     ? 'content unchanged'

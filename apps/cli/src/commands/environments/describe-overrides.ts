@@ -1,4 +1,4 @@
-import { maskChange, overridesIn, textOf } from '@config-guardian/values';
+import { fieldNameOf, maskChange, overridesIn, textOf } from '@config-guardian/values';
 import type { MaybeJson } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from '../shared/output';
@@ -12,13 +12,14 @@ import { describeChanges } from '../shared/describe-changes';
 export type Override = ApiSchemas['OverrideOfConfigDto'];
 
 interface OverrideValues {
+  readonly key: string;
   readonly pointer: string;
   readonly value?: MaybeJson;
   readonly parentValue?: MaybeJson;
 }
 
 /** Returns the values for display. */
-function maskValues({ key, pointer, value, parentValue }: OverrideValues & { readonly key: string }) {
+function maskValues({ key, pointer, value, parentValue }: OverrideValues) {
   const { before, after } = maskChange({ key, pointer, before: parentValue, after: value });
   return { value: after, parentValue: before };
 }
@@ -29,11 +30,14 @@ const describeCount = (count: number): string =>
 const maxDiffLines = 40;
 
 /** Returns the diff from the base project's multiline text to the override. Undefined for any other value. */
-function diffMultilineText({ pointer, value, parentValue }: OverrideValues) {
+function diffMultilineText({ key, pointer, value, parentValue }: OverrideValues) {
   const [baseText, text] = [parentValue, value].map(textOf);
   if (baseText === undefined || text === undefined) return undefined;
   if (!baseText.includes('\n') && !text.includes('\n')) return undefined;
-  const lines = describeChanges([{ pointer: '', kind: 'changed', before: parentValue, after: value }]);
+  // The diff has no heading, so the field's name takes the place of the key.
+  const lines = describeChanges([{ pointer: '', kind: 'changed', before: parentValue, after: value }], {
+    key: fieldNameOf({ key, pointer }),
+  });
   const shown = lines.length > maxDiffLines ? [...lines.slice(0, maxDiffLines), '… (diff shortened)'] : lines;
   const fieldPointer = pointer.replace(/\/\$template$/, '');
   return { pointer: fieldPointer, lines: shown.map((line) => `  ${line}`) };

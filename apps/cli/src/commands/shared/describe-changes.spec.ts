@@ -4,18 +4,30 @@ import { changesBetween, describeChanges, describePreviewedChange } from './desc
 
 it('prints one line per change and escapes control characters in names and values', () => {
   const changes = changesBetween({ port: 1 }, { port: 2, '\u001b[2J\n': 'right\u202eleft' });
-  expect(terminalText(describeChanges(changes))).toBe('/port 1 → 2\n/\\u001b[2J\\n + "right\\u202eleft"\n');
+  expect(terminalText(describeChanges(changes, { key: 'app' }))).toBe(
+    '/port 1 → 2\n/\\u001b[2J\\n + "right\\u202eleft"\n',
+  );
 });
 
 it('shows where two long values differ', () => {
   const url = (host: string): string => `postgres://app@db/orders?${'option=1&'.repeat(30)}host=${host}`;
-  const [line] = describeChanges(changesBetween(url('db.internal'), url('db.example')));
+  const [line] = describeChanges(changesBetween(url('db.internal'), url('db.example')), { key: 'app' });
   expect(line).toMatch(/host=db\.internal" → .*host=db\.example"$/);
+});
+
+it('masks the preview of a config that is itself a password', () => {
+  const change = { pointer: '', kind: 'changed', isCut: false, before: 'k3Jx9Qm2', after: 'p8Zt4Lw7' } as const;
+  expect(describePreviewedChange(change, { key: 'db-password' })).toEqual(['"********" → "********"']);
+  const hunks = [{ beforeLine: 1, afterLine: 1, lines: ['-k3Jx9Qm2\n', '+p8Zt4Lw7\n'], isCut: false }];
+  expect(describePreviewedChange({ ...change, hunks }, { key: 'db-password' }).slice(1)).toEqual([
+    '-********',
+    '+********',
+  ]);
 });
 
 describe('multiline text', () => {
   const diff = (before: JsonValue, after: JsonValue): string =>
-    terminalText(describeChanges(changesBetween(before, after)));
+    terminalText(describeChanges(changesBetween(before, after), { key: 'app' }));
 
   it('prints a unified diff with three lines of context', () => {
     expect(diff('1\n2\n3\n4\n5\n6\n', '1\n2\n3\n4\nfive\n6\n')).toBe('@@ -2,5 +2,5 @@\n 2\n 3\n 4\n-5\n+five\n 6\n');
@@ -52,7 +64,7 @@ describe('multiline text', () => {
 it('shows plain $template data in a preview as data', () => {
   const hunks = [{ beforeLine: 1, afterLine: 1, lines: ['+a\n'] }];
   const added = { pointer: '/body', kind: 'added', after: { $template: 'a\n' }, isCut: false, hunks } as const;
-  expect(describePreviewedChange(added, true)).toEqual(['/body + {"$template":"a\\n"}']);
+  expect(describePreviewedChange(added, { key: 'app', isPlainData: true })).toEqual(['/body + {"$template":"a\\n"}']);
   const changed = { pointer: '/body/$template', kind: 'changed', isCut: true, hunks } as const;
-  expect(describePreviewedChange(changed, true)[0]).toBe('/body/$template');
+  expect(describePreviewedChange(changed, { key: 'app', isPlainData: true })[0]).toBe('/body/$template');
 });

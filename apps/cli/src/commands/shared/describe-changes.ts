@@ -13,7 +13,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import { formatShortValue, formatShortValuePair } from './output';
 
 interface DiffOptions {
-  readonly key?: string | undefined;
+  readonly key: string;
   readonly isComplete?: boolean;
   readonly isPlainData?: boolean | undefined;
 }
@@ -27,7 +27,7 @@ type ConfigChange = Change & Pick<DiffOptions, 'key'>;
  */
 export const describeChanges = (
   changes: readonly Change[],
-  { key, isComplete = false, isPlainData = false }: DiffOptions = {},
+  { key, isComplete = false, isPlainData = false }: DiffOptions,
 ): readonly string[] =>
   changes
     .map((change) => ({ ...change, key }))
@@ -58,12 +58,15 @@ function describeTextChange(
 }
 
 /** Formats a change in one of the server's previews, which omit long values but include a shortened diff of text. */
-export function describePreviewedChange(change: ApiSchemas['ShownChangeDto'], isPlainData = false): readonly string[] {
+export function describePreviewedChange(
+  change: ApiSchemas['ShownChangeDto'],
+  { key, isPlainData = false }: Omit<DiffOptions, 'isComplete'>,
+): readonly string[] {
   const { pointer, kind, isCut } = change;
-  const hunks = change.hunks?.map((hunk) => maskHunk(hunk, { pointer }));
+  const hunks = change.hunks?.map((hunk) => maskHunk(hunk, { key, pointer }));
   if (isPlainData && !isCut && [change.before, change.after].some((value) => templateText(value) !== undefined))
-    return [describeInOneLine(change)];
-  if (!hunks) return isCut ? [`${pointer} (value too long to show)`.trim()] : describeChanges([change]);
+    return [describeInOneLine({ ...change, key })];
+  if (!hunks) return isCut ? [`${pointer} (value too long to show)`.trim()] : describeChanges([change], { key });
   if (!isCut) return describeHunks(pointer, hunks, describeKind(change), isPlainData);
   if (kind !== 'changed') return describeHunks(pointer, hunks, `(${kind})`);
   const switched = `(switched between plain text and ${isPlainData ? 'an object' : 'a template'})`;

@@ -16,7 +16,7 @@ import { editorTheme } from './editor-theme';
 
 interface DiffViewProps {
   /** It shows whether a document that is a single value is a password. */
-  readonly configKey?: string | undefined;
+  readonly configKey: string | undefined;
   readonly before: string;
   readonly after: string;
   /** The accessible names of the two sides. */

@@ -25,6 +25,7 @@ export function OtherValues({ path, label, json, isGroup = false }: AnnotatedFie
   const { environments = [] } = useAnnotations(path) ?? {};
   if (environments.length === 0) return null;
   const own = json && exactValueOf(json);
+  const fieldName = path.findLast((token) => typeof token === 'string');
   return (
     <div className="other-values">
       {environments.map((environment) => {
@@ -38,7 +39,7 @@ export function OtherValues({ path, label, json, isGroup = false }: AnnotatedFie
             {value === undefined ? (
               <i>{text}</i>
             ) : differs && !fitsCell(value) ? (
-              <CompareButton {...{ environment, label, text, value, own }} />
+              <CompareButton {...{ environment, label, text, value, own, fieldName }} />
             ) : (
               <UserText isCode>{text}</UserText>
             )}
@@ -55,10 +56,11 @@ interface CompareButtonProps {
   readonly text: string;
   readonly value: JsonValue;
   readonly own: MaybeJson;
+  readonly fieldName: string | undefined;
 }
 
 /** Opens a value that is too long for its cell as a diff against the draft. */
-function CompareButton({ environment, label, text, value, own }: CompareButtonProps) {
+function CompareButton({ environment, label, text, value, own, fieldName }: CompareButtonProps) {
   const [isOpen, setIsOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const close = (): void => {
@@ -82,6 +84,7 @@ function CompareButton({ environment, label, text, value, own }: CompareButtonPr
           <Suspense>
             <PlainDataContext value={isPlainData}>
               <DiffView
+                configKey={fieldName}
                 before={pretty(jsonText(value))}
                 after={own === undefined ? '' : pretty(jsonText(own))}
                 labels={[environment.name, 'This editor']}

@@ -67,7 +67,7 @@ function ConfigChanges({ projectId, configKey: key, before, after }: ConfigChang
         return (
           <>
             <ChangeList
-              configKey={items[0]?.key}
+              configKey={key}
               changes={diffContents(revisionBefore?.content, revisionAfter?.content)}
               isPlainData={items.some(holdsPlainData)}
               schemas={[
@@ -97,7 +97,10 @@ function SchemaChanges({ schemaId, before, after }: Versions & { readonly schema
   return (
     <QueryView query={useQueries({ queries, combine: combineQueries })} height={40}>
       {(items) => (
-        <ChangeList changes={diffContents(before === null ? undefined : items[0]?.content, items.at(-1)?.content)} />
+        <ChangeList
+          configKey={undefined}
+          changes={diffContents(before === null ? undefined : items[0]?.content, items.at(-1)?.content)}
+        />
       )}
     </QueryView>
   );

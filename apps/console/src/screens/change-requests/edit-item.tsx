@@ -81,7 +81,7 @@ function Editor({ item, current, editSession, onEdited }: EditorProps) {
   return (
     <>
       {isOutdated && (
-        <NewerVersion current={current} editSession={editSession} state={state}>
+        <NewerVersion configKey={item.key} current={current} editSession={editSession} state={state}>
           By <Person id={current.updatedBy ?? null} name={current.updatedByName ?? null} />
         </NewerVersion>
       )}

@@ -1,4 +1,5 @@
 import { summarizePatch, truncate } from '@config-guardian/values';
+import type { ValueLocation } from '@config-guardian/values';
 import type { PatchOperation } from '../../api/json-patches';
 import { formatSecretReferences } from '../../json/secret-references';
 import { summarizeText } from '../../json/text-values';
@@ -19,7 +20,7 @@ const PatchPath = ({ path }: { readonly path: string }) =>
   path === '' ? formatPointer(path) : <UserText isCode>{path}</UserText>;
 
 /** Lists the operations of a JSON Patch. Unlike a diff, it includes values that are set to what they are already. */
-export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
+export function PatchList({ configKey, patch }: { configKey: string; patch: readonly PatchOperation[] }) {
   const isPlainData = useIsPlainData();
   return (
     <ul className="changes">
@@ -30,7 +31,7 @@ export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
           {value && (
             <>
               {` ${wordings[op][1]} `}
-              <PatchValue pointer={path} json={value.text} />
+              <PatchValue location={{ key: configKey, pointer: path }} json={value.text} />
             </>
           )}
         </li>
@@ -39,9 +40,9 @@ export function PatchList({ patch }: { patch: readonly PatchOperation[] }) {
   );
 }
 
-function PatchValue({ pointer, json }: { readonly pointer: string; readonly json: string }) {
+function PatchValue({ location, json }: { readonly location: ValueLocation; readonly json: string }) {
   const isPlainData = useIsPlainData();
-  const { sides, revealButton } = useMaskedSides({ after: json }, { pointer });
+  const { sides, revealButton } = useMaskedSides({ after: json }, location);
   return (
     summarizeText(json, isPlainData) ?? (
       <>

@@ -147,13 +147,13 @@ function Changes({ group, isException = false, isInitiallyOpen = false }: Change
 }
 
 /** The patch starts collapsed only if the list of changes already shows each of its operations. */
-function Patch({ item: { patch, changes } }: { readonly item: RequestedItem }) {
+function Patch({ item: { key, patch, changes } }: { readonly item: RequestedItem }) {
   if (!patch) return null;
   const changedPaths = new Set(changes.map(({ pointer }) => pointer));
   return (
     <details open={patch.some(({ op, path }) => op === 'test' || !changedPaths.has(path))}>
       <summary className="hint">Patch. Other values are not affected.</summary>
-      <PatchList patch={patch} />
+      <PatchList configKey={key} patch={patch} />
     </details>
   );
 }

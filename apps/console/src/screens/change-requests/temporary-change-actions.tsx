@@ -141,7 +141,7 @@ function TakeOver({ request, isExtension, onClose }: DialogProps & { readonly is
                   <b>
                     <UserText isCode>{key}</UserText>
                   </b>
-                  <PatchList patch={patch} />
+                  <PatchList configKey={key} patch={patch} />
                 </div>
               ))}
             </>

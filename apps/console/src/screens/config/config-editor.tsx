@@ -133,7 +133,7 @@ export function ConfigEditor(props: ConfigEditorProps) {
     >
       <ConfigRequests current={current} />
       {state.isOutdated && (
-        <NewerVersion current={current} editSession={editSession} state={state}>
+        <NewerVersion configKey={current.key} current={current} editSession={editSession} state={state}>
           By <Person id={current.updatedBy} name={current.updatedByName} />
         </NewerVersion>
       )}

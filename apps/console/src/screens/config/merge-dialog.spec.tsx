@@ -20,7 +20,7 @@ describe('MergeDialog', () => {
   it('shows each conflict, and merges once all are resolved', async () => {
     const onResolved = jest.fn<void, [Resolutions]>();
     const { user } = renderPage(
-      <MergeDialog outcome={outcome} version={7} onClose={() => undefined} onResolved={onResolved} />,
+      <MergeDialog configKey="app" outcome={outcome} version={7} onClose={() => undefined} onResolved={onResolved} />,
     );
     const groups = screen.getAllByRole('radiogroup');
     expect(screen.getByRole('dialog').textContent).toMatch(
@@ -41,6 +41,7 @@ describe('MergeDialog', () => {
     ) as [JsonNode, JsonNode, JsonNode];
     renderPage(
       <MergeDialog
+        configKey="app"
         outcome={merge({ base, mine, theirs: other })}
         version={7}
         onClose={jest.fn()}
@@ -61,7 +62,7 @@ describe('MergeDialog', () => {
       onClose: jest.fn(),
       onResolved: jest.fn(),
     };
-    renderPage(<MergeDialog {...props} />);
+    renderPage(<MergeDialog configKey="app" {...props} />);
     const labels = screen
       .getAllByRole('radio')
       .map(({ id }) => document.querySelector(`label[for="${id}"]`)?.textContent);

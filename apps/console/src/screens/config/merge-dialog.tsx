@@ -1,5 +1,5 @@
 import { Button, Group, Modal, Radio, Stack, Text } from '@mantine/core';
-import { splitLines } from '@config-guardian/values';
+import { fieldNameOf, type ValueLocation, splitLines } from '@config-guardian/values';
 import type { LineConflict } from '@config-guardian/values';
 import { useState } from 'react';
 import { changesBetween } from '../../json/json-changes';
@@ -15,6 +15,7 @@ import { LineDiff, TextDiff } from '../../ui/line-diff';
 import { UserText } from '../../ui/user-text';
 
 interface MergeDialogProps {
+  readonly configKey: string | undefined;
   readonly outcome: Merge;
   /** The version that the other user published. */
   readonly version: number;
@@ -26,6 +27,7 @@ interface MergeDialogProps {
 const maxValueLength = 300;
 
 interface ConflictValueProps extends Pick<Conflict, 'base'> {
+  readonly location: ValueLocation;
   /** Undefined if the value was removed. */
   readonly value: string | undefined;
   /** The value on the other side. */
@@ -33,16 +35,16 @@ interface ConflictValueProps extends Pick<Conflict, 'base'> {
 }
 
 /** Shows a short value in full, or the changes within a long one. */
-function ConflictValue({ base, value, other }: ConflictValueProps) {
+function ConflictValue({ location, base, value, other }: ConflictValueProps) {
   const isPlainData = useIsPlainData();
   if (value === undefined) return 'removed';
   const texts = textChangeOf(base, value, isPlainData);
-  if (texts) return <TextDiff {...texts} />;
+  if (texts) return <TextDiff {...texts} location={location} />;
   const text = formatSecretReferences(value, isPlainData);
   const [before, after] = [base, value].map((json) => (json === undefined ? undefined : parseJson(json).root));
   const isObjectOrArray = /^[[{]/.test(value);
   if (text.length > maxValueLength && isObjectOrArray && before && after)
-    return <ChangeList changes={changesBetween(before, after)} />;
+    return <ChangeList configKey={fieldNameOf(location)} changes={changesBetween(before, after)} />;
   return (
     <UserText isCode>
       {shortenSides(text, other && formatSecretReferences(other, isPlainData), maxValueLength)[0]}
@@ -53,13 +55,20 @@ function ConflictValue({ base, value, other }: ConflictValueProps) {
 const isShort = (json: string): boolean =>
   formatSecretReferences(json).length <= maxValueLength && !textChangeOf(undefined, json);
 
+interface ConflictingLinesProps {
+  readonly lines: LineConflict;
+  readonly version: number;
+  readonly location: ValueLocation;
+}
+
 /** Diffs the conflicting lines as two blocks: the published ones as removed, and the local ones as added. */
-function ConflictingLines({ lines: { line, ours, theirs }, version }: { lines: LineConflict; version: number }) {
+function ConflictingLines({ lines: { line, ours, theirs }, version, location }: ConflictingLinesProps) {
   const signed = (sign: string, text: string): string[] => splitLines(text).map((each) => sign + each);
   const removed = (text: string): string => (text === '' ? ' (deletes these lines)' : '');
   return (
     <>
       <LineDiff
+        location={location}
         hunks={[{ beforeLine: line, afterLine: line, lines: [...signed('-', theirs), ...signed('+', ours)] }]}
       />
       <Radio value="theirs" label={`− Version ${version}${removed(theirs)}`} />
@@ -77,6 +86,7 @@ function labelOf({ pointer, positions, lines }: Conflict, isPlainData: boolean):
 
 /** Asks the user to resolve each value that both their draft and the newer version changed. */
 export function MergeDialog({
+  configKey,
   outcome: { local: localChanges, conflicts },
   version,
   onClose,
@@ -88,6 +98,7 @@ export function MergeDialog({
     onResolved(resolutions);
     onClose();
   };
+  const locationOf = ({ pointer }: Conflict): ValueLocation => ({ key: configKey, pointer });
   const isResolved = conflicts.every((conflict) => resolutions.has(conflict));
   return (
     <Modal opened onClose={onClose} size="lg" title="Resolve conflicts">
@@ -106,7 +117,7 @@ export function MergeDialog({
                 ? !conflict.lines && 'Was not set'
                 : isShort(conflict.base) && (
                     <>
-                      Was <ConflictValue base={undefined} value={conflict.base} />
+                      Was <ConflictValue location={locationOf(conflict)} base={undefined} value={conflict.base} />
                     </>
                   )
             }
@@ -115,7 +126,7 @@ export function MergeDialog({
           >
             <Stack gap="xs" mt="xs">
               {conflict.lines ? (
-                <ConflictingLines lines={conflict.lines} version={version} />
+                <ConflictingLines location={locationOf(conflict)} lines={conflict.lines} version={version} />
               ) : (
                 <>
                   {' '}
@@ -123,7 +134,13 @@ export function MergeDialog({
                     value="mine"
                     label={
                       <>
-                        Yours: <ConflictValue base={conflict.base} value={conflict.mine} other={conflict.theirs} />
+                        Yours:{' '}
+                        <ConflictValue
+                          location={locationOf(conflict)}
+                          base={conflict.base}
+                          value={conflict.mine}
+                          other={conflict.theirs}
+                        />
                       </>
                     }
                   />
@@ -132,7 +149,12 @@ export function MergeDialog({
                     label={
                       <>
                         Version {version}:{' '}
-                        <ConflictValue base={conflict.base} value={conflict.theirs} other={conflict.mine} />
+                        <ConflictValue
+                          location={locationOf(conflict)}
+                          base={conflict.base}
+                          value={conflict.theirs}
+                          other={conflict.mine}
+                        />
                       </>
                     }
                   />

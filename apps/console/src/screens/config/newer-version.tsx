@@ -14,6 +14,8 @@ const mergeButtonId = 'merge-newer-version';
 export const goToNewerVersion = (): void => document.getElementById(mergeButtonId)?.focus();
 
 interface NewerVersionProps {
+  /** Undefined for a schema. */
+  readonly configKey: string | undefined;
   readonly current: PublishedVersion;
   readonly editSession: EditSession;
   readonly state: Pick<DraftState, 'base' | 'root'>;
@@ -22,7 +24,7 @@ interface NewerVersionProps {
 }
 
 /** Warns that another user has published a newer version. The draft is unchanged until the user merges. */
-export function NewerVersion({ current, editSession, state, children }: NewerVersionProps) {
+export function NewerVersion({ configKey, current, editSession, state, children }: NewerVersionProps) {
   const [pendingMerge, setPendingMerge] = useState<{ readonly theirs: BaseVersion; readonly outcome: Merge }>();
   const merge = (): void => {
     const theirs = toBaseVersion(current);
@@ -50,6 +52,7 @@ export function NewerVersion({ current, editSession, state, children }: NewerVer
       </Group>
       {pendingMerge && (
         <MergeDialog
+          configKey={configKey}
           outcome={pendingMerge.outcome}
           version={pendingMerge.theirs.version}
           onClose={() => setPendingMerge(undefined)}

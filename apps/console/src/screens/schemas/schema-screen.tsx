@@ -126,7 +126,12 @@ function Editor({ current, editSession }: EditorProps) {
       }
     >
       {isOutdated && !matchesBase && (
-        <NewerVersion current={current} editSession={editSession} state={{ base, root: parsed.root }}>
+        <NewerVersion
+          configKey={undefined}
+          current={current}
+          editSession={editSession}
+          state={{ base, root: parsed.root }}
+        >
           By another user
         </NewerVersion>
       )}

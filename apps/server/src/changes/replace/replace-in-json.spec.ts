@@ -33,11 +33,23 @@ describe('replaceInJson', () => {
     ['db-', 'db-2', true],
   ])('decides whether %s is a whole word in %s', async (find, text, isWhole) => {
     const content = JSON.stringify(text);
-    const onPartialMatch = jest.fn();
-    const replaced = await replaceInJson(content, { find, replace: 'x' }, 100, onPartialMatch);
+    const onMatch = jest.fn();
+    const replaced = await replaceInJson(content, { find, replace: 'x' }, 100, { key: 'app', onMatch });
     expect(replaced).toBe(isWhole ? content.replace(find, 'x') : undefined);
-    expect(onPartialMatch.mock.calls).toEqual(isWhole ? [] : [[text]]);
+    expect(onMatch.mock.calls).toEqual(isWhole ? [] : [[text]]);
     expect(await replaceInJson(content, { find, replace: 'x', whole: false }, 100)).toBe(content.replace(find, 'x'));
+  });
+
+  it.each<[string, JsonValue, string]>([
+    ['app', { url: 'postgres://u:Zx81kk@10.0.0.12/x' }, 'stgres://u:********@10.0.0.12/x'],
+    ['app', { url: `postgres://u:${'Zx81kk'.repeat(9)}@10.0.0.12/x` }, 'stgres://u:********@10.0.0.12/x'],
+    ['app', { url: 'postgres://u:Zx10.0.0.1kk@db/x' }, '********'],
+    ['app', { password: [{ host: 'db' }, 'Zx10.0.0.1kk'] }, '********'],
+    ['db-password', 'Zx10.0.0.1kk', '********'],
+  ])('masks the password in the excerpt of %s with %j', async (key, content, excerpt) => {
+    const onMatch = jest.fn();
+    await replaceInJson(JSON.stringify(content), { find: '10.0.0.1', replace: '10.0.0.9' }, 1000, { key, onMatch });
+    expect(onMatch.mock.calls).toEqual([[excerpt]]);
   });
 
   it.each<[string, unknown, string, string, unknown]>([

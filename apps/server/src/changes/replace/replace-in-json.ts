@@ -1,4 +1,6 @@
-import { parseTemplate, sliceWellFormed } from '@config-guardian/values';
+import { maskPasswords, parseTemplate, passwordMask, sliceWellFormed } from '@config-guardian/values';
+import type { ValueLocation } from '@config-guardian/values';
+import { findValues } from '../../common/json/shortened-pointers';
 import { TimeSlicer } from '../../common/time-slicer';
 import { templatePrefix } from '../../content/secret-values/templates';
 
@@ -15,23 +17,30 @@ export interface Replacement {
   readonly whole?: boolean;
 }
 
+export interface PartialMatchListener {
+  /** The config's key, which can make its whole content a password. */
+  readonly key: string;
+  readonly onMatch: (excerpt: string) => void;
+}
+
 /**
  * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
  * and the replacement is also a number. Field names, secret references and placeholders are not changed. Returns
- * undefined if nothing changes, and null if the result would be longer than `maxLength`. Calls `onPartialMatch` for
- * each string with a match inside a longer word or number, whether it skips or replaces that match.
+ * undefined if nothing changes, and null if the result would be longer than `maxLength`. Calls `listener` for the
+ * first match inside a longer word or number, whether it skips or replaces that match.
  */
 export async function replaceInJson(
   content: string,
   replacement: Replacement,
   maxLength: number,
-  onPartialMatch?: (excerpt: string) => void,
+  listener?: PartialMatchListener,
 ): Promise<string | null | undefined> {
   const { find, replace } = replacement;
   const canReplaceNumbers = numberPattern.test(find) && numberPattern.test(replace);
   const escapedFind = JSON.stringify(find).slice(1, -1);
   const slicer = new TimeSlicer();
   let [result, copiedUpTo, resultLength] = ['', 0, content.length];
+  let hasPartialMatch = false;
   for (const { 0: token, index: start } of content.matchAll(tokenPattern)) {
     if (slicer.isOver) await slicer.next();
     const end = start + token.length;
@@ -46,7 +55,10 @@ export async function replaceInJson(
     let replaced = '';
     for (const { kind, source } of isTemplate ? parseTemplate(text) : [{ kind: 'literal', source: text }]) {
       const { parts, excerpt } = kind === 'literal' ? splitAtMatches(source, replacement) : { parts: [source] };
-      if (excerpt !== undefined) onPartialMatch?.(excerpt);
+      if (listener && excerpt !== undefined && !hasPartialMatch) {
+        hasPartialMatch = true;
+        listener.onMatch(maskedExcerpt(source, { key: listener.key, pointer: pointerAt(content, start) }, replacement));
+      }
       // Check the length before building the result, which can be a thousand times longer than the input.
       resultLength += (parts.length - 1) * (replace.length - find.length);
       if (resultLength > maxLength) return null;
@@ -57,6 +69,18 @@ export async function replaceInJson(
   }
   result += content.slice(copiedUpTo);
   return result === content ? undefined : result;
+}
+
+function pointerAt(content: string, offset: number): string {
+  const [value] = findValues(content, (each) => each === offset);
+  return value?.pointer ?? '';
+}
+
+/** Masks before cutting, because an excerpt can lack the name or the URL scheme that identifies a password. */
+function maskedExcerpt(text: string, location: ValueLocation, replacement: Replacement): string {
+  const masked = maskPasswords(text, location) as string;
+  // A match that is no longer found was inside a password.
+  return splitAtMatches(masked, replacement).excerpt ?? passwordMask;
 }
 
 const wordCharacter = /[\p{L}\p{M}\p{N}_]/u;

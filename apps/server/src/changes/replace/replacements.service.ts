@@ -140,8 +140,11 @@ export class ReplacementsService {
     for await (const config of this.#searchAll(dto, context)) {
       const { projectId, key, version: expectedVersion, content } = config;
       let match: PartialMatchDto | undefined;
-      const newContent = await replaceInJson(content, dto, this.settings.maxContentBytes, (excerpt) => {
-        match ??= { projectId, key, excerpt };
+      const newContent = await replaceInJson(content, dto, this.settings.maxContentBytes, {
+        key,
+        onMatch: (excerpt) => {
+          match = { projectId, key, excerpt };
+        },
       });
       const replacesParts = dto.whole === false;
       if (match && !replacesParts && skipped.length < maxSkippedMatches)

@@ -149,7 +149,7 @@ describe('templates in a form', () => {
     const changes = [{ pointer: '/mail', before: undefined, after: '{"$template":"a\\nb"}' }];
     renderPage(
       <PlainDataContext value>
-        <ChangeList changes={changes} />
+        <ChangeList configKey="app" changes={changes} />
       </PlainDataContext>,
     );
     expect(document.body.textContent).toContain('{"$template":');

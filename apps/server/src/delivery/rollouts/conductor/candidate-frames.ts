@@ -53,9 +53,9 @@ interface ProjectFrames {
 const noRankReports = -1;
 
 /**
- * Controls get a different attempt number than holders. Otherwise a client of release 0.4.0 would keep its candidates
- * when it becomes a control, and never take them after an outage during which it was one. The number belongs to no
- * other run of the rollout, because a halt lies between two starts in the log.
+ * Controls get a different attempt number than holders. A client never removes a candidate within one attempt, so a
+ * holder that becomes a control would otherwise keep its candidates. The number in a health report also shows in which
+ * role it was measured. It belongs to no other run of the rollout, because a halt lies between two starts in the log.
  */
 export const controlAttemptOf = (attempt: number): number => attempt - 1;
 
