@@ -81,6 +81,21 @@ describe('a rollout in an app that counts requests and gets none', () => {
     const expected = { requireWork: false, ignore: options.ignore ?? [], untested: expect.stringMatching(/^No app/) };
     expect(await suite.rollouts.waitFor(id, { state: 'finished' })).toMatchObject(expected);
   });
+
+  it.each(['undo', 'rollback'])('does not wait for work if it is a recovery: %s', async (kind) => {
+    const { world, rollouts, shop } = suite;
+    const change = { content: { ...initial, discount: 20 }, expectedVersion: 1 };
+    const { body: bad } = await world.asAdmin('put', `/v1/projects/${shop.id}/configs/menu`).send(change).expect(200);
+    const { items, reverts } = (await world.asAdmin('post', `/v1/activity/${bad.modIndex}/undo`).expect(200)).body;
+    await connectIdle();
+    const mark = kind === 'undo' ? { reverts } : { isRollback: true };
+    const request = toBody({ items, stages: oneStage, ...mark });
+    const { id } = (await world.asAdmin('post', '/v1/requests').send(request).expect(201)).body;
+
+    expect(await rollouts.start(id)).toMatchObject({ status: 201 });
+
+    expect((await rollouts.waitFor(id, { state: 'finished' })).untested).toMatch(/^No app/);
+  });
 });
 
 describe('requireWork', () => {

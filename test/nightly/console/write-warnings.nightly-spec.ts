@@ -95,10 +95,12 @@ describeConsole("the server's warnings in the console", () => {
     await press('Undo version 3');
     await expectOnce('with plain text');
     await page.getByRole('alert').getByRole('button', { name: 'Dismiss' }).click();
+    expect(await scene.version()).toBe(4);
+    await scene.request(initialContent);
     await open('/activity');
     await press(/^Undo /);
     await expectOnce('with plain text');
-    expect(await scene.version()).toBe(3);
+    expect(await scene.version()).toBe(5);
   });
 
   it('warns that replaced text returns', async () => {

@@ -2,6 +2,7 @@ import { queryOptions } from '@tanstack/react-query';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { filteredPagedQuery, queryClient } from './queries';
+import { sendRollback } from './send-rollback';
 
 /** A change that is waiting for approval, for its scheduled time, or both. */
 export type ChangeRequest = ApiSchemas['RequestDto'];
@@ -125,7 +126,7 @@ export const openRequest = (
   header: IdempotencyHeader,
   query: AcceptQuery,
 ): Promise<ChangeRequestDetail> =>
-  dataOf(api.POST('/v1/requests', { params: { header, query }, body: withPatches(input) }));
+  sendRollback(withPatches(input), (body) => dataOf(api.POST('/v1/requests', { params: { header, query }, body })));
 
 export const editRequest = (
   requestId: string,

@@ -157,7 +157,19 @@ it('refuses a second rollback, and names the version that goes further back', as
   await create('menu', { n: 1 });
   for (const n of [2, 3]) await write('menu', { n });
   expect((await cg('rollback', 'menu')).err).toBe('');
-  expect((await shell.cg('rollback', 'menu')).err).toMatch(/rollback from version 3,.*\n.* run: cg rollback menu 1\n/);
+  expect((await shell.cg('rollback', 'menu')).err).toMatch(/content from version 3,.*\n.* run: cg rollback menu 1\n/);
+});
+
+it.each([
+  ['the previous version', 'toggle', []],
+  ['an older version', 'dial', ['1']],
+])('refuses a rollback after a change request has returned to %s', async (_name, key, version) => {
+  await create(key, { n: 1 });
+  for (const n of [2, 3]) await write(key, { n });
+  await cg('rollback', key, ...version, '--publish-on-approval');
+  const { code, err } = await shell.cg('rollback', key);
+  expect([code, err]).toEqual([2, expect.stringContaining(`To restore version 3, run: cg rollback ${key} 3\n`)]);
+  expect(await read(key)).toMatchObject({ version: 4 });
 });
 
 it('schedules and applies a rollback of more configs than fit in one changeset', async () => {

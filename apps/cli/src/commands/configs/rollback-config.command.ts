@@ -197,7 +197,13 @@ async function rollBackToTime(context: Context, key: string | undefined, at: str
   requireNoneSkipped([...copies.values()]);
 }
 
-/** Returns the previous version. If the last change was a rollback, that is the version it rejected, so this fails. */
+/** Every rollback without a version reads this much of the history, so it must stay small. */
+const maxComparedVersions = 20;
+
+/**
+ * Returns the previous version. If the last change returned to earlier content, that is the version it rejected, so
+ * this fails. The operation alone cannot tell, because change requests and restorations store a rollback as an update.
+ */
 async function choosePreviousVersion(
   context: Context,
   project: Project,
@@ -225,12 +231,15 @@ async function choosePreviousVersion(
   const previous = await findNext((revision) => !(isCurrent(revision) && unchanged.push(revision)));
   if (!previous) return abortCommand('failed', `Cannot roll back ${key}: it has never had a different value.`);
   await requireContent(context, project, key, previous);
-  if (unchanged.at(-1)?.operation !== 'rollback') return previous.version;
+  const wasRollback = unchanged.at(-1)?.operation === 'rollback';
+  const oldestCompared = wasRollback ? 1 : previous.version - maxComparedVersions;
+  const earlier = await findNext((revision) => isCurrent(revision) || revision.version <= oldestCompared);
+  const isRepeated = earlier !== undefined && isCurrent(earlier);
+  if (!wasRollback && !isRepeated) return previous.version;
 
-  const older =
-    (await findNext(isCurrent)) && (await findNext((revision) => !isCurrent(revision) && !revision.contentRemoved));
+  const older = isRepeated && (await findNext((revision) => !isCurrent(revision) && !revision.contentRemoved));
   return abortCommand('failed', [
-    `Nothing was changed: the last change to ${key} was a rollback from version ${previous.version}, which this would restore.`,
+    `Nothing was changed: the last change to ${key} returned to earlier content from version ${previous.version}, which this would restore.`,
     ...(older ? [`To go further back, run: cg rollback ${key} ${older.version}${targetFlags}`] : []),
     `To restore version ${previous.version}, run: cg rollback ${key} ${previous.version}${targetFlags}`,
   ]);

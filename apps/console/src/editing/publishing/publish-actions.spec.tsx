@@ -1,8 +1,10 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
 import { screen, waitFor } from '@testing-library/react';
+import { useState } from 'react';
 import { mockApi, postedBodies, renderPage } from '../../../test/render-page';
 import { Problem } from '../../api/problem';
 import { JsonText } from '../../json/json-text';
+import { Notices } from '../../ui/notices';
 import { PublishActions } from './publish-actions';
 
 const path = '/v1/projects/p1';
@@ -33,10 +35,7 @@ interface Options {
 describe('PublishActions', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const renderActions = (
-    approvals: number,
-    { canMakeEmergency = false, error, respond, requiredStages, projectIds = ['p1'] }: Options = {},
-  ) => {
+  const mockProject = (approvals: number, { canMakeEmergency = false, respond, requiredStages }: Options = {}) =>
     mockApi({
       [`GET ${path}/protection`]: { approvals, undoHours: 24, emergency: 'admin' },
       [`GET ${path}/permissions`]: { role: 'editor', isAdmin: false, permissions: [] },
@@ -49,6 +48,9 @@ describe('PublishActions', () => {
       },
       'POST /v1/requests': respond ?? request,
     });
+
+  const renderActions = (approvals: number, { error, projectIds = ['p1'], ...options }: Options = {}) => {
+    mockProject(approvals, options);
     const [onPublish, onRequested] = [jest.fn(), jest.fn()];
     const actions = (
       <PublishActions
@@ -66,6 +68,42 @@ describe('PublishActions', () => {
     return { ...renderPage(actions), onPublish, onRequested };
   };
   const findButton = (name: string) => screen.findByRole('button', { name });
+
+  it.each([
+    ['publishes a recovery', true, 1],
+    ['does not publish another change', false, 0],
+  ])('%s whose risks arrive after the click', async (_name, isRecovery, publishCount) => {
+    mockProject(0);
+    const onPublish = jest.fn();
+    const risk = { code: 'config-shrunk', level: 'risk', projectId: 'p1', message: 'This shrinks menu.' } as const;
+    function Dialog() {
+      const [isPending, setIsPending] = useState(true);
+      return (
+        <>
+          <PublishActions
+            projectId="p1"
+            label="Publish"
+            isRecovery={isRecovery}
+            dryRun={{ previews: [], warnings: isPending ? [] : [risk], isPending }}
+            onPublish={onPublish}
+            buildRequest={() => ({ title: draft.title, items: [edit] })}
+            onRequested={jest.fn()}
+          />
+          <button onClick={() => setIsPending(false)}>Finish the dry run</button>
+          <Notices />
+        </>
+      );
+    }
+    const { user } = renderPage(<Dialog />);
+    const button = await findButton('Publish');
+    await waitFor(() => expect(button).toHaveProperty('disabled', false));
+    await user.click(button);
+    await waitFor(() => expect(button.dataset['loading']).toBe('true'));
+    await user.click(await findButton('Finish the dry run'));
+    await waitFor(() => expect(button.dataset['loading']).toBeUndefined());
+    await waitFor(() => expect(screen.getAllByText(risk.message)).toHaveLength(1 + publishCount));
+    expect(onPublish).toHaveBeenCalledTimes(publishCount);
+  });
 
   it('says why a change to several environments cannot be rolled out', async () => {
     renderActions(0, { projectIds: ['p1', 'p2'] });

@@ -25,6 +25,7 @@ import { LinkedConsumers } from './linked-consumers';
 import { PublishOnApproval, ScheduleFields } from './schedule-fields';
 import { usePublishForm } from './use-publish-form';
 import type { PublishActionsProps, PublishForm } from './use-publish-form';
+import { notifyRisks } from './write-warnings';
 
 /** The footer of a dialog that changes configs. Publishes immediately, opens a change request or starts a rollout. */
 export function PublishActions(props: PublishActionsProps) {
@@ -171,7 +172,7 @@ function Footer({ form, ref: footer, ...props }: PartProps & { readonly ref: Ref
   const targetIds = props.changes && targetIdsOf(props.changes);
   const { children = <PublishTarget projectId={projectId} targetIds={targetIds} configs={changedConfigsOf(props)} /> } =
     props;
-  const riskCount = dryRun ? warningsOf(dryRun).filter(isRisk).length : 0;
+  const risks = dryRun ? warningsOf(dryRun).filter(isRisk) : [];
   const showRisks = (): void =>
     footer.current?.parentElement?.querySelector('[data-risks]')?.scrollIntoView({ block: 'center' });
   const isChecked = isValidated && !dryRun?.isPending;
@@ -179,8 +180,11 @@ function Footer({ form, ref: footer, ...props }: PartProps & { readonly ref: Ref
   const wasCheckedAtClick = useRef(false);
   const { trigger, isWaiting } = useDeferredAction(isChecked, () => {
     if (disabled || blockedReason !== undefined) return;
-    // The user submitted before the risks were known, so they have to decide again.
-    if (riskCount > 0 && !wasCheckedAtClick.current) return showRisks();
+    // A user who submitted before the risks were known has to decide again, unless that would delay a recovery.
+    if (risks.length > 0 && !wasCheckedAtClick.current) {
+      if (!props.isRecovery && !form.emergency.isEmergency) return showRisks();
+      notifyRisks(risks);
+    }
     form.send();
   });
   const color = form.emergency.isEmergency ? 'red' : props.color;
@@ -200,9 +204,9 @@ function Footer({ form, ref: footer, ...props }: PartProps & { readonly ref: Ref
       <div className="audience">
         {children}
         {/* The footer stays in view while a long dialog scrolls, but the warnings do not. */}
-        {riskCount > 0 && (
+        {risks.length > 0 && (
           <Button variant="light" color="red" size="compact-xs" onClick={showRisks}>
-            {formatCount(riskCount, 'risk')}
+            {formatCount(risks.length, 'risk')}
           </Button>
         )}
         {isSplit && mode === 'normal' && <div>Nothing is live until you publish or start each change request.</div>}

@@ -10,7 +10,7 @@ const plan = { items, preview: [], hasMore: false, reverts: 7, leftAlone: [] };
 describe('undoChanges', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  const undo = async (responses: Record<string, unknown>, successMessage: string) => {
+  const undo = async (responses: Record<string, unknown>, successMessage: string, isTargetShown = true) => {
     mockApi({
       'POST /v1/activity/7/undo': plan,
       'POST /v1/changesets': withDryRun(() => ({ id: 'c1' })),
@@ -20,7 +20,7 @@ describe('undoChanges', () => {
     await undoChanges(() => [{ index: 7, title: 'Undo: Sale' }], {
       queryKeys: [],
       successMessage,
-      isTargetShown: true,
+      isTargetShown,
     });
     return page;
   };
@@ -28,7 +28,15 @@ describe('undoChanges', () => {
   it("sends the server's plan with reverts", async () => {
     await undo({}, 'All undone.');
     await screen.findByText('All undone.');
-    expect(publishedChangesets()).toMatchObject([{ title: 'Redo: Sale', items, reverts: 7 }]);
+    expect(publishedChangesets()).toEqual([{ title: 'Redo: Sale', note: 'Redo: Sale', items, reverts: 7 }]);
+  });
+
+  it('applies a risky undo without asking, and then shows its risks', async () => {
+    const warnings = [{ code: 'config-shrunk', level: 'risk', message: 'This shrinks menu.' }];
+    await undo({ 'POST /v1/changesets': { id: 'c1', items: [], warnings } }, 'All undone.');
+    expect(publishedChangesets()).toHaveLength(1);
+    await screen.findByText('This shrinks menu.');
+    await screen.findByText('All undone.');
   });
 
   it('asks before a partial undo, and does not report it as a success', async () => {
@@ -44,9 +52,9 @@ describe('undoChanges', () => {
   it.each([
     ['is risky', { items: [], warnings: [{ level: 'risk', message: 'This empties menu.' }] }, 'This empties menu.'],
     ['could not be checked', problem(500, 'internal'), 'Could not check it for warnings.'],
-  ])('asks before an undo that %s', async (_name, dryRun, message) => {
+  ])('names a target that is not on the screen before an undo that %s', async (_name, dryRun, message) => {
     const respond = jest.fn().mockReturnValueOnce(dryRun).mockReturnValue({ id: 'c1' });
-    const { user } = await undo({ 'POST /v1/changesets': respond }, 'All undone.');
+    const { user } = await undo({ 'POST /v1/changesets': respond }, 'All undone.', false);
     await screen.findByText(message);
     expect(postedBodies('/v1/changesets')).toMatchObject([{ dryRun: true, reverts: 7 }]);
     await user.click(screen.getByRole('button', { name: 'Undo now' }));

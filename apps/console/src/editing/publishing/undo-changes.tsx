@@ -14,7 +14,7 @@ import { notifyError, notifyWarning } from '../../ui/notices';
 import { targetIdsOf } from './effective-changes';
 import { offerChangeRequest, truncateTitle } from './request-notices';
 import { undoTitle } from './undo-title';
-import { WriteWarnings } from './write-warnings';
+import { notifyRisks, WriteWarnings } from './write-warnings';
 
 export type LeftAlone = ApiSchemas['LeftAloneDto'] | { readonly reason: 'project-deleted' };
 export type UndoPlan = Omit<ApiSchemas['ProposedUndoDto'], 'leftAlone'> & { readonly leftAlone: readonly LeftAlone[] };
@@ -36,8 +36,7 @@ export const toUndoBody = (title: string, { items, reverts }: UndoPlan) => ({
   title: truncateTitle(undoTitle(title)),
   note: truncateTitle(undoTitle(title)),
   items,
-  isRollback: true,
-  ...(reverts !== null && { reverts }),
+  reverts,
 });
 
 const reasons: Readonly<Record<ApiSchemas['LeftAloneDto']['reason'], string>> = {
@@ -91,10 +90,10 @@ export async function undoChanges(
         `Nothing was undone: ${leftAlone.length > 0 ? summarizeLeftAlone(leftAlone) : 'the change is undone already'}.`,
       );
     const isPartial = leftAlone.length > 0;
+    if (options.isTargetShown && !isPartial) return await applyUndos(undos, leftAlone, options);
     // A failed check must not prevent an undo.
     const dryRun = await fetchDryRun(undos.map(({ title, plan }) => toUndoBody(title, plan))).catch(() => undefined);
     const risks = dryRun?.warnings.filter(isRisk);
-    if (options.isTargetShown && !isPartial && risks?.length === 0) return await applyUndos(undos, leftAlone, options);
     const targetIds = targetIdsOf(undos.flatMap(({ plan }) => plan.preview));
     notifyWarning(
       <>
@@ -126,7 +125,8 @@ async function applyUndos(
   try {
     for (let [next] = remaining; next; [next] = remaining) {
       const body = toUndoBody(next.title, next.plan);
-      await retryWrite((header) => dataOf(api.POST('/v1/changesets', { params: { header }, body })));
+      const created = await retryWrite((header) => dataOf(api.POST('/v1/changesets', { params: { header }, body })));
+      notifyRisks(created.warnings ?? []);
       undoneCount += body.items.length;
       const rest = next.plan.hasMore ? await fetchUndoPlan(next.index) : undefined;
       remaining = [...(rest?.items.length ? [{ ...next, plan: rest }] : []), ...remaining.slice(1)];

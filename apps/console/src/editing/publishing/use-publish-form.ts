@@ -73,6 +73,8 @@ export interface PublishActionsProps {
   readonly rolloutKeys?: readonly string[] | undefined;
   /** Set if `buildRequest` returns several change requests that have their own stages. None of them is started. */
   readonly isSplit?: boolean;
+  /** Set for an undo, a restore or a rollback, whose risks are only reported. */
+  readonly isRecovery?: boolean | undefined;
   /** Replaces the notice that this project requires stages. */
   readonly stagesNotice?: ReactNode;
   /** The errors of the change's dry run. If set, they decide whether stages are required, not the project's safeguards. */

@@ -4,6 +4,7 @@ import { Alert, Button } from '@mantine/core';
 import { isRisk } from '../../api/dry-run';
 import { Icon } from '../../ui/icons';
 import { InlineLink } from '../../ui/links';
+import { notifyWarning } from '../../ui/notices';
 import { UserText } from '../../ui/user-text';
 import { useFindRemedy } from './remedies';
 import { RequestProject } from './request-project';
@@ -36,6 +37,12 @@ export function WriteWarnings({ warnings = [], projectIds = [], onRemedy }: Writ
       )}
     </>
   );
+}
+
+/** Reports the risks of a recovery, which does not wait for the user to read them. */
+export function notifyRisks(warnings: readonly Warning[]): void {
+  const risks = warnings.filter(isRisk);
+  if (risks.length > 0) notifyWarning(<WriteWarnings warnings={risks} />);
 }
 
 interface WarningListProps extends Pick<WriteWarningsProps, 'onRemedy'> {

@@ -1,6 +1,7 @@
 import type { ApiSchemas } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { type AcceptQuery, type IdempotencyHeader, retryWrite } from '../../api/retry-write';
+import { sendRollback } from '../../api/send-rollback';
 import { configQuery, projectPermissionsQuery, queryClient } from '../../api/queries';
 import type { ChangeRequestInput } from '../../api/change-requests';
 import type { BaseVersion } from '../../editing/document/edit-session';
@@ -76,8 +77,11 @@ const formatRestoreNote = (version: number): string => `Restored from version ${
 
 /** Only a changeset can state that its content is a rollback, which the server never refuses as risky. */
 async function publishRollback(config: DraftKey, changeset: ApiSchemas['CreateChangesetDto']): Promise<Config> {
-  const body = { ...changeset, isRollback: true };
-  await retryWrite((header) => dataOf(api.POST('/v1/changesets', { params: { header }, body })));
+  await retryWrite((header, query) =>
+    sendRollback({ ...changeset, isRollback: true }, (body) =>
+      dataOf(api.POST('/v1/changesets', { params: { header, query }, body })),
+    ),
+  );
   return reloadConfig(config);
 }
 

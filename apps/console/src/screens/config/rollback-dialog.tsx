@@ -114,6 +114,7 @@ function Preview({ current, editSession, targetRevision, onClose }: PreviewProps
         dryRun={dryRun}
         projectId={projectId}
         label="Roll back"
+        isRecovery
         canRollOut
         rolloutKeys={[key]}
         // Within the undo window it needs no stages, which only the server can tell.

@@ -11,6 +11,7 @@ import { messageOf } from '../../api/problem';
 import { queryClient } from '../../api/queries';
 import { retryWrite } from '../../api/retry-write';
 import { safeguardsQuery } from '../../api/rollouts';
+import { sendRollback } from '../../api/send-rollback';
 import { useChangesetsDryRun } from '../../api/dry-run';
 import { PublishActions } from '../../editing/publishing/publish-actions';
 import type { WriteIntent } from '../../editing/publishing/use-publish-form';
@@ -156,12 +157,12 @@ async function publishInOrder(bodies: readonly ApiSchemas['CreateChangesetDto'][
   const changes: PastChange[] = [];
   const publishedItems: ConfigRef[] = [];
   try {
-    for (const body of bodies) {
+    for (const changeset of bodies) {
       const created = await retryWrite((header, query) =>
-        dataOf(api.POST('/v1/changesets', { params: { header, query }, body })),
+        sendRollback(changeset, (body) => dataOf(api.POST('/v1/changesets', { params: { header, query }, body }))),
       );
-      if ('index' in created) changes.push({ index: created.index, title: body.title });
-      publishedItems.push(...body.items);
+      if ('index' in created) changes.push({ index: created.index, title: changeset.title });
+      publishedItems.push(...changeset.items);
     }
     return { changes, publishedItems };
   } catch (error) {
@@ -190,7 +191,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   // The footer handles the stages of a single project.
   const stagedIds = affectedProjectIds.length > 1 ? findStagedProjects(selectedItems) : [];
   const isSplit = stagedIds.length > 0 && !isUndo;
-  const recovery = { ...(reverts && { reverts }), ...((isUndo || proposal.isRollback) && { isRollback: true }) };
+  const recovery = { ...(reverts && { reverts }), ...(proposal.isRollback && { isRollback: true }) };
   const summary = { title: truncateTitle(title), note: note || truncate(title, 500), ...recovery };
   const buildChangesets = () => selectedBatches.map((batch) => ({ ...summary, items: batch }));
   const buildRequests = () => {
@@ -252,6 +253,7 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
         needsApproval={selectedItems.some(needsApproval)}
         canRollOut={selectedBatches.length <= 1 && canRollOut(selectedItems)}
         isSplit={isSplit}
+        isRecovery={isUndo || proposal.isRollback}
         stagesNotice={stagedIds.length > 0 ? <StagedProjects projectIds={stagedIds} isSplit={isSplit} /> : undefined}
         previewErrors={selectedItems.flatMap(({ errors }) => errors)}
         disabledReason={

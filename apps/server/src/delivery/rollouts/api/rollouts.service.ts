@@ -198,7 +198,10 @@ export class RolloutsService implements OnModuleInit {
 
   /** Returns no apps if the change is to be published without stages. */
   async #cutFirstStage(
-    changeRequest: Pick<ChangeRequestEntity, 'id' | 'projectId' | 'stages' | 'checks' | 'ignore'>,
+    changeRequest: Pick<
+      ChangeRequestEntity,
+      'id' | 'projectId' | 'stages' | 'checks' | 'ignore' | 'reverts' | 'isRollback'
+    >,
     keys: readonly string[],
     allowsUnstaged: boolean,
   ): Promise<readonly AppProgress[]> {
@@ -233,6 +236,8 @@ export class RolloutsService implements OnModuleInit {
     );
     const { percent } = stageOf({ stages: changeRequest.stages ?? '', stage: 1 });
     const apps = cutStage([], { ...audience, rolloutId, percent, now: this.consensus.now, consumers });
+    // The change that a recovery reverses may be the reason why an app gets no work.
+    if (changeRequest.reverts || changeRequest.isRollback) return apps;
     // Work proves nothing about a change that no instance has read.
     if (waivesWork(changeRequest) || ignoreOf(changeRequest).includes('reads')) return apps;
     return apps.map((app) => ({ ...app, work: 'if-counted' }));

@@ -58,8 +58,8 @@ export interface AppProgress extends AppFacts {
   /** Whether holders that use the change have done enough successful work. Releases before 0.8.0 did not record it. */
   readonly hasWorked?: boolean;
   /**
-   * The start of a rollout sets 'if-counted', unless its change request waives work. That becomes 'required' with the
-   * first report that counts requests or jobs, even if the count is zero.
+   * The start of a rollout sets 'if-counted', unless its change request waives work or is a recovery. That becomes
+   * 'required' with the first report that counts requests or jobs, even if the count is zero.
    */
   readonly work?: 'if-counted' | 'required' | undefined;
   /** The holders that were not healthy when the last stage passed. */
