@@ -25,6 +25,7 @@ const canonical = (text: string): string => JSON.stringify(JSON.parse(text));
 /** The documents that hold a real key or password, with its pointers. All others are imported without a risk. */
 const passwordsByKey: Readonly<Record<string, readonly string[]>> = {
   'appsettings.elmahio': ['/ElmahIo/ApiKey'],
+  'appsettings.nlog': ['/NLog/targets/database/connectionString'],
 };
 
 describe('schemas from schemastore.org', () => {
