@@ -55,6 +55,8 @@ export type Extension = (typeof extensions)[number];
 
 export const isExtension = (name: string): name is Extension => (extensions as readonly string[]).includes(name);
 
+export const isUntypedFormat = (format: FormatName): boolean => format === 'env' || format === 'properties';
+
 export interface FileValue {
   readonly value: JsonValue;
   /** True for .env and .properties files, where every value is a string. */
@@ -130,7 +132,7 @@ function readAs(format: FormatName, bytes: Buffer, expand: Expand): ConfigFile {
     const reader = formatWith(format, expand);
     const value = reader.read(text);
     const warnings = [...(encoding === 'latin1' ? [latin1Warning(text)] : []), ...(reader.warnings?.(text) ?? [])];
-    return { value, format, isUntyped: format === 'env' || format === 'properties', warnings };
+    return { value, format, isUntyped: isUntypedFormat(format), warnings };
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
     if (error.message.startsWith(secondDocumentMessage))

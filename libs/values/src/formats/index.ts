@@ -3,6 +3,7 @@ export type { DecodedText } from './decode-text';
 export { editToml, lineOfToml } from './edit-toml';
 export { FileFormatError } from './file-format-error';
 export type { FileWarning } from './file-format-error';
+export { fieldsWithReferences, withKeptReferences, withoutReferences } from './kept-references';
 export { parseProperties, readProperties } from './read-properties';
 export type { PropertyEntry } from './read-properties';
 export { parseToml, readToml, rejectCarriageReturns } from './read-toml';

@@ -57,6 +57,38 @@ it('never rotates a secret, and says so', async () => {
   expect(await servedContent()).toEqual({ ...values, PORT: 9090 });
 });
 
+describe('a .env file for a config with secrets', () => {
+  const keptLine =
+    "app keeps DB_PASSWORD, JWT_SECRET, because the file cannot hold secret references. To remove one, run: cg unset 'app#/DB_PASSWORD'";
+  const safeWayFirst = expect.stringMatching(
+    /delete their lines from the file.*cg secret set NAME[^]*--accept secret-/,
+  );
+  beforeEach(() => setWithSecrets('--infer-schema'));
+
+  it('is refused by cg set with its passwords, and keeps the secrets without them', async () => {
+    expect(await shell.cg('set', 'app', '-f', '.env')).toMatchObject({ code: 2, err: safeWayFirst });
+    expect(await setWithSecrets()).toMatchObject({ code: 2, err: safeWayFirst });
+    shell.write('.env', 'PORT=9090\n');
+    const kept = { code: 0, err: expect.stringContaining(keptLine) };
+    expect(await shell.cg('set', 'app', '-f', '.env')).toMatchObject(kept);
+    expect(await setWithSecrets()).toMatchObject(kept);
+    expect(await servedContent()).toEqual({ ...values, PORT: 9090 });
+  });
+
+  it('is treated the same by cg apply, and cg pull leaves the references out of it', async () => {
+    await shell.cg('pull', 'configs');
+    await shell.bash('rm configs/app.json', {});
+    shell.write('configs/app.env', shell.read('.env'));
+    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 2, err: safeWayFirst });
+    shell.write('configs/app.env', 'PORT=9090\n');
+    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, err: expect.stringContaining(keptLine) });
+    expect(await servedContent()).toEqual({ ...values, PORT: 9090 });
+    await shell.cg('set', 'app#/PORT', '7070');
+    expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
+    expect(shell.read('configs/app.env')).toBe('PORT=7070\n');
+  });
+});
+
 it('leaves an existing secret of the same name alone', async () => {
   await shell.with({}, 'other', 'secret', 'set', 'app.DB_PASSWORD');
   await setWithSecrets('--infer-schema');

@@ -16,7 +16,7 @@ import {
   findLostContent,
 } from '@config-guardian/values';
 import type { FormatName, JsonValue } from '@config-guardian/values';
-import { guessTypes } from '@config-guardian/values/formats';
+import { guessTypes, withKeptReferences } from '@config-guardian/values/formats';
 import type { Context } from '../shared/command';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
@@ -41,6 +41,7 @@ import {
   findSecretFields,
   requireSecretsNotExpanded,
 } from '../secrets/secret-fields';
+import { describeKeptReferences, keepSecretsAdvice } from '../secrets/kept-references';
 import { withSecretFields } from '../secrets/store-secret-fields';
 import { findInferredSchema, inferredSchemaOf, withInferredSchema } from './inferred-schema';
 import { offerAnyJsonSchema } from './any-json-schema';
@@ -148,7 +149,9 @@ async function setValue(context: Context, target: string, text: string | undefin
   // The server would store a new template without placeholders as an object.
   const isOnlyText = templateSource !== undefined && !hasTemplateConstructs(templateSource) && !current?.hasTemplates;
   if (isOnlyText) out.message('The text has no {{secret NAME}}, so it is stored as plain text.');
-  const input = isOnlyText ? { ...requested, value: templateSource } : requested;
+  const input = isOnlyText
+    ? { ...requested, value: templateSource }
+    : keepReferences(context, requested, configPath, current);
   const options = isOnlyText ? { ...flags, template: undefined } : flags;
   const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
   if (!current) await requireCreatable(context, { project, configPath, input, schemaId }, options);
@@ -164,15 +167,29 @@ async function setValue(context: Context, target: string, text: string | undefin
       value,
       schemaId,
       locate: locatorOf(written, configPath),
+      advice: adviceFor(options, written),
     };
     await updateConfig(context, await withTemporaryEntry(context, assignment, options), options);
   };
   const fields = await chooseSecretFields(context, { configPath, value: input.value, current }, options);
   if (fields.length === 0) return write(input);
   requireSecretsNotExpanded(fields, input.expanded ?? []);
-  await withSecretFields(context, { project, configPath, value: input.value, fields }, (value) =>
+  const advice = adviceFor(options, input);
+  await withSecretFields(context, { project, configPath, value: input.value, fields, advice }, (value) =>
     write({ ...input, value }),
   );
+}
+
+function keepReferences(
+  { out, targetFlags }: Context,
+  input: InputValue,
+  configPath: ConfigPath,
+  current: StoredConfig | undefined,
+): InputValue {
+  if (!input.isUntyped) return input;
+  const value = withKeptReferences(input.value, valueAt(current?.content, configPath.tokens));
+  out.message(describeKeptReferences(configPath, value, targetFlags));
+  return { ...input, value };
 }
 
 async function chooseSecretFields(
@@ -195,7 +212,8 @@ async function chooseSecretFields(
   return findPasswordFields(value, fieldNameOf({ key, pointer: pointerOf(tokens) }), replaced);
 }
 
-const adviceFor = ({ secrets }: Options): Advice => ({
+const adviceFor = ({ secrets }: Options, { isUntyped }: InputValue): Advice => ({
+  ...(isUntyped && { 'secret-replaced': keepSecretsAdvice, 'secret-kept': keepSecretsAdvice }),
   'placeholder-unresolved': 'To store a whole text as a template, add --template.',
   'plain-password':
     secrets === undefined ? 'To store passwords as secrets, add --secrets.' : 'Add these fields to --secrets.',
@@ -231,7 +249,7 @@ async function createConfig(context: Context, creation: Creation, options: Optio
   const { key } = configPath;
   const { note, emergency, confirm } = options;
   const config = { projectId: project.id, key };
-  const advice = adviceFor(options);
+  const advice = adviceFor(options, input);
   const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
     const item = { ...config, operation: 'create', schemaId, content } as const;
     const change = { title: `Create ${key}`, note, item, locate: locatorOf(input, configPath), advice };
@@ -280,6 +298,7 @@ interface Assignment {
   readonly value: JsonValue;
   readonly schemaId: string | undefined;
   readonly locate: Locator;
+  readonly advice: Advice;
 }
 
 /** Appending an entry that is already there temporarily extends it or makes it permanent, instead of adding a copy. */
@@ -299,7 +318,7 @@ async function withTemporaryEntry(context: Context, assignment: Assignment, { at
 
 async function updateConfig(context: Context, assignment: Assignment, options: Options): Promise<void> {
   const { api, out } = context;
-  const { project, current, target, configPath, value, schemaId, locate } = assignment;
+  const { project, current, target, configPath, value, schemaId, locate, advice } = assignment;
   const { key, tokens } = configPath;
   const { note, emergency, confirm } = options;
   const content = withValue(current.content, configPath, value);
@@ -330,7 +349,7 @@ async function updateConfig(context: Context, assignment: Assignment, options: O
     patch,
     locate,
     inferredSchema,
-    advice: adviceFor(options),
+    advice,
   };
   const keepsValue = isEqual && !activatesReferences;
 

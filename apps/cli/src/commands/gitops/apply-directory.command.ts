@@ -66,6 +66,7 @@ import { findSchemaEdits, findSkippedKeys } from './checks/unapplied-edits';
 import { findUnmappedFiles } from './checks/unmapped-files';
 import { previewSteps } from './apply/preview-steps';
 import { findTemporaryLists } from './checks/temporary-lists';
+import { describeKeptReferences } from '../secrets/kept-references';
 import { findNewPasswords, offerSecrets } from '../secrets/offer-secrets';
 import {
   canHoldReferences,
@@ -296,6 +297,7 @@ async function planApply(
 
   const selectedSteps = selectSteps(comparison, prune, out);
   warnAboutFiles(out, selectedSteps);
+  reportKeptReferences(context, selectedSteps);
   const { project } = comparison;
   await warnAboutDeletionsInUse(context, project, selectedSteps);
   await warnAboutOverrides(context, comparison);
@@ -344,6 +346,12 @@ async function planApply(
     isUnvalidated: true as const,
   }));
   return { keys, comparison, steps, items, differences: [...diff(steps), ...unvalidated], previews: preview.items };
+}
+
+function reportKeptReferences({ out, targetFlags }: Context, steps: readonly Step[]): void {
+  for (const step of steps)
+    if (step.kind === 'update' && step.local.isUntyped)
+      out.message(describeKeptReferences({ key: step.local.key, tokens: [] }, step.local.value, targetFlags));
 }
 
 async function reportNoChanges(context: Context, { comparison }: ApplyPlan, { dryRun }: Options): Promise<void> {

@@ -6,7 +6,7 @@ import { ApiError } from '../../api/api-error';
 import type { ConfigPath } from '../../api/config-path';
 import type { Project } from '../../api/find-project';
 import type { Context } from '../shared/command';
-import { type Finding, createRisk } from '../shared/risky-changes';
+import { type Advice, type Finding, createRisk, withAdvice } from '../shared/risky-changes';
 import { listSecrets, secretsPath } from '../shared/secrets';
 import type { Secret } from '../shared/secrets';
 import { describePendingUses } from './describe-secret';
@@ -22,6 +22,7 @@ export interface SecretFieldsWrite {
   readonly configPath: ConfigPath;
   readonly value: JsonValue;
   readonly fields: readonly SecretField[];
+  readonly advice?: Advice;
   /** Called after a failure, unless a config or change request uses one of the new secrets. */
   readonly onReverted?: () => void;
 }
@@ -29,10 +30,11 @@ export interface SecretFieldsWrite {
 /** Stores the fields as secrets, and calls `writeConfig` with a value that references them. */
 export async function withSecretFields(
   context: Context,
-  { project, configPath, value, fields, onReverted }: SecretFieldsWrite,
+  { project, configPath, value, fields, advice = {}, onReverted }: SecretFieldsWrite,
   writeConfig: (value: JsonValue) => Promise<void>,
 ): Promise<void> {
-  await context.risks.review(fields.flatMap((field) => findKeptSecret(context, configPath, field)));
+  const keptSecrets = fields.flatMap((field) => findKeptSecret(context, configPath, field));
+  await context.risks.review(withAdvice(keptSecrets, advice));
   const takenNames = new Set((await listSecrets(context.api, project)).map(({ name }) => name));
   const created: Secret[] = [];
   const references = new Map<string, JsonValue>();

@@ -40,6 +40,11 @@ describe('typing the values of a .env or .properties file', () => {
     expect(typed).toBe('{"port":80,"zip":"123","on":true}');
   });
 
+  it('keeps the secret references of the current content', async () => {
+    const typed = await typeValues('{"host":"b"}', () => Promise.resolve([]), '{"host":"a","pin":{"$secret":"pin"}}');
+    expect(typed).toBe('{"host":"b","pin":{"$secret":"pin"}}');
+  });
+
   it('without a schema, converts only values that print back the same', () => {
     const file = readFile('.env', new TextEncoder().encode('a=80\nb=007\nc=1.10\nd=false\ne=${HOME}\n'), 'env');
     expect(file.warnings).toEqual([expect.stringMatching(/^\.env, line 5: /)]);

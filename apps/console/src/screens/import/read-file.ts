@@ -20,6 +20,7 @@ import {
   rejectCarriageReturns,
   typeBySchema,
   UndecidedReferenceError,
+  withKeptReferences,
 } from '@config-guardian/values/formats';
 import type { FileWarning } from '@config-guardian/values/formats';
 import { readYaml, YamlSyntaxError } from '@config-guardian/values/yaml';
@@ -75,10 +76,14 @@ export const inferSchemaOf = (file: ImportedFile): string => jsonText(inferSchem
 export const inferValuesOf = ({ json, isUntyped }: ImportedFile): string =>
   isUntyped ? jsonText(guessTypes(parseStored(json))) : json;
 
-/** Types the strings of a .env or .properties file by the current content and the schema. All values are JSON. */
+/**
+ * Types the strings of a .env or .properties file by the current content and the schema, and keeps the secret
+ * references of that content. All values are JSON.
+ */
 export async function typeValues(json: string, check: ContentCheck, currentJson = '{}'): Promise<string> {
   const validate = (values: JsonValue) => check(jsonText(values), new AbortController().signal);
-  return jsonText(await typeBySchema(parseStored(json), parseStored(currentJson), validate));
+  const current = parseStored(currentJson);
+  return jsonText(await typeBySchema(withKeptReferences(parseStored(json), current), current, validate));
 }
 
 type Reader = (bytes: Uint8Array) => { readonly value: JsonValue; readonly warnings?: readonly FileWarning[] };

@@ -1,6 +1,7 @@
 import { type ChangeOptions, opensChangeRequest } from '../../change-requests/change-options';
 import type { ChangesetItem } from '../../change-requests/open-request';
 import { type WritePreview, previewNewConfigs, previewWrite } from '../../change-requests/write-preview';
+import { keepSecretsAdvice } from '../../secrets/kept-references';
 import type { Context } from '../../shared/command';
 import { withAdvice } from '../../shared/risky-changes';
 import { type Part, splitIntoParts } from './changeset-parts';
@@ -37,7 +38,12 @@ export async function previewSteps(
       'plain-password': options.secrets ? undefined : adviseOnPasswords(comparison),
     },
   );
-  return { items: previews.flatMap((preview) => preview.items), warnings };
+  const advised = warnings.flatMap((warning) =>
+    comparison.files.get(warning.key ?? '')?.isUntyped
+      ? withAdvice([warning], { 'secret-replaced': keepSecretsAdvice })
+      : [warning],
+  );
+  return { items: previews.flatMap((preview) => preview.items), warnings: advised };
 }
 
 const adviseOnPasswords = ({ directory, commitRange, targetFlags }: Comparison): string =>

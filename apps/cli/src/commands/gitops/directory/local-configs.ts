@@ -10,7 +10,7 @@ import {
   isJsonObject,
   templateText,
 } from '@config-guardian/values';
-import { withTypesOf } from '@config-guardian/values/formats';
+import { withKeptReferences, withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../../../terminal/command-error';
 import { quoteForShell } from '../../../terminal/shell-quoting';
 import { FormatError } from '../../../files/file-format';
@@ -78,11 +78,11 @@ export function unwrapPlainTemplate(
 
 /**
  * Removes differences from `reference` that come only from the file format: a template without placeholders is unwrapped,
- * and "1" in a .env file becomes the number 1 if `reference` has that number.
+ * "1" in a .env file becomes the number 1 if `reference` has that number, and such a file gets its secret references.
  */
 export function normalizeLike(local: LocalConfig, reference: JsonValue | undefined): LocalConfig {
   if (!local.isUntyped || !isJsonObject(local.value)) return { ...local, value: unwrapPlainTemplate(local, reference) };
-  return { ...local, value: withTypesOf(local.value, reference ?? null) };
+  return { ...local, value: withKeptReferences(withTypesOf(local.value, reference ?? null), reference) };
 }
 
 /** Returns the `cg set` command that sends the file with its mapped format. */

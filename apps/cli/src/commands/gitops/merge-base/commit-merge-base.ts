@@ -1,5 +1,5 @@
 import { type MaybeJson, isJsonObject, isSameJsonValue } from '@config-guardian/values';
-import { withTypesOf } from '@config-guardian/values/formats';
+import { withKeptReferences, withTypesOf } from '@config-guardian/values/formats';
 import { abortCommand } from '../../../terminal/command-error';
 import type { StoredConfig } from '../../shared/stored-config';
 import type { AppliedCommits } from '../git/applied-commits';
@@ -78,6 +78,7 @@ export class CommitMergeBase implements MergeBase {
 /**
  * Returns a committed file's value in a form that can be compared with `local` and `remote`. A .env or .properties file
  * holds only strings (`isUntyped`), so each field takes its type from the server's value, or else from the local one.
+ * Like `local`, it also gets the server's secret references.
  */
 export function committedValue(
   committed: CommittedConfig | undefined,
@@ -87,7 +88,7 @@ export function committedValue(
   if (!committed) return undefined;
   if (!committed.isUntyped || !isJsonObject(committed.value)) return unwrapPlainTemplate(committed, remote?.content);
   const withServerTypes = withTypesOf(committed.value, remote?.content ?? null);
-  return withTypesOf(withServerTypes, local?.value ?? null);
+  return withKeptReferences(withTypesOf(withServerTypes, local?.value ?? null), remote?.content);
 }
 
 /** Resolves a revision to its hash. Fails unless it is an ancestor of HEAD. */

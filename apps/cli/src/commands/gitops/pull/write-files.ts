@@ -2,10 +2,11 @@
 import { existsSync, lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type JsonValue, hasTemplateConstructs, templateText, textOf } from '@config-guardian/values';
+import { withoutReferences } from '@config-guardian/values/formats';
 import type { Output } from '../../shared/output';
 import type { StoredConfig } from '../../shared/stored-config';
 import { FormatError } from '../../../files/file-format';
-import { renderConfigFile } from '../../../files/file-formats';
+import { isUntypedFormat, renderConfigFile } from '../../../files/file-formats';
 import { makeFolder } from '../../../files/make-folder';
 import { replaceFile } from '../../../files/replace-file';
 import {
@@ -26,7 +27,8 @@ import { type LocalFile, parseConfigFile } from '../directory/local-configs';
  */
 export function updateFile(directory: string, file: LocalFile & { readonly bytes?: Buffer }, content: JsonValue): void {
   const { name, path, format, isTemplate: wasTemplate, bytes: oldBytes } = file;
-  if (format !== 'text') return writeFile(path, renderConfigFile(format, content, oldBytes, file.expand));
+  const value = isUntypedFormat(format) ? withoutReferences(content) : content;
+  if (format !== 'text') return writeFile(path, renderConfigFile(format, value, oldBytes, file.expand));
   const text = textOf(content);
   if (text === undefined)
     throw new FormatError(
