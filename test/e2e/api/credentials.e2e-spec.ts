@@ -87,11 +87,3 @@ it('changing your own email address requires your password', async () => {
   await change(user, { email, currentPassword: user.password }).expect(200);
   await me(await world.logIn(email, user.password)).expect(200);
 });
-
-it("behind a proxy without TRUST_PROXY, one client's wrong passwords lock only that client out", async () => {
-  const logIn = (client: string, attempt: string) =>
-    world.http('post', '/v1/auth/login').set('X-Forwarded-For', client).send({ email: user.email, password: attempt });
-  await Promise.all(Array.from({ length: 10 }, () => logIn('198.51.100.1', 'wrong').expect(401)));
-  expectProblem(await logIn('198.51.100.1', user.password), 429, 'rate-limited');
-  await logIn('192.0.2.1', user.password).expect(200);
-});

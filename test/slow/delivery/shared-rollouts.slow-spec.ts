@@ -52,7 +52,7 @@ async function roll(project: TestProject, keys: readonly string[], seconds = 3_6
     expectedVersion: 1,
   }));
   const request = { title: 'Move', items, stages: [{ percent: 100, seconds }] };
-  const { id } = (await world.asAdmin('post', '/v1/requests').send(request).expect(201)).body;
+  const { id } = (await world.asAdmin('post', '/v1/requests?accept=secret-replaced').send(request).expect(201)).body;
   expect(await rollouts.start(id)).toMatchObject({ status: 201 });
   return id;
 }

@@ -119,17 +119,6 @@ describe('login', () => {
     await expect(service.login({ email, password }, ownerContext)).resolves.toMatchObject({ user: { id: 'adam' } });
   });
 
-  it('lets the owner log in from another address, although one address makes up the addresses that it forwards for', async () => {
-    const { service } = await aService();
-    const guess = (n: number) => aContext({ address: '198.51.100.1', claimedAddress: `203.0.113.${n}` });
-    const codes: string[] = [];
-    for (let n = 0; n < 60; n += 1)
-      codes.push(await service.login({ email, password: 'wrong' }, guess(n)).catch((error) => error.code));
-    expect(codes.filter((code) => code === 'invalid-credentials')).toHaveLength(45);
-    const ownerContext = aContext({ address: '192.0.2.1' });
-    await expect(service.login({ email, password }, ownerContext)).resolves.toMatchObject({ user: { id: 'adam' } });
-  });
-
   it('locks an account for all addresses after fifty failures in an hour, despite successful logins in between', async () => {
     const { service } = await aService();
     const codes: string[] = [];

@@ -11,28 +11,23 @@ import { users } from './users.table';
 import { networkOf } from '../limits/network-of';
 
 const windowSeconds = 15 * 60;
-/**
- * A client is one account and one network. Behind a proxy that TRUST_PROXY does not name, clients are told apart by the
- * addresses that it reports, so that one of them cannot lock the others out.
- */
-const maxFailuresPerClient = 10;
-/**
- * A pair is one account and one network, whatever addresses it reports. This limit per hour is above what one client can
- * reach, and below `maxFailuresPerAccount`, so that made-up addresses do not lock the owner out on another network.
- */
-const maxFailuresPerPair = 45;
+/** A pair is one account and one network. */
+const maxFailuresPerPair = 10;
 const maxFailuresPerNetwork = 100;
-/** Counted per clock hour, so any 60 minutes allow at most twice as many (OWASP ASVS 4 allows 100). */
+/**
+ * Counted per clock hour, so any 60 minutes allow at most twice as many (OWASP ASVS 4 allows 100). Higher than
+ * `maxFailuresPerPair`, so that guessing from one network does not lock the owner out.
+ */
 const maxFailuresPerAccount = 50;
 const accountWindowSeconds = 60 * 60;
 
 /**
- * Verifies an email address and password, with brute-force protection. Failures are limited per client, per pair, per
- * network and per account, whether or not the account exists. An unknown address takes as long as a wrong password.
+ * Verifies an email address and password, with brute-force protection. Failures are limited per account and network
+ * pair, per network, and per account, whether or not the account exists. An unknown address takes as long as a wrong
+ * password.
  */
 @Injectable()
 export class CredentialCheck {
-  readonly #clientLimit: FailureLimit;
   readonly #pairLimit: FailureLimit;
   readonly #networkLimit: FailureLimit;
   readonly #accountLimit: FailureLimit;
@@ -42,12 +37,7 @@ export class CredentialCheck {
     limits: FailureLimits,
     private readonly passwords: PasswordHasher,
   ) {
-    this.#clientLimit = limits.create({ name: 'login-client', failures: maxFailuresPerClient, windowSeconds });
-    this.#pairLimit = limits.create({
-      name: 'login-hourly-pair',
-      failures: maxFailuresPerPair,
-      windowSeconds: accountWindowSeconds,
-    });
+    this.#pairLimit = limits.create({ name: 'login-pair', failures: maxFailuresPerPair, windowSeconds });
     this.#networkLimit = limits.create({ name: 'login-network', failures: maxFailuresPerNetwork, windowSeconds });
     this.#accountLimit = limits.create({
       name: 'login-account',
@@ -61,18 +51,16 @@ export class CredentialCheck {
   async check(
     email: string,
     password: string,
-    { address, claimedAddress = '', deadline }: Pick<RequestContext, 'address' | 'claimedAddress' | 'deadline'>,
+    { address, deadline }: Pick<RequestContext, 'address' | 'deadline'>,
   ): Promise<UserEntity> {
     const account = normalizeEmail(email);
     const network = networkOf(address);
-    const client = `${network} ${networkOf(claimedAddress)}`;
     const accountKey = this.#accountKeyOf(account);
     // Reject locked-out callers before they take a slot in the queue.
-    await this.#clientLimit.requireNotExhausted(pairKeyOf(accountKey, client));
     await this.#pairLimit.requireNotExhausted(pairKeyOf(accountKey, network));
     await this.#networkLimit.requireNotExhausted(network);
     await this.#accountLimit.requireNotExhausted(accountKey);
-    return this.passwords.enqueueCheck(() => this.#attempt(account, password, network, client), deadline);
+    return this.passwords.enqueueCheck(() => this.#attempt(account, password, network), deadline);
   }
 
   /** Like `check`, but points the error at `currentPassword`, because a request may contain two passwords. */
@@ -91,18 +79,16 @@ export class CredentialCheck {
     return `${account} ${this.consensus.state.of(users).find('email', account)?.passwordHash ?? ''}`;
   }
 
-  async #attempt(account: string, password: string, network: string, client: string): Promise<UserEntity> {
+  async #attempt(account: string, password: string, network: string): Promise<UserEntity> {
     const accountKey = this.#accountKeyOf(account);
     // Count the attempt before the result is known, so that concurrent attempts cannot exceed the limit.
-    await this.#clientLimit.count(pairKeyOf(accountKey, client));
     await this.#pairLimit.count(pairKeyOf(accountKey, network));
     await this.#networkLimit.count(network);
     await this.#accountLimit.count(accountKey);
     const user = this.consensus.state.of(users).find('email', account);
     if (!(await this.passwords.matches(password, user?.passwordHash ?? null)) || !user)
       return reject('invalid-credentials');
-    await this.#clientLimit.clear(pairKeyOf(accountKey, client));
-    await this.#pairLimit.forgive(pairKeyOf(accountKey, network));
+    await this.#pairLimit.clear(pairKeyOf(accountKey, network));
     await this.#networkLimit.forgive(network);
     // Do not clear this counter, or each login by the owner would reset it for an attacker elsewhere.
     await this.#accountLimit.forgive(accountKey);

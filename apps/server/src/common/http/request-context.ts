@@ -30,8 +30,6 @@ export interface RequestContext extends Caller {
   readonly ifNoneMatch: string | null;
   /** The client's address, resolved according to TRUST_PROXY. */
   readonly address: string;
-  /** The client's address according to a sender that TRUST_PROXY does not name. Anyone can make it up. */
-  readonly claimedAddress?: string;
   /** Distinguishes this request from others with the same command ID. Set once the body is read. */
   fingerprint: string;
   /** Set only with an Idempotency-Key. */

@@ -34,7 +34,6 @@ export function contextMiddleware(
       fingerprint: '',
       fingerprinter,
       address: request.ip ?? request.socket.remoteAddress ?? '',
-      claimedAddress: claimedAddressOf(request),
       actorId: null,
       commandId: randomUUID(),
       apiKeyProjectId: null,
@@ -85,17 +84,4 @@ export function commandIdOf(actorId: string, idempotencyKey: string): string {
   return createHash('sha256')
     .update(JSON.stringify([actorId, idempotencyKey]))
     .digest('base64url');
-}
-
-/** The longest text of an IPv6 address, with brackets and a port. */
-const maxAddressLength = 53;
-
-/** A proxy appends its client's address, so the last one is the only one that it vouches for. */
-function claimedAddressOf(request: Request): string | undefined {
-  const forwardedFor = readHeader(request, 'x-forwarded-for');
-  if (forwardedFor === null || request.ips.length > 0) return undefined;
-  return forwardedFor
-    .slice(forwardedFor.lastIndexOf(',') + 1)
-    .trim()
-    .slice(0, maxAddressLength);
 }
