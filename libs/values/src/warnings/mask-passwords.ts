@@ -7,7 +7,7 @@ import { isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
 import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate } from '../json/secret-references';
-import { isPasswordName, looksLikePassword } from './password-patterns';
+import { isPasswordName, looksLikePassword, vendorSecret } from './password-patterns';
 
 export const passwordMask = '********';
 
@@ -62,7 +62,7 @@ function maskText(text: string): string {
   const withoutUrlPasswords = withoutKeys.replace(urlPassword, (match, prefix: string) =>
     looksLikePassword('', match) ? `${prefix}${passwordMask}@` : match,
   );
-  return maskAssignments(withoutUrlPasswords);
+  return maskAssignments(withoutUrlPasswords).replace(vendorSecret, passwordMask);
 }
 
 /** Whether the field's name makes all of its value a password, whatever else the text contains. */

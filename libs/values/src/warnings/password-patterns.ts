@@ -24,6 +24,25 @@ const filePath = /^(?:(?:[.~]{0,2}\/|file:|classpath:)[\w./-]*\.\w+|(?:\/var)?\/
 const embeddedSecret =
   /-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@$][^\s/@]*@|[?&;](?:password|pwd)=[^\s&;$]/i;
 
+/** The credentials of Stripe, GitHub, GitLab and Slack. The prefix names the kind of credential, and is not secret. */
+const vendorCredentials = [
+  { prefix: /[sr]k_live_/, secret: /[A-Za-z\d]{10,}/ },
+  { prefix: /ghp_/, secret: /[A-Za-z\d]{20,}/ },
+  { prefix: /github_pat_/, secret: /[A-Za-z\d]{20}\w*/ },
+  { prefix: /glpat-/, secret: /[\w-]{20}[\w.-]*/ },
+  { prefix: /xox[bp]-/, secret: /\d[A-Za-z\d-]{10,}/ },
+  { prefix: /hooks\.slack\.com\/services\//, secret: /T[A-Z\d]+\/B[A-Z\d]+\/[A-Za-z\d]+/ },
+];
+/** Matches the part of such a credential that follows its prefix. */
+export const vendorSecret = new RegExp(
+  vendorCredentials.map(({ prefix, secret }) => `(?<=\\b${prefix.source})${secret.source}`).join('|'),
+  'g',
+);
+const vendorPrefix = new RegExp(vendorCredentials.map(({ prefix }) => prefix.source).join('|'));
+
+/** The search for a prefix is much faster than the lookbehinds. */
+const hasVendorCredential = (text: string): boolean => vendorPrefix.test(text) && text.search(vendorSecret) >= 0;
+
 /** No pattern of a name is longer. A name is tested for each entry of its list, and can be very long. */
 const maxNameLength = 60;
 
@@ -57,7 +76,7 @@ const isHarmless = (name: string, text: string): boolean =>
 
 /** Judges a field's value by its name and by well-known syntax. */
 export const looksLikePassword = (name: string, text: string): boolean =>
-  (isPasswordName(name) && !isHarmless(name, text)) || embeddedSecret.test(text);
+  (isPasswordName(name) && !isHarmless(name, text)) || embeddedSecret.test(text) || hasVendorCredential(text);
 
 /** Matches, in canonical JSON, every field that `passwordEnding` matches and every value that `embeddedSecret` does. */
 const possiblePassword =
@@ -67,5 +86,9 @@ const possiblePassword =
 export function mayHoldPassword(key: string, content: string): boolean {
   // A secret reference ends like the name of a password, but never holds one.
   const withoutReferences = content.replaceAll('"$secret":', '');
-  return possiblePassword.test(withoutReferences) || (!content.startsWith('{') && isPasswordName(key));
+  return (
+    possiblePassword.test(withoutReferences) ||
+    vendorPrefix.test(content) ||
+    (!content.startsWith('{') && isPasswordName(key))
+  );
 }

@@ -34,6 +34,21 @@ async function setTemplate(path: string): Promise<void> {
   await cg('set', path, 'app:{{secret db}}@db', '--template');
 }
 
+describe('cg replace', () => {
+  it('refuses an empty replacement, unless it is written as a JSON string', async () => {
+    await create('app', { host: 'mq.old' });
+    expect(await shell.cg('replace', 'mq.old', '', '--yes')).toMatchObject({ code: 2, err: like(/is empty/) });
+    await cg('replace', 'mq.old', '""', '--yes');
+    expect((await shell.cg('get', 'app', '--raw')).out).toBe('{"host":""}\n');
+  });
+
+  it('says that secrets are not searched if it finds nothing in a project that has some', async () => {
+    expect(await cg('replace', 'hunter2', 'hunter3')).not.toContain('secrets');
+    await shell.with({}, 'hunter2', 'secret', 'set', 'db');
+    expect(await cg('replace', 'hunter2', 'hunter3')).toContain('The values of secrets are not searched.');
+  });
+});
+
 describe('a placeholder that services would get as it is written', () => {
   it('is reported by cg replace', async () => {
     await create('url', 'app:hunter2@db');

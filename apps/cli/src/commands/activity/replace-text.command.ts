@@ -3,9 +3,11 @@ import { formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { type ChangeOptions, opensChangeRequest, withChangeOptions } from '../change-requests/change-options';
-import { defineCommand, withContext } from '../shared/command';
+import { type Context, defineCommand, withContext } from '../shared/command';
 import { type LinkedConfig, ownerOf, requireNoneSkipped } from '../shared/linked-configs';
 import { formatShortValue } from '../shared/output';
+import { listSecrets } from '../shared/secrets';
+import { abortCommand } from '../../terminal/command-error';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { applyProposal } from './proposal';
 
@@ -32,7 +34,7 @@ export const replaceCommand = (): Command =>
     ]),
   )
     .argument('<find>', 'Literal text to find in a string, or as the whole value of a number')
-    .argument('<replacement>', 'Replacement string')
+    .argument('<replacement>', 'Replacement string, or \'""\' to delete the text')
     .option('--everywhere', 'Search all projects and environments in which you have a role')
     .option('--whole', 'Skip matches inside a longer word or number (default)')
     .option('--no-whole', 'Replace those matches too')
@@ -46,7 +48,8 @@ export const replaceCommand = (): Command =>
     )
     .option('--yes', 'Apply the changes instead of previewing them')
     .action(
-      withContext(async (context, find: string, replace: string, options: Options) => {
+      withContext(async (context, find: string, replacement: string, options: Options) => {
+        const replace = parseReplacement(replacement);
         const projectIds = options.everywhere ? undefined : [(await context.currentProject()).id];
         const { whole = true } = options;
         const pages = await fetchPages(context.api, { find, replace, projectIds, whole });
@@ -70,9 +73,21 @@ export const replaceCommand = (): Command =>
           notes: listMatches('--no-whole replaces them', proposal.partialMatches),
           findings: proposal.warnings ?? [],
         });
+        if (proposal.items.length === 0 && (await mayHaveSecrets(context, options)))
+          context.out.message('The values of secrets are not searched. To change one, run: cg secret set NAME');
         if (options.yes || opensChangeRequest(options)) requireNoneSkipped(skipped);
       }),
     );
+
+/** An empty argument usually comes from an unset shell variable. */
+function parseReplacement(text: string): string {
+  if (text === '') abortCommand('failed', 'The replacement is empty. To delete the text, use \'""\'.');
+  return text === '""' ? '' : text;
+}
+
+/** With --everywhere, an exact answer would take a request for each project. */
+const mayHaveSecrets = async ({ api, currentProject }: Context, { everywhere }: Options): Promise<boolean> =>
+  everywhere ?? (await listSecrets(api, await currentProject())).length > 0;
 
 /** Fetches all pages before anything is changed, so that each config is replaced once. A page fits in a changeset. */
 async function fetchPages(api: Api, body: object): Promise<readonly Page[]> {
