@@ -185,6 +185,30 @@ describe('polling fallback', () => {
     await advance(25 * second, () => node.sendHeartbeat());
     expect(node.streams.size).toBe(1);
   });
+
+  /** Advancing the clock during a request would make it time out. */
+  const advanceUntil = (description: string, isDone: () => boolean): Promise<true> =>
+    eventually(description, () => {
+      if (!isDone() && fixture.sentRequests.open === 0) fixture.clock.advance(5 * second);
+      return isDone();
+    });
+
+  it('loads a restored backup that has the ETag of its last read, after a stream has changed the values', async () => {
+    const node = await fixture.startNode({ a: 1 });
+    const config = await fixture.connect();
+    await waitForStream(node);
+    node.change({ a: 2 });
+    await eventually('the change arrives', () => config.get('a') === 2);
+    node.mode = 'stopping';
+    node.endStreams();
+    await advanceUntil('it polls', () => node.requestsTo('/v1/read').length > 1);
+    node.configs.set('a', { version: 1, content: '1' });
+    node.etagIndex = 10;
+    node.index = 1_000;
+    node.mode = 'buffered';
+    await advanceUntil('it has the index of the new cluster', () => config.status.index === 1_000);
+    expect(config.get('a')).toBe(1);
+  });
 });
 
 describe('confirm', () => {

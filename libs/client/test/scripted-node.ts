@@ -44,6 +44,8 @@ export class ScriptedNode {
   /** The X-Config-Scope header of streams, or null to omit it. */
   scope: string | null = null;
   index = 10;
+  /** The index in ETags, if it differs from `index`. A real node uses the index of the project's last change. */
+  etagIndex: number | undefined;
   ageMs = 0;
   readonly configs = new Map<string, { version: number; content: string }>();
   /** The configs whose secrets this node cannot decrypt. */
@@ -100,6 +102,7 @@ export class ScriptedNode {
   /** Changes configs atomically. `undefined` deletes a config. */
   change(values: Readonly<Record<string, unknown>>): void {
     this.index += 1;
+    this.etagIndex = undefined;
     const changes = Object.entries(values).map(([key, value]) => {
       const version = (this.configs.get(key)?.version ?? 0) + 1;
       if (value === undefined) this.configs.delete(key);
@@ -215,7 +218,7 @@ export class ScriptedNode {
     const namedKeys = new URL(url, this.url).searchParams.get('keys')?.split(',');
     if (namedKeys?.some((name) => this.forbidden.has(name)))
       return this.#sendProblem(response, 403, 'config-not-permitted');
-    const etag = `"${this.index}"`;
+    const etag = `"${this.etagIndex ?? this.index}"`;
     const key = /^\/v1\/read\/([^?]+)/.exec(url)?.[1];
     const config = key === undefined ? undefined : this.configs.get(key);
     if (key !== undefined && !config) return this.#sendProblem(response, 404, 'config-not-found');

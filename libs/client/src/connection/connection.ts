@@ -107,7 +107,7 @@ export class Connection {
   async #poll(signal: AbortSignal): Promise<number> {
     const { reads, nodes, values, apiKey, backoff, random, onPoll, onNewKey } = this.deps;
     const indexBeforeRead = values.index;
-    const update = await reads.readIfChanged(nodes.current, {
+    const update = await reads.readIfChanged(nodes.current, indexBeforeRead, {
       consistency: 'linearizable',
       timeoutMs: idleTimeoutMs,
       signal,

@@ -33,19 +33,27 @@ export class ProjectReads {
   /** Reads all values. */
   async readAll(node: URL, request: ReadRequest): Promise<ProjectValues> {
     const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request);
-    this.#lastFullRead = { apiKey, etag: response.headers.etag };
-    return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
+    const configs = parseResponse(node, () => parseProject(response.body));
+    this.#lastFullRead = { apiKey, etag: response.headers.etag, index: metadata.index };
+    return { ...metadata, configs };
   }
 
-  /** Reads all values if they have changed since the last full read. Otherwise returns only their index. */
+  /** Reads all values if they differ from the caller's, which are at `currentIndex`. Otherwise returns only the index. */
   async readIfChanged(
     node: URL,
+    currentIndex: number,
     request: ReadRequest,
   ): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
-    const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request, this.#lastFullRead);
-    if (response.status === 304) return metadata;
-    this.#lastFullRead = { apiKey, etag: response.headers.etag };
-    return { ...metadata, configs: parseResponse(node, () => parseProject(response.body)) };
+    // Once a stream has moved the values on, the ETag no longer describes them, yet a restored backup can match it.
+    const cached = this.#lastFullRead?.index === currentIndex ? this.#lastFullRead : undefined;
+    const { response, apiKey, ...metadata } = await this.#read(node, '/v1/read', request, cached);
+    if (cached && response.status === 304) {
+      this.#lastFullRead = { ...cached, index: metadata.index };
+      return metadata;
+    }
+    const configs = parseResponse(node, () => parseProject(response.body));
+    this.#lastFullRead = { apiKey, etag: response.headers.etag, index: metadata.index };
+    return { ...metadata, configs };
   }
 
   /** Like `readAll`, but accepts a response that omits the configs that the node cannot decrypt. */
@@ -86,6 +94,8 @@ export class ProjectReads {
 interface CachedEtag {
   readonly etag: string | undefined;
   readonly apiKey: string;
+  /** The log index at which a node last returned or confirmed the ETag. */
+  readonly index: number;
 }
 
 type ReadResult = Omit<ProjectValues, 'configs'> & { readonly response: NodeResponse; readonly apiKey: string };
