@@ -5,6 +5,8 @@ import type { Response } from 'supertest';
 import { newestClusterVersion } from '../../../../apps/server/src/common/release';
 import { SETTINGS } from '../../../../apps/server/src/common/settings/settings';
 import type { Settings } from '../../../../apps/server/src/common/settings/settings';
+import { InstancesService } from '../../../../apps/server/src/delivery/instances/instances.service';
+import { ConsensusService } from '../../../../apps/server/src/storage/consensus/consensus.service';
 import { EventStream } from '../../../support/delivery/event-stream';
 import { eventually } from '../../../support/common/eventually';
 import { expectProblem } from '../../../support/http/problem';
@@ -280,5 +282,38 @@ describe('a backup', () => {
     stream.close();
     expect(first).toMatchObject({ event: 'resync', data: { items: [{ key, version: 4, content: { port: 4 } }] } });
     expect(Number(first?.id)).toBeGreaterThan(restored.index);
+  });
+
+  it('does not count an index that the restored cluster lacks as applied', async () => {
+    const world = await createWorld();
+    await restore(world, backup.bytes).expect(200);
+    const { appliedIndex: currentIndex } = world.app.get(ConsensusService);
+    const [lostIndex, indexAhead] = [backup.index + 1, currentIndex + 1_000_000];
+    const report = (instance: string, index: number) =>
+      world
+        .http('post', '/v1/watch/applied')
+        .set('X-API-Key', shop.apiKey)
+        .send({ app: 'shop', instance, index })
+        .expect(204);
+    const listApplied = async (): Promise<readonly number[]> =>
+      (await world.app.get(InstancesService).listItems(shop.id)).map(({ appliedIndex }) => appliedIndex);
+
+    const headers = { 'X-Config-App': 'shop', 'X-Config-Instance': 'streaming', 'X-Config-Applied': `${lostIndex}` };
+    const stream = await EventStream.open(`${world.url}/v1/watch/${shop.apiKey}`, {
+      headers,
+      lastEventId: `${currentIndex}`,
+    });
+    expect(await listApplied()).toEqual([0]);
+    for (const index of [lostIndex, indexAhead]) {
+      await report('polling', index);
+      await report('streaming', index);
+      expect(await listApplied()).toEqual([0, 0]);
+    }
+    await report('polling', backup.index);
+    await report('streaming', currentIndex);
+    const [polling, streaming] = await listApplied();
+    stream.close();
+    expect(polling).toBe(backup.index);
+    expect(streaming).toBeGreaterThanOrEqual(currentIndex);
   });
 });

@@ -28,7 +28,7 @@ export class AppliedReportsService {
   ) {}
 
   async accept(dto: AppliedDto, request: ContextRequest): Promise<void> {
-    const { app, instance, client = '', index, leaving = false } = dto;
+    const { app, instance, client = '', leaving = false } = dto;
     const apiKey = String(request.headers['x-api-key'] ?? '');
     // Every instance of an app that reads at startup sends these, and they must not use up the limit for its reads.
     const isRateLimited = !dto.unreadKeys?.length;
@@ -37,6 +37,9 @@ export class AppliedReportsService {
       await this.admission.admit(request, apiKey, { isRateLimited });
     const grant = this.apiKeys.grantOf(apiKey) ?? reject('invalid-api-key');
     const { projectId, permitted } = grant;
+    // An index from the history that a restore replaced says nothing about the current values, however high it is.
+    const isForeign = !leaving && (await this.consensus.isForeignIndex(dto.index, request.context.deadline));
+    const index = isForeign ? 0 : dto.index;
     const problem = dto.problem && (await this.texts.sanitizeReason(dto.problem, grant));
     const failures = this.#selectFailures(dto.failures ?? [], grant);
     const unreadKeys = [...new Set(dto.unreadKeys)].filter((key) => this.#isKnownConfig(key, grant));

@@ -120,9 +120,14 @@ export class ConsensusService {
     return this.node.isLostIndex(index);
   }
 
+  /** Like `isForeignIndex`, but false for an index that is ahead of this node, which only a quorum can judge. */
+  isPastForeignIndex(index: number): boolean {
+    return this.node.issuedIndexes.describeForeignIndex(index) !== undefined;
+  }
+
   /** Whether the index is from another history, such as the one that a restore replaced. */
   async isForeignIndex(index: number, deadline: Deadline): Promise<boolean> {
-    if (this.node.issuedIndexes.describeForeignIndex(index) !== undefined) return true;
+    if (this.isPastForeignIndex(index)) return true;
     const onTimeout = (): never => reject('index-not-reached', `This node is at index ${this.appliedIndex}.`);
     return await beforeDeadline(deadline, this.isAheadOfAll(index), onTimeout);
   }

@@ -182,6 +182,15 @@ describe('WatchStream', () => {
     expect(ids()).toEqual([6]);
   });
 
+  it('counts nothing as applied while the client is ahead of the node', () => {
+    const { stream, change } = aStream({ position: 5 });
+    stream.acknowledge(5);
+    change(4);
+    expect(stream.appliedIndex).toBe(0);
+    change(5);
+    expect(stream.appliedIndex).toBe(5);
+  });
+
   it('resyncs a client that is ahead of all nodes, once', async () => {
     const { stream, change, ids } = aStream({ position: 5 });
     change(4);

@@ -74,6 +74,8 @@ export class WatchStream implements Watcher {
    * up to date, because any later changes were to other keys.
    */
   get appliedIndex(): number {
+    // A position that is ahead of this node may be from another cluster.
+    if (this.position > this.source.appliedIndex()) return 0;
     return Math.max(0, this.#acknowledgedIndex < this.#sentIndex ? this.#acknowledgedIndex : this.position);
   }
 

@@ -85,7 +85,7 @@ export class WatchStreams {
     const { 'last-event-id': lastEventId, 'x-config-applied': appliedHeader } = response.req.headers;
     const resumeIndex = parsePosition(lastEventId, scope);
     const position = resumeIndex ?? this.consensus.appliedIndex;
-    const appliedIndex = resumeIndex === undefined ? undefined : parseAppliedIndex(appliedHeader, resumeIndex);
+    const appliedIndex = resumeIndex === undefined ? undefined : this.#appliedIndexOf(appliedHeader, resumeIndex);
     const audience = grant ? 'services' : 'users';
     if (audience === 'services') this.reads.requireSecrets(credential.projectId, watched);
     const stream = new WatchStream(this.#sources[audience], response, credential, watched, position, appliedIndex);
@@ -107,6 +107,12 @@ export class WatchStreams {
     // for the life of the stream.
     response.flushHeaders();
     stream.begin();
+  }
+
+  /** A client that has loaded a restored state may still run with the values of the history that it replaced. */
+  #appliedIndexOf(header: string | readonly string[] | undefined, resumeIndex: number): number {
+    const index = parseAppliedIndex(header, resumeIndex);
+    return this.consensus.isPastForeignIndex(index) ? 0 : index;
   }
 
   #keysOf(keys: string | undefined): ReadonlySet<string> | null {
