@@ -201,7 +201,7 @@ const configs: Readonly<Record<string, Row>> = {
   })),
   'updateConfig with another schema': row(may.projectAdmins, async (fixture) => ({
     parameters: await aConfig(fixture),
-    body: { content: {}, expectedVersion: 1, schemaId: (await fixture.world.aSchema({})).id },
+    body: { content: { port: 1 }, expectedVersion: 1, schemaId: (await fixture.world.aSchema({})).id },
   })),
   deleteConfig: row(may.projectAdmins, async (fixture) => ({ parameters: await aConfig(fixture) }), 204),
   rollbackConfig: row(may.projectAdmins, async (fixture) => ({
