@@ -37,8 +37,8 @@ async function anEnvironment(name: string): Promise<ValueChanges> {
   await promote(environment);
   return environment;
 }
-const promote = async ({ project }: ValueChanges) =>
-  (await world.asAdmin('post', `/v1/projects/${project.id}/promotions`).send({}).expect(200)).body;
+const promote = async ({ project }: ValueChanges, query = {}) =>
+  (await world.asAdmin('post', `/v1/projects/${project.id}/promotions`).query(query).send({}).expect(200)).body;
 const overridesOf = async ({ path }: ValueChanges) =>
   (await world.asAdmin('get', `${path}/overrides`).expect(200)).body;
 
@@ -204,7 +204,10 @@ describe('a temporary change', () => {
   it('is not promoted, and returns to the value that was promoted in the meantime', async () => {
     const production = await anEnvironment('production');
     const inBase = await menu.open(discount(50), { until: inMinutes(60) });
-    expect(await promote(production)).toMatchObject({ changesets: [], skipped: [{ key: 'menu', untilBy: inBase }] });
+    expect(await promote(production, { accept: 'promotion-incomplete' })).toMatchObject({
+      changesets: [],
+      skipped: [{ key: 'menu', untilBy: inBase }],
+    });
     expect((await menu.expire(inBase).expect(200)).body).toMatchObject({ state: 'ended' });
 
     const id = await production.open(discount(50), { until: inMinutes(1) });

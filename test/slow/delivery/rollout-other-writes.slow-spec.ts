@@ -146,7 +146,7 @@ describe('safeguards', () => {
     const refused = [
       await menu.put({}),
       await menu.patch(discount(list(20))),
-      await world.asAdmin('post', '/v1/requests').send(request),
+      await world.asAdmin('post', '/v1/requests?accept=config-shrunk').send(request),
     ];
     for (const response of refused)
       expect(expectProblem(response, 409, 'suspicious-change').errors).toMatchObject([

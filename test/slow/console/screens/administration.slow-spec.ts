@@ -25,6 +25,11 @@ describeConsole('administration in the console', () => {
     await button(name).click();
     await inDialog(confirmLabel).click();
   };
+  /** The browser logs the server's refusal as an error. */
+  const acceptRisk = async (): Promise<void> => {
+    await page.getByRole('button', { name: /^Accept risk/ }).click();
+    expect(user.browserErrors.splice(0)).toEqual([expect.stringContaining('409')]);
+  };
   const copyRevealed = async (label: string): Promise<string> => {
     const text = await page.getByRole('dialog').getByLabel(label, { exact: true }).innerText();
     await button(`I have copied the ${label.replace('API ', '')}`).click();
@@ -42,23 +47,25 @@ describeConsole('administration in the console', () => {
     await world.http('get', path).expect(403);
     await button('Revoke orders').click();
     await dialog.getByRole('button', { name: 'Revoke' }).click();
+    await acceptRisk();
     await page.getByText('API key revoked.').waitFor();
     await world.http('get', path).expect(401);
   });
 
   it('rotates the API key with the selected grace period', async () => {
     const statusOf = async (key: string) => (await world.http('get', '/v1/read').set('X-API-Key', key)).status;
-    const rotate = async (gracePeriod: RegExp): Promise<readonly number[]> => {
+    const rotate = async (gracePeriod: RegExp, { locksOut = false } = {}): Promise<readonly number[]> => {
       await button('Rotate key').click();
       await page.getByRole('radio', { name: gracePeriod }).check();
       await button('Rotate').click();
+      if (locksOut) await acceptRisk();
       return [await statusOf(await copyRevealed('API key')), await statusOf(project.apiKey)];
     };
     const previousKeyNote = page.getByText('The previous key works until');
     await user.open(`/projects/${project.id}/api-key`);
     expect(await rotate(/^In an hour/)).toEqual([200, 200]);
     await previousKeyNote.waitFor();
-    expect(await rotate(/^Immediately/)).toEqual([200, 401]);
+    expect(await rotate(/^Immediately/, { locksOut: true })).toEqual([200, 401]);
     await previousKeyNote.waitFor({ state: 'detached' });
   });
 
