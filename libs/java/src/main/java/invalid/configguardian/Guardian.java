@@ -128,6 +128,15 @@ public sealed class Guardian permits TestGuardian {
   }
 
   /**
+   * Declares that the service counts incoming requests, so that a rollout waits for some even
+   * before the first call of {@link #beginRequest}. Call it when you install the filter that counts
+   * them. The Spring Boot starter does that in a web application.
+   */
+  public void expectRequests() {
+    meter.expectRequests();
+  }
+
+  /**
    * Counts an incoming request, so that a change that harms the responses is noticed.
    *
    * @param userAgent the header of that name, or null. It identifies health probes, which are

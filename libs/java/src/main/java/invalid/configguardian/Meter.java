@@ -79,6 +79,7 @@ final class Meter {
   private long timedResponses;
   private long latencyMicros;
   private long countedUntilMs;
+  private boolean expectsRequests;
   private boolean isProbed;
   private long probeFailedUntilMs;
   private long probesIgnoredUntilMs;
@@ -92,7 +93,13 @@ final class Meter {
     countedUntilMs = clock.nowMs();
   }
 
+  /** A rollout waits for requests if they are counted, so only a server may report a zero. */
+  synchronized void expectRequests() {
+    expectsRequests = true;
+  }
+
   IncomingRequest beginRequest(String userAgent) {
+    expectRequests();
     if (userAgent == null) {
       return begin(RequestKind.WORK);
     }
@@ -215,6 +222,7 @@ final class Meter {
     outcomes.forEach((name, outcome) -> counts.put(name, outcome.counter.read()));
     return new Sample(
         countedUntilMs,
+        expectsRequests,
         responses.read(),
         refusals.read(),
         calls.read(),

@@ -8,12 +8,14 @@ import java.util.TreeMap;
 /**
  * The running totals of all signals at one point in time. {@link Meter} defines the signals.
  *
+ * @param expectsRequests whether the process counts incoming requests, even if it has had none
  * @param timedResponses the number of responses in {@code latencyMicros}
  * @param stalls in milliseconds. It is zero until the process has had work
  * @param probes in milliseconds. It is zero until the first probe
  */
 record Sample(
     long atMs,
+    boolean expectsRequests,
     Count responses,
     Count refusals,
     Count calls,
@@ -43,7 +45,9 @@ record Sample(
   Json since(Sample first) {
     Map<String, Object> period = new LinkedHashMap<>();
     period.put("seconds", toSeconds(atMs - first.atMs));
-    period.put("responses", responses.since(first.responses));
+    if (expectsRequests) {
+      period.put("responses", responses.since(first.responses));
+    }
     period.put("refusals", refusals.since(first.refusals));
     period.put("calls", calls.since(first.calls));
     long totalMs = (latencyMicros - first.latencyMicros) / 1000;

@@ -36,6 +36,17 @@ class MeterTest {
   }
 
   @Test
+  void reportsResponsesOnlyOnceTheServiceExpectsRequests() {
+    meter.record("emails", true);
+    meter.beginCall().end(200);
+    meter.beginProbe().end(200);
+    assertThat(signal("responses").isNull()).isTrue();
+
+    meter.expectRequests();
+    assertCount("responses", 0, 0);
+  }
+
+  @Test
   void classifiesResponsesByStatusAndTimesOnlyTheGoodOnes() {
     List<Integer> statuses = List.of(200, 304, 302, 404, 500);
     List<IncomingRequest> requests =

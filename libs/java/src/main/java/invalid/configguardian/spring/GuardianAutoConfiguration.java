@@ -42,11 +42,13 @@ class GuardianAutoConfiguration {
     return lifecycle.configs().guardian();
   }
 
-  private static RequestCounter requestCounter(
+  private static RequestCounter startCountingRequests(
       GuardianLifecycle lifecycle, ApplicationContext context) {
+    Guardian guardian = guardianOf(lifecycle);
+    guardian.expectRequests();
     boolean hasActuator = ClassUtils.isPresent(ENDPOINTS_CLASS, context.getClassLoader());
     return new RequestCounter(
-        guardianOf(lifecycle),
+        guardian,
         context.getEnvironment(),
         () -> hasActuator ? Actuator.endpointPaths(context) : List.of());
   }
@@ -57,7 +59,7 @@ class GuardianAutoConfiguration {
   static class Servlet {
     @Bean
     CountingFilter configGuardianFilter(GuardianLifecycle lifecycle, ApplicationContext context) {
-      return new CountingFilter(requestCounter(lifecycle, context));
+      return new CountingFilter(startCountingRequests(lifecycle, context));
     }
   }
 
@@ -68,7 +70,7 @@ class GuardianAutoConfiguration {
     @Bean
     HttpHandlerDecoratorFactory configGuardianHttpHandlerDecorator(
         GuardianLifecycle lifecycle, ApplicationContext context) {
-      RequestCounter counter = requestCounter(lifecycle, context);
+      RequestCounter counter = startCountingRequests(lifecycle, context);
       return handler -> new CountingHttpHandler(handler, counter);
     }
   }

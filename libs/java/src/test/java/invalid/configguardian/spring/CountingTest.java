@@ -22,7 +22,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.web.servlet.context.AnnotationConfigServletWebApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.HttpHandler;
 import org.springframework.mock.env.MockEnvironment;
@@ -224,6 +231,43 @@ class CountingTest {
 
   @ImportAutoConfiguration(GuardianAutoConfiguration.class)
   static class Application {}
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SERVLET | true  | {"all": 0, "bad": 0}
+          SERVLET | false | null
+          NONE    | true  | null
+          """)
+  void reportsZeroResponsesOnlyFromAWebApplicationThatCountsThem(
+      WebApplicationType type, boolean countsRequests, String expected) {
+    SpringApplication application = TestApplication.application(Application.class);
+    application.setWebApplicationType(type);
+    application.setApplicationContextFactory(CountingTest::contextWithoutServer);
+    try (FakeNode ownNode = new FakeNode(Map.of("shop", "{}"));
+        ConfigurableApplicationContext context =
+            application.run(
+                "--spring.application.name=shop",
+                "--spring.config.import=guardian:" + ownNode.url(),
+                "--cg.api-key=" + FakeNode.API_KEY,
+                "--cg.wait=1m",
+                "--cg.count.requests=" + countsRequests)) {
+      assertThat(context.isRunning()).isTrue();
+      ownNode.offer(Map.of("shop", "{\"a\": 1}"));
+      eventually(() -> assertThat(ownNode.lastReport("health").toString()).contains("counters"));
+
+      Json responses = ownNode.lastReport("health").get("counters").get("since").get("responses");
+      assertThat(responses).isEqualTo(Json.parse(expected));
+    }
+  }
+
+  private static ConfigurableApplicationContext contextWithoutServer(WebApplicationType type) {
+    return type == WebApplicationType.SERVLET
+        ? new AnnotationConfigServletWebApplicationContext()
+        : new AnnotationConfigApplicationContext();
+  }
 
   @Test
   void omitsACounterThatIsTurnedOff() {
