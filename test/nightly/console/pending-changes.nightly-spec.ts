@@ -88,6 +88,7 @@ describeConsole('pending and temporary changes in the console', () => {
     await button('Review').click();
     await page.getByText(/ends the expiry of shop.*delivery/).waitFor();
     await inDialog('Publish').click();
+    await inDialog('Accept risk').click();
     await page.getByText('Version 3 published').waitFor();
     const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/shop`).expect(200);
     expect([body.content, body.until]).toEqual([{ delivery: { city: 'Oslo', fee: 2 } }, undefined]);

@@ -93,6 +93,7 @@ describeConsole('the promotion dialog', () => {
     await see('Copy without merging');
     await press('Select all configs');
     await press('Promote to production');
+    await press('Accept risk');
     await see(/flags promoted to production\..*nginx/);
     await page.getByRole('alert').getByRole('button', { name: 'Dismiss' }).click();
     await open();
@@ -113,6 +114,7 @@ describeConsole('the promotion dialog', () => {
     await open();
     await press('Select all configs');
     await press('Request approval');
+    await press('Accept risk');
     await page.getByRole('link', { name: 'View change request' }).click();
     await page.getByRole('main').getByText('nginx is not promoted').first().waitFor();
   });
