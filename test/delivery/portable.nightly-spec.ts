@@ -138,11 +138,13 @@ describeUnless(withoutPortableBuild, 'the portable /cg, as PID 1 and an arbitrar
   });
 
   it('keeps the service running if the variables are too large for a process, even without /bin/sh', async () => {
-    const container = run(withHostsFile(build.anEmptyImage()), restartsService);
+    const largeKeys = Array.from({ length: 8 }, (_, n) => `large-${n}`);
+    const command = restartsService.toSpliced(2, 0, `--optional-keys=${largeKeys.join()}`);
+    const container = run(withHostsFile(build.anEmptyImage()), command);
     await container.waitForOutput('service has 1');
     // Linux allows a quarter of the stack size, and at most 6 MiB.
     const fieldsOf = (config: number) => Array.from({ length: 7 }, (_, n) => [`T_${config}_${n}`, 'x'.repeat(120_000)]);
-    for (let n = 0; n < 8; n++) await fixture.create(`large-${n}`, Object.fromEntries(fieldsOf(n)));
+    for (const [n, key] of largeKeys.entries()) await fixture.create(key, Object.fromEntries(fieldsOf(n)));
     await container.waitForOutput('keeps running with its current values. The environment variables are too large');
     expect(await container.stop()).toBe(0);
   });
