@@ -209,7 +209,7 @@ const otherCases: readonly InvalidCase[] = [
     what: 'a missing file',
     variables: () => ({ ADMIN_PASSWORD_FILE: path('missing') }),
     expectedOutput: () => [
-      `ADMIN_PASSWORD_FILE: got "${path('missing')}" (ENOENT); expected the path of a readable file`,
+      `ADMIN_PASSWORD_FILE: got "${path('missing')}" (ENOENT); expected the path of a readable UTF-8 file`,
     ],
   },
   {
