@@ -65,6 +65,22 @@ it('gives only a hint for a password that is edited or promoted', async () => {
   expect((await post(`/v1/projects/${live.id}/promotions`).expect(200)).body).toMatchObject(hints);
 });
 
+it('refuses a promotion that skips a conflicting text, also as a change request', async () => {
+  await world.aConfig(project, schema, 'app', 'workers 1\nlisten 80\n');
+  const { body: live } = await post(pathOf('environments'), { name: 'live' }).expect(201);
+  const promotions = `/v1/projects/${live.id}/promotions`;
+  await post(promotions).expect(200);
+  const override = { content: 'workers 8\nlisten 80\n', expectedVersion: 1 };
+  await world.asAdmin('put', `/v1/projects/${live.id}/configs/app`).send(override).expect(200);
+  await put('workers 2\nlisten 80\n').expect(200);
+  await world.aConfig(project, schema, 'other');
+
+  const refusal = { code: 'risky-change', warnings: [{ code: 'promotion-incomplete', key: 'app' }] };
+  expect((await post(promotions)).body).toMatchObject(refusal);
+  const request = { title: 'Promote', promotion: { projectId: live.id } };
+  expect((await post('/v1/requests', request)).body).toMatchObject(refusal);
+});
+
 describe('a recovery that empties a config', () => {
   const reported = { warnings: [{ code: 'config-emptied', level: 'risk' }] };
   let createdIndex: number;
