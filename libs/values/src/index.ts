@@ -139,7 +139,7 @@ export {
   findReferencesWithoutSecrets,
   findSecretRisks,
 } from './warnings/content-risks';
-export type { ContentWrite } from './warnings/content-risks';
+export type { ContentWrite } from './warnings/content-write';
 export { findFlagRisks } from './warnings/flag-risks';
 export { ignoresAnotherSignal, isRepeat } from './warnings/halted-repeats';
 export type { HaltedConfig } from './warnings/halted-repeats';

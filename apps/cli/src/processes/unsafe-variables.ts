@@ -2,7 +2,7 @@ import { isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { toVariableText } from '../files/env-variables';
 
-/** What happens to unsafe variables. By default, they block a start and reject a change. */
+/** The treatment of unsafe variables. By default, they block a start and reject a change. */
 export interface EnvPolicy {
   /** The names of `--allow-env`, which count as safe. */
   readonly allowedNames: readonly string[];

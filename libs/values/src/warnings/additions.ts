@@ -7,7 +7,7 @@ import type { JsonObject, JsonValue } from '../json/json-value';
 import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate } from '../json/secret-references';
 import type { MaybeJson } from '../merge/merge-documents';
-import type { ContentWrite } from './content-risks';
+import type { ContentWrite } from './content-write';
 import { matchEntries } from './list-entries';
 
 /** A string, number or boolean that a write adds or changes. */

@@ -8,17 +8,10 @@ import type { MaybeJson } from '../merge/merge-documents';
 import { shorten } from '../text/shorten';
 import { findReplacedReferences, unresolvedMarkerOf } from './replaced-references';
 import type { ReplacedReference } from './replaced-references';
+import type { ContentWrite } from './content-write';
 import { findShrinking } from './shrinking';
 import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
 import type { Warning } from './warning';
-
-export interface ContentWrite {
-  readonly projectId: string;
-  readonly key: string;
-  /** Undefined for a new config. */
-  readonly before: MaybeJson;
-  readonly after: JsonValue;
-}
 
 function isEmpty(value: JsonValue): boolean {
   if (value === null || textOf(value)?.trim() === '') return true;

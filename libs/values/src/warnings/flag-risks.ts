@@ -6,7 +6,7 @@ import { isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
 import { findSecretReferences } from '../json/secret-references';
 import type { MaybeJson } from '../merge/merge-documents';
-import type { ContentWrite } from './content-risks';
+import type { ContentWrite } from './content-write';
 import { createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
 import type { Warning } from './warning';
 

@@ -2,7 +2,7 @@
 import { spellingDistance } from '../text/spelling-distance';
 import { findAdditions } from './additions';
 import type { NewField } from './additions';
-import type { ContentWrite } from './content-risks';
+import type { ContentWrite } from './content-write';
 import { createWarning, formatConfigPath } from './warning';
 import type { Warning } from './warning';
 

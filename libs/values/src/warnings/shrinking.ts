@@ -4,7 +4,7 @@ import { getOwnField, isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
 import { isSecretOrTemplate } from '../json/secret-references';
 import { textOf } from '../json/templates';
-import type { ContentWrite } from './content-risks';
+import type { ContentWrite } from './content-write';
 import { createWarning, formatConfigPath } from './warning';
 import type { Warning } from './warning';
 

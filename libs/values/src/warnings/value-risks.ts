@@ -4,7 +4,7 @@ import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate, placeholderNames } from '../json/secret-references';
 import { findAdditions } from './additions';
 import type { NewValue } from './additions';
-import type { ContentWrite } from './content-risks';
+import type { ContentWrite } from './content-write';
 import { isPasswordLabel, looksLikePassword, mayHoldPassword } from './password-patterns';
 import { capWarnings, createWarning, formatConfigPath, maxWarningsPerCode } from './warning';
 import type { Warning, WarningCode } from './warning';

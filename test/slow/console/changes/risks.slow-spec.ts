@@ -143,7 +143,7 @@ describeConsole('risky writes in the console', () => {
     await untilContentIs({}, 'app', `/v1/projects/${id}`);
   });
 
-  it('asks the author of a change request, and whoever publishes it by hand', async () => {
+  it('asks the author of a change request, and the user who publishes it by hand', async () => {
     await scene.send('put', `${scene.path}/protection`, { approvals: 1 });
     await review({});
     await page.getByRole('checkbox', { name: 'Publish as soon as it is approved' }).uncheck();

@@ -10,7 +10,7 @@ export interface ProjectSettings {
   readonly apiKeyFile: string;
   /** The configs to watch, or undefined for all that the agent can deliver. */
   readonly keys: readonly string[] | undefined;
-  /** Those of `keys` that need not exist. */
+  /** The entries of `keys` that need not exist. */
   readonly optionalKeys?: readonly string[];
   /** The values to start with if neither a node nor the cache has any. */
   readonly fallbackFile?: string | undefined;

@@ -30,7 +30,7 @@ export type RiskCode = WarningCode | (typeof localRiskCodes)[number];
 /** A risk or a hint, from the server or from `cg`. */
 export interface Finding extends Omit<Warning, 'projectId'> {
   readonly projectId?: string;
-  /** What to do instead. A line that several findings share is printed once. */
+  /** The alternatives to accepting it. A line that several findings share is printed once. */
   readonly advice?: readonly string[];
 }
 
