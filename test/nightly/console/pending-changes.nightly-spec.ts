@@ -90,6 +90,8 @@ describeConsole('pending and temporary changes in the console', () => {
     await inDialog('Publish').click();
     await inDialog('Accept risk').click();
     await page.getByText('Version 3 published').waitFor();
+    // The browser logs the refusal that led to the question.
+    expect(user.browserErrors.splice(0)).toEqual([expect.stringContaining('status of 409')]);
     const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/shop`).expect(200);
     expect([body.content, body.until]).toEqual([{ delivery: { city: 'Oslo', fee: 2 } }, undefined]);
   });
