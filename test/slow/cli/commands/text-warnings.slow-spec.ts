@@ -98,6 +98,6 @@ it('cg pull does not suggest --force for a config that its file cannot hold', as
   await cg('pull', '.', 'app');
   await setTemplate('app#/url');
   const result = await shell.cg('pull', '.', 'app');
-  expect(result).toMatchObject({ code: 1, err: like(/\bapp\b.*\/url\b.*template/) });
+  expect(result).toMatchObject({ code: 1, err: like(/Skipped app\b.*NAME=value/) });
   expect(result.err).not.toContain('--force');
 });
