@@ -120,7 +120,13 @@ async function compare({ name, rateOf, minRatio }: Comparison, released: BenchNo
 
 async function withApiToken(target: Target): Promise<Target> {
   const { url, authorization } = target;
-  const { token } = await call<{ token: string }>(`${url}/v1/tokens`, 'POST', { name: 'bench' }, authorization);
+  const { id } = await call<{ id: string }>(`${url}/v1/auth/me`, 'GET', undefined, authorization);
+  const { token } = await call<{ token: string }>(
+    `${url}/v1/users/${id}/tokens`,
+    'POST',
+    { name: 'bench' },
+    authorization,
+  );
   return { ...target, authorization: `Bearer ${token}` };
 }
 

@@ -87,8 +87,10 @@ export function mayShrink(before: string, after: string): boolean {
   const sharedLength = Math.min(before.length, after.length);
   let start = 0;
   while (start < sharedLength && before.charCodeAt(start) === after.charCodeAt(start)) start += 1;
+  const isSameFromEnd = (offset: number): boolean =>
+    before.charCodeAt(before.length - 1 - offset) === after.charCodeAt(after.length - 1 - offset);
   let end = 0;
-  while (end < sharedLength - start && before.at(-1 - end) === after.at(-1 - end)) end += 1;
+  while (end < sharedLength - start && isSameFromEnd(end)) end += 1;
   // The stretch can begin or end inside the two characters of a line break.
   const changed = before.slice(Math.max(0, start - 1), before.length - end + 1);
   return changed.split(/,|\\n/, minLostSeparators + 1).length > minLostSeparators;
