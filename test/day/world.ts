@@ -41,7 +41,10 @@ export interface Plan {
   readonly startMs: number;
   /** For this long after it is ready, a service fails every request although its health URL passes. Up to 15 s. */
   readonly coldMs: number;
-  /** Whether the project's safeguards require stages. Then every `publish` has stages. */
+  /**
+   * Whether the project's safeguards require `requiredStages`. A `publish` without stages and an `undo` are then made as
+   * emergency changes, which is how a bad value gets published there. A `restore` is never an emergency change.
+   */
   readonly requiresStages: boolean;
 }
 
@@ -67,6 +70,11 @@ export interface Stage {
   readonly percent: number;
   readonly seconds: number;
 }
+
+export const requiredStages: readonly Stage[] = [
+  { percent: 25, seconds: 60 },
+  { percent: 100, seconds: 60 },
+];
 
 /** Adds the field `edit` to the published value of `key`. With stages, it starts a rollout as `cg` does. */
 export interface Publish {
