@@ -60,6 +60,17 @@ export interface HealthReport {
   readonly counters?: ReportedCounters | undefined;
 }
 
+/** One start or reload of an agent's service, with the values that the service got. */
+export interface Load {
+  /** The log index of the published values, or 0 if the agent cannot tell which values its service has. */
+  readonly index: number;
+  /** The candidates of rollouts that replace some of those values. */
+  readonly candidates: readonly { readonly key: string; readonly rollout: string; readonly attempt: number }[];
+  readonly at: number;
+  /** When the agent ordered the service to end: to restart it, or because the agent got a signal. */
+  readonly stoppedAt?: number | undefined;
+}
+
 export interface Process extends InstanceName {
   /** Distinguishes the processes of one instance. */
   readonly client: string;
@@ -73,6 +84,11 @@ export interface Process extends InstanceName {
   readonly handlesSigterm?: boolean | undefined;
   /** True for an agent whose `--metrics` page has no usable request metric. */
   readonly hasUnusableMetrics?: boolean | undefined;
+  readonly isAgent?: boolean | undefined;
+  /** The latest loads of an agent, oldest first. `joinAgents` gives them to the other processes of its instance too. */
+  readonly loads?: readonly Load[] | undefined;
+  /** Set by `joinAgents` if the process has ended because it was told to. Such an end is no evidence. */
+  readonly wasStopped?: true | undefined;
   readonly startedAt: number;
   readonly lastSeenAt: number;
   readonly isConnected: boolean;

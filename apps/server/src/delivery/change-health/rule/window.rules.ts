@@ -73,6 +73,32 @@ export interface RestartMark extends Pick<Restart, 'app' | 'isTried'> {
   readonly windowId: number;
 }
 
+/** A change that an app uses, and that has not done enough good work yet. `keys` has only the configs that it uses. */
+export interface UntestedChange extends NotedChange {
+  /** Set while the app needs a restart to use the change, and none of its processes has had one. */
+  readonly isPending?: true | undefined;
+  /** When such a restart first used it. */
+  readonly restartedAt?: number | undefined;
+}
+
+/** The last good values of an app: the published values up to a log index, without the untested changes. */
+export interface LastGood {
+  readonly app: string;
+  readonly index: number;
+  /** Oldest first. It also has the app's changes after `index`, as of the last step. */
+  readonly untested: readonly UntestedChange[];
+}
+
+/** What the restart turns of an app need to know about its work. */
+export interface Gate {
+  /** The published values up to this log index have worked in the first instance that restarted with them. */
+  readonly provenIndex: number;
+  /** Set while its work is failing, whether or not that has lasted long enough for a verdict. */
+  readonly isSuspected?: true | undefined;
+  /** The connected instances whose latest work mostly failed. */
+  readonly failingInstances?: readonly string[] | undefined;
+}
+
 export interface Period {
   readonly from: number;
   readonly to: number;
@@ -112,6 +138,8 @@ export interface Failure {
   readonly before?: Count | undefined;
   /** All events and the bad ones, for a failure of work. Otherwise, all instances and the affected ones. */
   readonly after: Count;
+  /** Set while the latest work is good again, but not yet enough to prove a recovery. */
+  readonly recoveringSince?: number | undefined;
   readonly recoveredAt?: number | undefined;
   /** The index of the last change that the app began to use during the failure. */
   readonly recoveredAfter?: number | undefined;
@@ -137,6 +165,8 @@ export interface WatchedApp extends EarlierBehavior {
   readonly clearedAt?: number | undefined;
   /** The same for a recovery from losses or exits. */
   readonly lossesClearedAt?: number | undefined;
+  /** Set if the app restarts in turns. */
+  readonly gate?: Gate | undefined;
 }
 
 export interface WatchedKey {
@@ -182,6 +212,8 @@ export interface HealthWindow {
   readonly restarts?: readonly Restart[] | undefined;
   /** Each window inherits these from the previous one. Oldest first. */
   readonly restartMarks?: readonly RestartMark[] | undefined;
+  /** One entry for each app. The next window inherits those with a pending change. */
+  readonly lastGood?: readonly LastGood[] | undefined;
 }
 
 /** The beginning or the end of a failure, which webhooks announce. */
@@ -193,6 +225,9 @@ export interface Transition {
 
 export const isOngoing = ({ recoveredAt }: Failure): boolean => recoveredAt === undefined;
 export const isBlamed = ({ suspects }: Failure): boolean => suspects.length > 0;
+
+/** A failure that follows a change is announced even if no change is a likely cause, because it may be a delayed one. */
+export const isAnnounced = (failure: Failure): boolean => isBlamed(failure) || failure.lessLikely !== undefined;
 
 export const wasFailingAt = ({ onsetAt, recoveredAt = Infinity }: Failure, at: number): boolean =>
   onsetAt < at && at <= recoveredAt;
@@ -219,7 +254,7 @@ export function workingAppsOf(window: HealthWindow, now: number): readonly strin
 /** Returns the apps that are failing now after a change. */
 export const worseAppsOf = (window: HealthWindow): readonly string[] =>
   appsIfOpen(window)
-    .filter(({ failures }) => failures.filter(isOngoing).some(isBlamed))
+    .filter(({ failures }) => failures.filter(isOngoing).some(isAnnounced))
     .map(({ app }) => app);
 
 /** Returns the indexes of the changes that are suspects of an ongoing failure. */
@@ -228,10 +263,10 @@ export function openSuspectsOf(window: HealthWindow): readonly number[] {
   return [...new Set(ongoing.flatMap(({ suspects }) => suspects))];
 }
 
-/** Compares two states of one window. Only failures with suspects are announced. */
+/** Compares two states of one window. */
 export function transitionsOf(previous: HealthWindow | undefined, next: HealthWindow): readonly Transition[] {
   return next.apps.flatMap(({ app, failures }, position) =>
-    failures.filter(isBlamed).flatMap((failure): readonly Transition[] => {
+    failures.filter(isAnnounced).flatMap((failure): readonly Transition[] => {
       const known = previous?.apps[position]?.failures.findLast(
         ({ signal, key, onsetAt }) => signal === failure.signal && key === failure.key && onsetAt === failure.onsetAt,
       );
