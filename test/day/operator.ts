@@ -1,0 +1,217 @@
+// Generates a day's actions. Some are spontaneous, and others are what a person on call would do next. The choices
+// depend only on the seed and on what the world returns, so a day on the virtual clock repeats exactly.
+import { Random } from '../sim/random';
+import { takesTurns } from './history';
+import type { Situation } from './situation';
+import { requiredStages, setupNames } from './world';
+import type { Action, ConfigKey, Effect, Plan, Publish, SetupName, Stage } from './world';
+
+const maxInstances = 8;
+const stagesOf = (seconds: number, ...percents: number[]): readonly Stage[] =>
+  percents.map((percent) => ({ percent, seconds }));
+const defaultStages = stagesOf(600, 10, 50, 100);
+const shortStages = [requiredStages, stagesOf(90, 10, 50, 100), stagesOf(120, 50, 100), stagesOf(120, 100)];
+
+/** Consecutive seeds take the set-ups in turn. */
+export function drawPlan(seed: number, setup: SetupName = setupNames[seed % setupNames.length]!): Plan {
+  const random = new Random(seed).fork();
+  return {
+    seed,
+    setup,
+    instanceCount: random.pick([1, 2, 2, 3, 3, 4, 4, maxInstances])!,
+    startMs: 1_000 * (setup === 'starter' ? random.between(8, 25) : random.between(1, 12)),
+    coldMs: 1_000 * random.pick([0, 0, 0, random.between(1, 14), 15])!,
+    requiresStages: random.happens(0.25),
+  };
+}
+
+/** Returns undefined if the action does not fit the situation. */
+type Move = () => Action | undefined;
+
+export class Operator {
+  private readonly random: Random;
+  private now = 0;
+  private editCount = 0;
+  private nextMoveAt: number;
+  private followUps: { readonly at: number; readonly move: Move }[] = [];
+  private remedy: { readonly givesUpAt: number; alarmedAt?: number; readonly reactionMs: number } | undefined;
+  private nextRestartAt: number | undefined;
+
+  /** The spontaneous moves, with their weights. */
+  private readonly moves: readonly (readonly [number, Move])[] = [
+    [18, () => this.publish('harmless', false)],
+    [10, () => this.publish('harmless', true)],
+    [12, () => this.publish('fails-requests', false)],
+    [7, () => this.publish('fails-requests', true)],
+    [4, () => this.publish('breaks-start', false)],
+    [3, () => this.publish('breaks-start', true)],
+    [4, () => this.undoLastEdit()],
+    [5, () => (this.canStopInstances ? { kind: 'deploy' } : undefined)],
+    [4, () => this.restartSome()],
+    [4, () => this.scaleOut()],
+    [4, () => this.scaleIn()],
+    [4, () => this.sicken()],
+    [4, () => this.startIncident()],
+    [3, () => this.stopApp()],
+    [3, () => ({ kind: 'change-leader' })],
+  ];
+
+  constructor(
+    private readonly plan: Plan,
+    private readonly situation: Situation,
+  ) {
+    this.random = new Random(plan.seed);
+    this.nextMoveAt = this.drawMs(2, 60);
+  }
+
+  /** Returns at most one action, so that each is chosen with the effects of the previous one in view. */
+  decide(now: number): Action | undefined {
+    this.now = now;
+    const action = this.followUp();
+    if (action || this.situation.isStopped) return action;
+    return this.removeCulprit() ?? this.restartForValues() ?? this.move();
+  }
+
+  private followUp(): Action | undefined {
+    const due = this.followUps.find(({ at }) => at <= this.now);
+    this.followUps = this.followUps.filter((other) => other !== due);
+    return due?.move();
+  }
+
+  private move(): Action | undefined {
+    if (this.now < this.nextMoveAt) return undefined;
+    let draw = this.random.below(this.moves.reduce((sum, [weight]) => sum + weight, 0));
+    const action = this.moves.find(([weight]) => (draw -= weight) < 0)![1]();
+    if (action) this.nextMoveAt = this.now + this.drawGapMs();
+    return action;
+  }
+
+  private drawGapMs(): number {
+    return this.random.pick([this.drawMs(2, 15), this.drawMs(15, 75), this.drawMs(75, 150), this.drawMs(100, 240)])!;
+  }
+
+  /** Acts some time after an alarm. Without an alarm, it takes longer until users complain. */
+  private removeCulprit(): Action | undefined {
+    const { publishedCulprit: culprit, hasAlarm, freeKeys } = this.situation;
+    if (!culprit) {
+      this.remedy = undefined;
+      return undefined;
+    }
+    this.remedy ??= { givesUpAt: this.now + this.drawMs(90, 260), reactionMs: this.drawMs(0, 60) };
+    if (hasAlarm) this.remedy.alarmedAt ??= this.now;
+    const { givesUpAt, alarmedAt = Infinity, reactionMs } = this.remedy;
+    if (this.now < Math.min(givesUpAt, alarmedAt + reactionMs) || !freeKeys.includes(culprit.key)) return undefined;
+
+    this.remedy = undefined;
+    if (this.random.happens(0.2)) this.later(10, 90, () => this.stopApp());
+    if (hasAlarm && this.random.happens(0.6)) return { kind: 'restore' };
+    if (this.random.happens(0.5)) return { kind: 'undo', index: this.situation.indexOf(culprit.edit)! };
+    const isStaged = this.plan.setup === 'live-sdk' && this.random.happens(0.2);
+    return { ...this.newEdit(culprit.key, 'harmless', isStaged), removes: [culprit.edit] };
+  }
+
+  /** An app that reads at startup needs a restart to drop a withdrawn value, and to try each stage of a rollout. */
+  private restartForValues(): Action | undefined {
+    const { staleInstances, hasRollout, instances, isOperating } = this.situation;
+    if (this.plan.setup !== 'startup-sdk' || isOperating) return undefined;
+    if (staleInstances.length === 0 && !hasRollout) {
+      this.nextRestartAt = undefined;
+      return undefined;
+    }
+    this.nextRestartAt ??= this.now + (staleInstances.length > 0 ? this.drawMs(2, 30) : this.drawMs(20, 180));
+    if (this.now < this.nextRestartAt) return undefined;
+    this.nextRestartAt = undefined;
+    return { kind: 'restart', instances: staleInstances.length > 0 ? staleInstances : instances };
+  }
+
+  private publish(effect: Effect, isStaged: boolean): Action | undefined {
+    const { freeKeys, publishedCulprit, hasRollout } = this.situation;
+    // A live app never runs its start with a value before that value has done good work.
+    if (effect === 'breaks-start' && this.plan.setup === 'live-sdk') return undefined;
+    if (!this.canWrite || (isStaged && hasRollout)) return undefined;
+    // The day cannot halt a rollout, so one that locks the culprit's config would prevent every remedy.
+    const key = this.random.pick(freeKeys.filter((free) => !isStaged || free !== publishedCulprit?.key));
+    if (!key) return undefined;
+    if (this.plan.setup === 'startup-sdk' && !isStaged && this.random.happens(0.75))
+      this.later(2, 90, () => this.restartSome());
+    return this.newEdit(key, effect, isStaged);
+  }
+
+  private newEdit(key: ConfigKey, effect: Effect, isStaged: boolean): Publish {
+    this.editCount += 1;
+    const edit = `e${this.editCount}`;
+    return { kind: 'publish', key, edit, effect, ...(isStaged && { stages: this.drawStages(effect) }) };
+  }
+
+  /** The default stages take half an hour, which only a change that should halt can afford. */
+  private drawStages(effect: Effect): readonly Stage[] {
+    const isExpectedToHalt = effect !== 'harmless' && this.plan.setup !== 'agent';
+    if (isExpectedToHalt && this.random.happens(0.4)) return defaultStages;
+    if (this.plan.requiresStages) return requiredStages;
+    return isExpectedToHalt && this.random.happens(0.3) ? stagesOf(600, 100) : this.random.pick(shortStages)!;
+  }
+
+  private undoLastEdit(): Action | undefined {
+    const index = this.situation.undoableIndex;
+    return index !== undefined && this.canWrite ? { kind: 'undo', index } : undefined;
+  }
+
+  private restartSome(): Action | undefined {
+    if (!this.canStopInstances) return undefined;
+    const instances = this.random.shuffle(this.situation.instances);
+    return { kind: 'restart', instances: this.random.happens(0.3) ? instances.slice(0, 1) : instances };
+  }
+
+  private scaleOut(): Action | undefined {
+    const room = Math.min(2, maxInstances - this.situation.instances.length);
+    if (room < 1 || this.situation.isOperating) return undefined;
+    return { kind: 'scale-out', count: this.random.between(1, room) };
+  }
+
+  private scaleIn(): Action | undefined {
+    const instances = this.random.shuffle(this.situation.instances);
+    if (instances.length < 2 || !this.canStopInstances) return undefined;
+    return { kind: 'scale-in', instances: instances.slice(0, this.random.between(1, Math.ceil(instances.length / 2))) };
+  }
+
+  private sicken(): Action | undefined {
+    const instance = this.random.pick(this.situation.instances);
+    if (!instance || this.situation.hasTurns || this.situation.has('sicken', this.now)) return undefined;
+    return { kind: 'sicken', instance, durationMs: this.drawMs(5, 150) };
+  }
+
+  private startIncident(): Action | undefined {
+    if (this.situation.has('incident', this.now)) return undefined;
+    // Someone takes the incident for a wrong value, and tries a change in stages.
+    if (this.random.happens(0.4))
+      this.later(20, 90, () => this.publish(this.random.pick<Effect>(['harmless', 'fails-requests'])!, true));
+    return { kind: 'incident', durationMs: this.drawMs(5, 240) };
+  }
+
+  private stopApp(): Action | undefined {
+    if (!this.canStopInstances || this.situation.publishedCulprit) return undefined;
+    this.later(10, 240, () => ({ kind: 'start-app' }));
+    return { kind: 'stop-app' };
+  }
+
+  /** Turns do not yet keep their promise if an instance that holds one is removed. */
+  private get canStopInstances(): boolean {
+    const { isStopped, isOperating, hasTurns } = this.situation;
+    return !isStopped && !isOperating && !hasTurns;
+  }
+
+  /** Nor do they keep it for further edits after a bad one, or while an instance is sick or being removed. */
+  private get canWrite(): boolean {
+    const { isStopped, isOperating, hasBadValues } = this.situation;
+    const isUnsafeForTurns = hasBadValues || isOperating || this.situation.has('sicken', this.now);
+    return !isStopped && !(takesTurns(this.plan.setup) && isUnsafeForTurns);
+  }
+
+  private later(minSeconds: number, maxSeconds: number, move: Move): void {
+    this.followUps.push({ at: this.now + this.drawMs(minSeconds, maxSeconds), move });
+  }
+
+  private drawMs(minSeconds: number, maxSeconds: number): number {
+    return 1_000 * this.random.between(minSeconds, maxSeconds);
+  }
+}

@@ -1,0 +1,46 @@
+// Invariant 1: a total outage with new values is called worse, or halted, within 35 s of its first failure.
+import { formatSeconds } from '../history';
+import { requestIntervalMs } from '../world';
+import type { EditName } from '../world';
+import type { Finding } from './finding';
+import { findValueOutages, isWorse, wasAlreadyFailing } from './outages';
+import { within } from './timeline';
+import type { Period, Timeline } from './timeline';
+
+export const alarmMs = 35_000;
+
+export function checkAlarms(day: Timeline): readonly Finding[] {
+  return day.steps.flatMap(({ action }) => {
+    if (action.kind !== 'publish' || action.effect !== 'fails-requests') return [];
+    const [outage] = findValueOutages(day, action.edit);
+    return (outage && checkOutage(day, action.edit, outage)) ?? [];
+  });
+}
+
+function checkOutage(day: Timeline, edit: EditName, { from, to: lastFailureAt }: Period): Finding | undefined {
+  const to = lastFailureAt + requestIntervalMs;
+  const rollout = day.rollouts.find(({ publish, to: endedAt }) => publish.edit === edit && from < endedAt);
+  const check = rollout ? '1 an outage halts its rollout' : '1 an outage is called worse';
+  if (wasAlreadyFailing(day, from)) return { check, at: from, exemption: 'the app was already failing' };
+
+  const eventType = rollout ? 'rollout.halted' : 'health.worsened';
+  const announcedAt = within(day.announcements, from, Infinity).find(({ type }) => type === eventType)?.at ?? Infinity;
+  const deadline = day.deadline(from, alarmMs);
+  const hasEndedInTime = to < deadline && announcedAt > to;
+  if (hasEndedInTime) return undefined;
+
+  // A statement is seen only at the next observation.
+  const next = within(day.statements, deadline, Infinity)[0]?.at ?? Infinity;
+  const isShown = rollout
+    ? rollout.result.state === 'halted' && rollout.to <= next
+    : within(day.statements, from, next + 1).some(isWorse);
+  const delay = announcedAt > to ? `not in its ${formatSeconds(to - from)}` : formatSeconds(announcedAt - from);
+  const isInTime = isShown && announcedAt <= deadline;
+  const isMeasured = announcedAt <= to && deadline === from + alarmMs;
+  return {
+    check,
+    at: from,
+    violation: isInTime ? undefined : `${edit} failed every request; ${eventType}: ${delay}; shown in time: ${isShown}`,
+    measurement: isMeasured ? { name: `first failure to ${eventType}`, ms: announcedAt - from } : undefined,
+  };
+}

@@ -1,0 +1,87 @@
+// Invariant 8: clean stops and scaling raise no alarm, and instance counts are exact. At most 1% of harmless changes
+// are blamed.
+import { formatTime } from '../history';
+import type { Finding } from './finding';
+import { findBlames, hasAlarm } from './outages';
+import { hasLoaded, within } from './timeline';
+import type { Period, Run, TimedStatements, Timeline } from './timeline';
+
+const operations = ['stop-app', 'start-app', 'scale-in', 'scale-out', 'deploy', 'restart'] as const;
+const alarmTypes = ['health.worsened', 'rollout.halted', 'restarts.stopped'];
+/** The longest that the product waits before it calls a failure or an exit, with a margin. */
+const maxVerdictDelayMs = 240_000;
+/** A start or an end may take this long to show in a count. */
+const countingMs = 10_000;
+
+export function checkOperations(day: Timeline): readonly Finding[] {
+  const check = '8 clean stops raise no alarm';
+  return day.stepsOf(operations).flatMap(({ at, action }): Finding | [] => {
+    const nextAt = day.stepsOf(operations, at + 1)[0]?.at ?? Infinity;
+    const alarms = within(day.announcements, at, Math.min(nextAt, at + maxVerdictDelayMs));
+    const alarm = alarms.find(({ type }) => alarmTypes.includes(type));
+    if (hasReason(day, alarm?.at ?? at)) return [];
+    return { check, at, violation: alarm && `${alarm.type} at ${formatTime(alarm.at)} followed ${action.kind}` };
+  });
+}
+
+/** Whether trouble that is recent, or whose alarm has not ended, can explain an alarm. */
+function hasReason(day: Timeline, at: number): boolean {
+  const hadAlarm = within(day.statements, at - 5_000, at - 2_000).some(hasAlarm);
+  return day.hasTrouble(at - (hadAlarm ? maxVerdictDelayMs : 60_000), at + 1);
+}
+
+export function checkCounts(day: Timeline): readonly Finding[] {
+  const check = '8 instance counts are exact';
+  const successors = new Map(day.runs.map((run) => [run.previous, run]));
+  /** An instance that the product or its supervisor restarts may be counted in between. */
+  const mayCountUntil = (run: Run): number =>
+    countingMs + (run.endedBy === 'stop' ? run.to : (successors.get(run)?.from ?? run.to + 60_000));
+  const describeMiscount = ({ at, instanceCount, restarts }: TimedStatements): string | undefined => {
+    if (day.isAfterLeaderChange(at)) return undefined;
+    const min = day.runs.filter(({ readyAt, to }) => readyAt <= at - countingMs && at < to).length;
+    if (instanceCount === min && !restarts) return undefined;
+    const max = new Set(
+      day.runs.filter((run) => run.from <= at + countingMs && at <= mayCountUntil(run)).map((run) => run.instance),
+    ).size;
+    const truth = min === max ? `${min}` : `${min} to ${max}`;
+    if (instanceCount < min || instanceCount > max) return `${instanceCount} were connected, of ${truth} instances`;
+    return restarts && restarts.totalCount > max ? `"${restarts.text}", of ${truth} instances` : undefined;
+  };
+  const wrong = day.statements.find((statements) => describeMiscount(statements) !== undefined);
+  return [{ check, at: wrong?.at ?? 0, violation: wrong && describeMiscount(wrong) }, ...checkShortLived(day)];
+}
+
+/** The product's own restarts do not make an app short-lived. */
+function checkShortLived(day: Timeline): readonly Finding[] {
+  return day.rollouts.flatMap(({ from, to, result: { state, notes = [] } }): Finding | [] => {
+    const hasOtherEnds = day.runs.some((run) => run.endedBy !== 'turn' && run.to > from - 600_000 && run.to < to);
+    if (state !== 'finished' || hasOtherEnds) return [];
+    return { check: '8 instance counts are exact', at: to, violation: notes.find((note) => /too often/.test(note)) };
+  });
+}
+
+export function checkHarmlessChanges(day: Timeline): readonly Finding[] {
+  const blames = findBlames(day);
+  const published = day.changes
+    .filter(({ edits }) => day.badEditsIn(edits).length === 0)
+    .map((change) => {
+      const untested = { from: change.offeredAt, to: day.provenAt(change) };
+      return judgeBlame(day, `#${change.index} was called worse`, untested, blames.get(change.index));
+    });
+  const staged = day.rollouts
+    .filter(({ publish }) => publish.effect === 'harmless' && day.runs.some((run) => hasLoaded(run, publish.edit)))
+    .filter(({ result }) => result.state === 'halted')
+    .map(({ publish, from, to, result }) =>
+      judgeBlame(day, `${publish.edit} halted: ${result.reason}`, { from, to }, to),
+    );
+  return [...published, ...staged];
+}
+
+/** Until a change has proved itself, nothing but timing tells it from another cause of a failure. */
+function judgeBlame(day: Timeline, blame: string, untested: Period, blamedAt: number | undefined): Finding {
+  const check = '8 harmless changes are not blamed';
+  if (blamedAt === undefined) return { check, at: untested.from };
+  if (day.hasTrouble(untested.from, Math.min(untested.to, blamedAt)))
+    return { check, at: blamedAt, exemption: 'something else failed before the change was proven' };
+  return { check, at: blamedAt, violation: blame };
+}

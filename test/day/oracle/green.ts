@@ -1,0 +1,58 @@
+// Invariant 2: Home is never green once an instance has failed everything for 15 s. While a watch is open, it is green
+// after 60 s of good work. Invariant 9: a set-up that counts no requests is never green.
+import { formatSeconds, formatTime } from '../history';
+import type { Finding } from './finding';
+import { findInstanceOutages } from './outages';
+import { within } from './timeline';
+import type { Period, TimedStatements, Timeline } from './timeline';
+
+const maxFalseGreenMs = 15_000;
+const greenAfterMs = 60_000;
+
+const isGreen = ({ home }: TimedStatements): boolean => home.state === 'working';
+
+export function checkFalseGreen(day: Timeline): readonly Finding[] {
+  return findInstanceOutages(day).flatMap(({ instance, from, to }): Finding | [] => {
+    const statements = within(day.statements, day.deadline(from, maxFalseGreenMs), to);
+    if (statements.length === 0) return [];
+    const green = statements.findLast(isGreen);
+    const violation = green && `Home was green after ${instance} had failed for ${formatSeconds(green.at - from)}`;
+    return { check: '2 not green while an instance fails', at: from, violation };
+  });
+}
+
+export function checkGreen(day: Timeline): readonly Finding[] {
+  return day.goodPeriods
+    .flatMap((period) => splitAtNewValues(day, period))
+    .flatMap(({ from, to }): Finding | [] => {
+      const watched = within(day.statements, day.deadline(from, greenAfterMs), to).filter(
+        ({ at, changes }) => changes.some(({ until }) => at < until) && !day.isAfterLeaderChange(at),
+      );
+      if (watched.length === 0) return [];
+      const other = watched.find((statements) => !isGreen(statements));
+      const violation = other && `Home said "${other.home.text}" after good work since ${formatTime(from)}`;
+      return { check: '2 green after good work', at: other?.at ?? from, violation };
+    });
+}
+
+/** Work belongs to the values that did it, so the 60 s begin again with each change, and with its first use. */
+function splitAtNewValues(day: Timeline, { from, to }: Period): readonly Period[] {
+  const times = day.changes.flatMap((change) => [change.at, day.firstUseOf(change)]);
+  const starts = [from, ...times.filter((at) => from < at && at < to).sort((a, b) => a - b)];
+  return starts.map((start, position) => ({ from: start, to: starts[position + 1] ?? to }));
+}
+
+export function checkNeverGreen(day: Timeline): readonly Finding[] {
+  const check = '9 never green without counts';
+  const green = day.statements.find(
+    (statements) => isGreen(statements) || statements.changes.some(({ state }) => state === 'no-harm-seen'),
+  );
+  const finished = day.rollouts.filter(({ result }) => result.state === 'finished');
+  return [
+    { check, at: green?.at ?? 0, violation: green && 'Home or a change was green' },
+    ...finished.map(({ publish, to, result: { untested, notes = [] } }): Finding => {
+      const saysSo = Boolean(untested) || notes.some((note) => /not measured/i.test(note));
+      return { check, at: to, violation: saysSo ? undefined : `the rollout of ${publish.edit} finished as tested` };
+    }),
+  ];
+}

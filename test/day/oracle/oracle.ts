@@ -1,0 +1,27 @@
+import { countsRequests, takesTurns } from '../history';
+import type { History } from '../history';
+import { checkAlarms } from './alarms';
+import { checkCounts, checkHarmlessChanges, checkOperations } from './calm';
+import type { Finding } from './finding';
+import { checkFalseGreen, checkGreen, checkNeverGreen } from './green';
+import { checkRecoveries } from './recoveries';
+import { checkRestores } from './restores';
+import { checkStages } from './stages';
+import { checkCulprits, checkProvenChanges } from './suspects';
+import { Timeline } from './timeline';
+import { checkTurns } from './turns';
+
+const forEverySetup = [checkRestores, checkOperations, checkCounts, checkHarmlessChanges, checkCulprits];
+const forCountedRequests = [checkAlarms, checkFalseGreen, checkGreen, checkProvenChanges, checkRecoveries, checkStages];
+
+/** Compares the product's statements with the truth. Returns every occasion on which a check applied, in order of time. */
+export function judgeDay(history: History): readonly Finding[] {
+  const { setup } = history.plan;
+  const day = new Timeline(history);
+  const applicable = [
+    ...forEverySetup,
+    ...(countsRequests(setup) ? forCountedRequests : [checkNeverGreen]),
+    ...(takesTurns(setup) ? [checkTurns] : []),
+  ];
+  return applicable.flatMap((check) => check(day)).sort((a, b) => a.at - b.at);
+}

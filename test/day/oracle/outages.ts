@@ -1,0 +1,58 @@
+import { groupBy } from '../../../apps/server/src/common/group-by';
+import type { EditName, ServedRequest, Statements } from '../world';
+import { hasLoaded, maxPauseMs, within } from './timeline';
+import type { Period, Timeline } from './timeline';
+
+/** The product has this long to confirm that a failure has ended. */
+export const recoveryMs = 45_000;
+
+/** Returns the periods in which these requests follow each other without a pause. */
+export function toSteadyPeriods(requests: readonly ServedRequest[]): readonly Period[] {
+  const periods: { from: number; to: number }[] = [];
+  for (const { at } of requests) {
+    const last = periods.at(-1);
+    if (last && at - last.to <= maxPauseMs) last.to = at;
+    else periods.push({ from: at, to: at });
+  }
+  return periods;
+}
+
+/** Returns the periods in which one instance failed every request that it answered. */
+export function findInstanceOutages(day: Timeline): readonly (Period & { readonly instance: string })[] {
+  const answered = day.failures.filter(({ failure }) => failure !== 'down');
+  return [...groupBy(answered, ({ instance }) => instance)].flatMap(([instance, failures]) =>
+    toSteadyPeriods(failures).map((period) => ({ ...period, instance })),
+  );
+}
+
+/** Returns the periods in which some instance failed its requests because it ran with the edit. */
+export const findValueOutages = (day: Timeline, edit: EditName): readonly Period[] =>
+  toSteadyPeriods(day.failures.filter(({ failure, edits }) => failure === 'value' && edits.includes(edit)));
+
+/** Returns the time from the first to the last harm that a bad edit did, if it did any. */
+export function findHarm(day: Timeline, edit: EditName): Period | undefined {
+  if (day.effectOf(edit) === 'fails-requests') return findValueOutages(day, edit)[0];
+  const crashes = day.crashesWithin(0, Infinity).filter((run) => hasLoaded(run, edit));
+  return crashes[0] && { from: crashes[0].to, to: crashes.at(-1)!.to };
+}
+
+/** An app that is failing anyway, or has only just stopped, shows no difference that a change could be blamed for. */
+export function wasAlreadyFailing(day: Timeline, at: number): boolean {
+  const leaderChangeMs = day.deadline(at, 0) - at;
+  return day.hasTrouble(at - recoveryMs - leaderChangeMs, at);
+}
+
+export const isWorse = ({ changes }: Statements): boolean => changes.some(({ state }) => state === 'worse');
+export const hasAlarm = (statements: Statements): boolean => isWorse(statements) || statements.home.state === 'failing';
+
+/** Returns the indexes of the changes that the product calls likely causes of an ongoing failure. */
+export const likelyChangesOf = ({ changes }: Statements): readonly number[] =>
+  changes.flatMap(({ state, index, suspects }) => (state === 'worse' ? [index, ...suspects] : []));
+
+/** Returns the first time that the product called each change a likely cause, by its index. */
+export function findBlames(day: Timeline): ReadonlyMap<number, number> {
+  const blames = new Map<number, number>();
+  for (const statements of within(day.statements, 0, Infinity))
+    for (const index of likelyChangesOf(statements)) if (!blames.has(index)) blames.set(index, statements.at);
+  return blames;
+}

@@ -1,0 +1,258 @@
+// Indexes a history for the checks. It derives facts from the truth and the actions, and knows no rule of the product.
+import type { History, Step } from '../history';
+import type {
+  Action,
+  Announcement,
+  EditName,
+  Edits,
+  Effect,
+  InstanceEvent,
+  Plan,
+  Publish,
+  RolloutStatement,
+  ServedRequest,
+  Statements,
+} from '../world';
+
+/** Every time limit is this much longer after a leader change. */
+const leaderChangeMs = 75_000;
+/** A longer time without a request interrupts steady work. */
+export const maxPauseMs = 3_000;
+const provingMs = 75_000;
+
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** One start of an instance's service. `to` is infinite if it outlasts the day. */
+export interface Run extends Period {
+  readonly instance: string;
+  readonly readyAt: number;
+  /** The values that it started with, and those that it applied later. */
+  readonly loads: readonly { readonly at: number; readonly edits: Edits }[];
+  readonly endedBy?: 'turn' | 'stop' | 'crash';
+  /** The instance's previous run. */
+  readonly previous?: Run | undefined;
+}
+
+export interface Change {
+  readonly index: number;
+  readonly at: number;
+  /** The start of its rollout, or else `at`. */
+  readonly offeredAt: number;
+  readonly edits: Edits;
+  readonly added: Edits;
+  readonly removed: Edits;
+  readonly isStaged: boolean;
+}
+
+export interface Rollout extends Period {
+  readonly publish: Publish;
+  readonly statements: readonly (RolloutStatement & { readonly at: number })[];
+  /** The last statement. */
+  readonly result: RolloutStatement;
+}
+
+export type TimedStatements = Statements & { readonly at: number };
+
+/** Returns the position of the first item at or after `at`. */
+function bisect(items: readonly { readonly at: number }[], at: number): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (items[middle]!.at < at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Includes `from`, and excludes `to`. */
+export const within = <Item extends { readonly at: number }>(
+  items: readonly Item[],
+  from: number,
+  to: number,
+): Item[] => items.slice(bisect(items, from), bisect(items, to));
+
+const byTime = (a: { readonly at: number }, b: { readonly at: number }): number => a.at - b.at;
+
+export const editsAt = (run: Run, at: number): Edits => run.loads.findLast((load) => load.at <= at)?.edits ?? [];
+export const hasLoaded = (run: Run, edit: EditName): boolean => run.loads.some(({ edits }) => edits.includes(edit));
+
+export const containsChange = (edits: Edits, { added, removed }: Change): boolean =>
+  added.every((edit) => edits.includes(edit)) && !removed.some((edit) => edits.includes(edit));
+
+export const areEqual = (a: Edits, b: Edits): boolean => a.length === b.length && a.every((edit) => b.includes(edit));
+
+export class Timeline {
+  readonly plan: Plan;
+  readonly steps: readonly Step[];
+  readonly endsAt: number;
+  readonly statements: readonly TimedStatements[];
+  readonly announcements: readonly Announcement[];
+  readonly requests: readonly ServedRequest[];
+  readonly failures: readonly ServedRequest[];
+  readonly runs: readonly Run[];
+  readonly changes: readonly Change[];
+  /** The rollouts that a `publish` started. */
+  readonly rollouts: readonly Rollout[];
+  /** The periods of steady work in which no request failed and no service crashed. */
+  readonly goodPeriods: readonly Period[];
+  private readonly effects = new Map<EditName, Effect>();
+  private readonly provenTimes = new Map<Change, number>();
+  private readonly leaderChanges: readonly Step[];
+
+  constructor({ plan, steps, observations }: History) {
+    this.plan = plan;
+    this.steps = steps;
+    this.endsAt = observations.at(-1)?.at ?? 0;
+    this.leaderChanges = this.stepsOf(['change-leader']);
+    for (const { action } of steps) if (action.kind === 'publish') this.effects.set(action.edit, action.effect);
+    this.statements = observations.flatMap(({ at, statements }) => (statements ? { ...statements, at } : []));
+    this.announcements = observations.flatMap(({ announcements }) => announcements).sort(byTime);
+    this.requests = observations.flatMap(({ truth }) => truth.requests).sort(byTime);
+    this.failures = this.requests.filter(({ failure }) => failure !== undefined);
+    this.runs = toRuns(observations.flatMap(({ truth }) => truth.instanceEvents));
+    this.changes = toChanges({ plan, steps, observations });
+    this.rollouts = steps.flatMap((step) => toRollout(step, this.statements) ?? []);
+    this.goodPeriods = toGoodPeriods(this.requests, this.runs);
+  }
+
+  effectOf(edit: EditName): Effect {
+    return this.effects.get(edit) ?? 'harmless';
+  }
+
+  badEditsIn(edits: Edits): Edits {
+    return edits.filter((edit) => this.effectOf(edit) !== 'harmless');
+  }
+
+  publishedAt(at: number): Edits {
+    return this.changes.findLast((change) => change.at <= at)?.edits ?? [];
+  }
+
+  stepsOf(kinds: readonly Action['kind'][], from = -Infinity, to = Infinity): readonly Step[] {
+    return within(this.steps, from, to).filter(({ action }) => kinds.includes(action.kind));
+  }
+
+  runsAt(at: number): readonly Run[] {
+    return this.runs.filter(({ from, to }) => from <= at && at < to);
+  }
+
+  crashesWithin(from: number, to: number): readonly Run[] {
+    return this.runs.filter((run) => run.endedBy === 'crash' && from <= run.to && run.to < to);
+  }
+
+  /** Returns the first time that a service ran with the change, or infinity. */
+  firstUseOf(change: Change): number {
+    const loads = this.runs.filter(({ to }) => to > change.offeredAt).flatMap((run) => run.loads);
+    const uses = loads.filter(({ at, edits }) => at >= change.offeredAt && containsChange(edits, change));
+    return Math.min(...uses.map(({ at }) => at));
+  }
+
+  /** Returns the end of a time limit that begins at `from`, with the extension for each leader change. */
+  deadline(from: number, limitMs: number): number {
+    let end = from + limitMs;
+    for (const { at } of this.leaderChanges) if (at > from - leaderChangeMs && at <= end) end += leaderChangeMs;
+    return end;
+  }
+
+  /** Whether the cluster may still be recovering from a leader change. */
+  isAfterLeaderChange(at: number): boolean {
+    return this.deadline(at, 0) > at;
+  }
+
+  /** Whether a bad value, an incident or a sick instance caused a failure or a crash. Cold starts do not count. */
+  hasTrouble(from: number, to: number): boolean {
+    const hasFailure = within(this.failures, from, to).some(
+      ({ failure }) => failure === 'value' || failure === 'incident' || failure === 'sick',
+    );
+    return hasFailure || this.crashesWithin(from, to).length > 0;
+  }
+
+  /** Returns when the change had done 75 s of steady work while the whole app was well, or infinity. */
+  provenAt(change: Change): number {
+    if (!this.provenTimes.has(change)) this.provenTimes.set(change, this.findProof(change));
+    return this.provenTimes.get(change)!;
+  }
+
+  private findProof(change: Change): number {
+    for (const { from, to } of this.goodPeriods) {
+      let [provenAt, lastAt] = [Infinity, -Infinity];
+      for (const { at, edits } of within(this.requests, Math.max(from, change.offeredAt), to)) {
+        if (!containsChange(edits, change)) continue;
+        if (at - lastAt > maxPauseMs) provenAt = this.deadline(at, provingMs);
+        if (at >= provenAt) return at;
+        lastAt = at;
+      }
+    }
+    return Infinity;
+  }
+}
+
+function toRuns(events: readonly InstanceEvent[]): readonly Run[] {
+  type OpenRun = { -readonly [Field in keyof Run]: Run[Field] };
+  const runs: OpenRun[] = [];
+  const latest = new Map<string, OpenRun>();
+  for (const event of events) {
+    const { at, instance } = event;
+    const run = latest.get(instance);
+    if (event.kind === 'started') {
+      const loads = [{ at, edits: event.edits }];
+      const started = { instance, from: at, readyAt: Infinity, to: Infinity, loads, previous: run };
+      runs.push(started);
+      latest.set(instance, started);
+    } else if (!run) throw new Error(`The world reported "${event.kind}" for ${instance}, which never started.`);
+    else if (event.kind === 'ready') run.readyAt = at;
+    else if (event.kind === 'applied') run.loads = [...run.loads, { at, edits: event.edits }];
+    else if (run.to === Infinity) Object.assign(run, { to: at, endedBy: event.cause });
+  }
+  return runs;
+}
+
+function toChanges({ steps, observations }: History): readonly Change[] {
+  const publications = observations.flatMap(({ truth }) => truth.publications);
+  return publications.map(({ index, at, edits, rollout }, position) => {
+    const before = publications[position - 1]?.edits ?? [];
+    const start = steps.find(({ outcome }) => rollout !== undefined && outcome.rollout === rollout);
+    return {
+      index,
+      at,
+      offeredAt: start?.at ?? at,
+      edits,
+      added: edits.filter((edit) => !before.includes(edit)),
+      removed: before.filter((edit) => !edits.includes(edit)),
+      isStaged: rollout !== undefined,
+    };
+  });
+}
+
+function toRollout({ at: from, action, outcome }: Step, all: readonly TimedStatements[]): Rollout | undefined {
+  if (action.kind !== 'publish' || outcome.rollout === undefined) return undefined;
+  const statements: Rollout['statements'][number][] = [];
+  for (const { at, rollouts } of within(all, from, Infinity)) {
+    const statement = rollouts.find(({ id }) => id === outcome.rollout);
+    if (statement) statements.push({ ...statement, at });
+    if (statement?.state === 'finished' || statement?.recovery?.final) break;
+  }
+  const result = statements.at(-1);
+  const end = statements.find(({ state }) => state === 'finished' || state === 'halted');
+  return result && { publish: action, from, to: end?.at ?? Infinity, statements, result };
+}
+
+function toGoodPeriods(requests: readonly ServedRequest[], runs: readonly Run[]): readonly Period[] {
+  const crashTimes = runs.flatMap(({ endedBy, to }) => (endedBy === 'crash' ? to : [])).sort((a, b) => a - b);
+  const periods: Period[] = [];
+  let current: { from: number; to: number } | undefined;
+  for (const { at, failure } of requests) {
+    const hasCrashed = (crashTimes[0] ?? Infinity) <= at;
+    while ((crashTimes[0] ?? Infinity) <= at) crashTimes.shift();
+    if (failure || hasCrashed || (current && at - current.to > maxPauseMs)) current = undefined;
+    if (failure) continue;
+    if (current) current.to = at;
+    else {
+      current = { from: at, to: at };
+      periods.push(current);
+    }
+  }
+  return periods;
+}

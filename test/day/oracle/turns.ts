@@ -1,0 +1,75 @@
+// Invariant 5: with turns, a change without stages reaches one running instance if it breaks the start, or fails
+// requests that are counted. Harmless changes complete.
+import { countsRequests, formatSeconds } from '../history';
+import { supervisorDelayMs } from '../world';
+import type { Finding } from './finding';
+import { wasAlreadyFailing } from './outages';
+import { areEqual, containsChange, editsAt, hasLoaded, within } from './timeline';
+import type { Change, Run, Timeline } from './timeline';
+
+/** The default of `--unready-for`. */
+const drainMs = 10_000;
+/** The time to end one turn and grant the next. */
+const handoverMs = 5_000;
+const maxExtraMs = 35_000;
+
+const isTurn = (run: Run): boolean => run.previous?.endedBy === 'turn';
+
+export function checkTurns(day: Timeline): readonly Finding[] {
+  return day.changes.flatMap((change) => {
+    if (change.isStaged) return [];
+    const isHarmless = day.badEditsIn(change.edits).length === 0;
+    return (isHarmless ? checkCompletion(day, change) : checkContainment(day, change)) ?? [];
+  });
+}
+
+function checkContainment(day: Timeline, change: Change): Finding | undefined {
+  const [check, { at }] = ['5 a bad change reaches one instance', change] as const;
+  const [edit] = day.badEditsIn(change.added);
+  if (edit === undefined || day.runsAt(at).length < 2) return undefined;
+  if (day.effectOf(edit) === 'fails-requests' && !countsRequests(day.plan.setup)) return undefined;
+  const reached = new Set(day.runs.filter((run) => isTurn(run) && hasLoaded(run, edit)).map((run) => run.instance));
+  return { check, at, violation: reached.size > 1 ? `turns gave ${edit} to ${[...reached].join(', ')}` : undefined };
+}
+
+function checkCompletion(day: Timeline, change: Change): Finding | undefined {
+  const [check, { at }] = ['5 harmless restarts complete', change] as const;
+  const { startMs, coldMs, setup } = day.plan;
+  const outdated = day.runsAt(at).filter((run) => !areEqual(editsAt(run, at), change.edits));
+  if (outdated.length === 0) return undefined;
+  const turnMs = drainMs + startMs + handoverMs + (setup === 'starter' ? supervisorDelayMs : 0);
+  // Each cold start is a suspicion, which holds the next turn until it has passed.
+  const coldDelayMs = coldMs > 0 ? outdated.length * (coldMs + 20_000) : 0;
+  const deadline = day.deadline(at, (outdated.length + 1) * turnMs + coldDelayMs + maxExtraMs);
+
+  const doneAt = Math.max(...outdated.map((run) => findUpdate(day, run, change)));
+  const until = Math.min(doneAt, deadline);
+  const isInterrupted = day.stepsOf(['publish', 'undo', 'restore', 'stop-app'], at + 1, until).length > 0;
+  const hasRollout = day.rollouts.some(({ from, to }) => from < until && to > at);
+  if (until > day.endsAt || isInterrupted || hasRollout) return undefined;
+  if (wasAlreadyFailing(day, at) || day.hasTrouble(at, until)) return { check, at, exemption: 'the app was failing' };
+
+  const stop = within(day.statements, at + handoverMs, until).find(({ restarts }) => restarts?.state === 'stopped');
+  if (stop) return { check, at, violation: `the restarts for #${change.index} stopped: ${stop.restarts?.text}` };
+  if (doneAt > deadline)
+    return { check, at, violation: `#${change.index} was not everywhere after ${formatSeconds(deadline - at)}` };
+  return { check, at, measurement: measureWait(day, change, doneAt) };
+}
+
+/** Returns when the instance was ready with the change, or was stopped. */
+function findUpdate(day: Timeline, outdated: Run, change: Change): number {
+  const runs = day.runs.filter(({ instance, from }) => instance === outdated.instance && from >= outdated.from);
+  const times = runs.map((run) => {
+    if (containsChange(editsAt(run, run.from), change)) return run.readyAt;
+    return run.endedBy === 'stop' ? run.to : Infinity;
+  });
+  return Math.min(...times);
+}
+
+/** Measures how long the second instance waited after the first was ready, which is the price of the proof. */
+function measureWait(day: Timeline, { at }: Change, doneAt: number): Finding['measurement'] {
+  const [first, second] = day.runs.filter((run) => isTurn(run) && at < run.from && run.from < doneAt);
+  if (!first || !second?.previous || day.deadline(at, doneAt - at) > doneAt) return undefined;
+  const name = `wait after the first harmless restart, ${day.plan.coldMs > 0 ? 'with' : 'without'} cold starts`;
+  return { name, ms: Math.max(0, second.previous.to - drainMs - first.readyAt) };
+}
