@@ -232,7 +232,7 @@ function toRollout({ at: from, action, outcome }: Step, all: readonly TimedState
   for (const { at, rollouts } of within(all, from, Infinity)) {
     const statement = rollouts.find(({ id }) => id === outcome.rollout);
     if (statement) statements.push({ ...statement, at });
-    if (statement?.state === 'finished' || statement?.recovery?.final) break;
+    if (statement?.exitCode !== undefined && (statement.state === 'finished' || statement.recovery?.final)) break;
   }
   const result = statements.at(-1);
   const end = statements.find(({ state }) => state === 'finished' || state === 'halted');
