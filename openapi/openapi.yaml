@@ -9918,7 +9918,7 @@ paths:
         - name: worse
           required: false
           in: query
-          description: Only return the suspects of failures that are still watched and have not recovered. Defaults to `false`.
+          description: Only return the suspects of failures that are still watched and have not recovered. For a failure without suspects, returns the less likely changes, whose apps have `unexplainedFailure`. Defaults to `false`.
           schema:
             type: boolean
       responses:
@@ -10207,7 +10207,7 @@ paths:
         - Changesets
   /v1/projects/{projectId}/restorations:
     post:
-      description: Returns the changes that would restore the project to an earlier point in time, without applying them. Submit them as a changeset or a change request. Configs created since then would be deleted, and deleted configs would be recreated. Requires the `viewer` role.
+      description: Returns the changes that would restore the project to an earlier point in time, or to the last good values of its worse apps, without applying them. Submit them as a changeset or a change request. Configs created since then would be deleted, and deleted configs would be recreated. Requires the `viewer` role.
       operationId: proposeRestoration
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -10269,7 +10269,7 @@ paths:
           $ref: "#/components/responses/no-leader"
       security:
         - bearer: []
-      summary: Preview a point-in-time restore
+      summary: Preview a restore
       tags:
         - Changesets
   /v1/watch/applied:
@@ -16450,7 +16450,7 @@ components:
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
         isRollback:
           type: boolean
-          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` restoration.
         publishOnApproval:
           type: boolean
           description: Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published immediately unless this is false.
@@ -17094,7 +17094,7 @@ components:
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
         isRollback:
           type: boolean
-          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` restoration.
         publishOnApproval:
           type: boolean
           description: Publishes the change request, or starts its rollout, as soon as it has its approvals, or immediately if it needs none. Has no effect together with `publishAt`. A temporary change that needs no approval is published immediately unless this is false.
@@ -18158,7 +18158,7 @@ components:
           description: The log index or changeset ID of the change that the items undo. Each item must equal the one that `POST /v1/activity/{index}/undo` returns. The undo then also ends or restores the temporary changes involved.
         isRollback:
           type: boolean
-          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery.
+          description: Whether the items restore an earlier state, as those of a restoration do. Their risks are then only reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` restoration.
         asRequest:
           description: "With `dryRun`: return the `warnings` of a change request with these fields, not of a direct write."
           allOf:
@@ -21024,6 +21024,12 @@ components:
           type: string
           format: date-time
           description: The restart that first used the change, if the app reads its configs only at startup.
+        isRecovering:
+          type: boolean
+          description: True if its latest work is good, but not yet enough to prove a recovery.
+        unexplainedFailure:
+          type: string
+          description: Describes an ongoing failure that followed this change, but for which no change is a likely cause. Untrusted text.
         before:
           description: For `latency`, `bad` is the total time in milliseconds.
           allOf:
@@ -21381,6 +21387,11 @@ components:
             type: string
         workingApps:
           description: The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
+        uncountedApps:
+          description: The apps for which no request or job has been counted, so that failed ones would go unnoticed. Known only while a recent change is watched. Absent if there are none. Untrusted text.
           type: array
           items:
             type: string
@@ -21779,12 +21790,15 @@ components:
           type: string
           format: date-time
           example: 2026-01-31T12:00:00Z
-          description: The point in time to restore to. Required unless you send `index`.
+          description: The point in time to restore to. Required unless you send `index` or `lastGood`.
         index:
           type: integer
           minimum: 1
           description: "Instead of `at`: the `index` of a change to this project, from `GET /v1/activity`. Restores the state just after that change, even if later changes have the same timestamp."
           format: int64
+        lastGood:
+          type: boolean
+          description: "Instead of `at`: restores the last good values of the apps that are worse after a change. If you submit all items unchanged while the apps are worse, and the values were replaced within the undo window, they skip required stages. They also halt the rollouts of their configs. Implies `skipRemoved`."
         keys:
           minItems: 1
           maxItems: 1000
@@ -21824,6 +21838,13 @@ components:
         isRollback:
           type: boolean
           description: Always true. Submit it with the items, so that no risk refuses them.
+        worseApps:
+          example:
+            - web
+          description: "With `lastGood`: the worse apps whose last good values are known, including those of consumers (as `PROJECT:APP`) after a change of a shared config. Untrusted text."
+          type: array
+          items:
+            type: string
         changedSecrets:
           example:
             - database-password
@@ -22162,6 +22183,11 @@ components:
             type: string
         workingApps:
           description: The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.
+          type: array
+          items:
+            type: string
+        uncountedApps:
+          description: The apps for which no request or job has been counted, so that failed ones would go unnoticed. Known only while a recent change is watched. Absent if there are none. Untrusted text.
           type: array
           items:
             type: string

@@ -17,7 +17,10 @@ import { restoreProjectV2 } from '../../apps/server/src/changes/change-requests/
 import { setProtection } from '../../apps/server/src/changes/change-requests/commands/set-protection.command';
 import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
 import type { ApplyChangeset } from '../../apps/server/src/changes/changesets/changeset-payload';
-import { applyChangeset } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
+import {
+  applyChangeset,
+  restoreLastGood,
+} from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
 import { createConfig } from '../../apps/server/src/content/configs/commands/create-config.command';
 import { updateConfig } from '../../apps/server/src/content/configs/commands/update-config.command';
@@ -288,4 +291,17 @@ export const rollbackRequestSteps: readonly GoldenStep[] = [
   step('rollback-request-open', openChangeRequestV5, rollback, 'fay'),
   step('rollback-request-edit-missing', editChangeRequestV5, { ...rollback, requestId: 'nothing' }, 'fay'),
   step('rollback-request-edit', editChangeRequestV5, { ...rollback, title: 'Edited' }, 'fay'),
+];
+
+const restoring = (requestId: string, lastGoodUntil: string): ChangeRequestInput => {
+  const items = [{ operation: 'update', ...update(10, 5), lastGoodUntil }];
+  return staged(requestId, 10, 5, { items, stages: undefined, isRollback: true });
+};
+const restore = restoring('fleet-restore', '2030-01-01T00:00:00.000Z');
+const lateRestore = restoring('fleet-late-restore', '2029-01-01T00:00:00.000Z');
+
+export const lastGoodSteps: readonly GoldenStep[] = [
+  step('last-good-outside-window', restoreLastGood, changesetOf(lateRestore), 'fay'),
+  step('last-good-open', openChangeRequestV5, restore, 'fay'),
+  step('last-good-publish', restoreLastGood, { ...changesetOf(restore), request: 'now' }, 'fay'),
 ];

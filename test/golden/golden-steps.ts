@@ -57,6 +57,7 @@ import {
   healthSteps,
   turnSteps,
   ignoredSignalSteps,
+  lastGoodSteps,
   requiredWorkSteps,
   rollbackRequestSteps,
   rolloutRecoverySteps,
@@ -462,4 +463,5 @@ export const goldenSteps: readonly GoldenStep[] = [
     'root',
   ),
   step('erase-history', eraseProjectHistory, { projectId: 'purged', firstIndex: 1, lastIndex: 700 }, 'root'),
+  ...lastGoodSteps,
 ];

@@ -217,11 +217,14 @@ export class ProtectionChecker {
     return Boolean(this.#find('safeguards', (after ?? before) as Row)?.['stages']);
   }
 
-  /** If stages are required, only an expiry, an emergency or an undo may update a config without a rollout. */
-  #skipsStages({ type, version }: Command, change: RowChange, changes: readonly RowChange[]): boolean {
+  /** If stages are required, only an expiry, an emergency, an undo or a restore updates a config without a rollout. */
+  #skipsStages({ type, version, payload, at }: Command, change: RowChange, changes: readonly RowChange[]): boolean {
     const [before, after] = [change.before as Row | undefined, change.after as Row | undefined];
     if (!before || !after || before['content'] === after['content'] || !this.#requiresStages(change)) return false;
     if (type === 'changeset.apply' && [3, 5, 6].includes(version)) return false;
+    const hours = Number(this.#find('protections', after)?.['undoHours'] ?? 24);
+    const isRecent = (item: Item): boolean => (parseTime(item['lastGoodUntil']) ?? 0) + hours * 3_600_000 > at;
+    if (type === 'changeset.apply' && version === 7 && payload.items?.every(isRecent)) return false;
     return !recordsEmergency(changes) && this.#lastChanges.get(change.key)?.replaced !== valueOf(after);
   }
 

@@ -12,6 +12,7 @@ import {
 } from '../../apps/server/src/changes/change-requests/commands/open-change-request.command';
 import { changeRequests } from '../../apps/server/src/content/write-gate/tables/change-request.table';
 import type { ChangeRequestInput } from '../../apps/server/src/changes/change-requests/rules/write-change-request.rules';
+import { restoreLastGood } from '../../apps/server/src/changes/changesets/commands/apply-changeset.command';
 import { hashChangeRequest } from '../../apps/server/src/changes/changesets/publication.rules';
 import {
   finishRollout,
@@ -139,6 +140,13 @@ const aFinish = generatorFor(finishRollout, (context) => {
   };
 });
 
+/** The values were replaced within the undo window, or long before it. */
+const aRestore = generatorFor(restoreLastGood, (context) => {
+  const lastGoodUntil = new Date(context.atMs - context.pick.of([0, 1_000]) * 3_600_000).toISOString();
+  const items = [{ ...randomChange(context, pickProtectedConfig(context)), lastGoodUntil }];
+  return { changesetId: context.newId('changeset'), title: 'Restore', note: null, reverts: null, items };
+});
+
 /** One generator for each rollout and safeguards command. */
 export const rolloutGenerators: readonly ProposalGenerator[] = [
   generatorFor(openChangeRequestV3, (context) => randomIgnoringRequest(context, context.newId('request'))),
@@ -149,6 +157,7 @@ export const rolloutGenerators: readonly ProposalGenerator[] = [
   editWith(editChangeRequestV5, randomRollbackRequest),
   aStart,
   aFinish,
+  aRestore,
   generatorFor(controlRollout, (context) => ({
     requestId: pickRollout(context)?.requestId ?? 'nothing',
     action: context.pick.of(['pause', 'resume', 'halt', 'finish'] as const),

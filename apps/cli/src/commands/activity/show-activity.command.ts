@@ -8,6 +8,7 @@ import { hangingIndent } from '../../terminal/terminal-text';
 import { describePreviewedChange } from '../shared/describe-changes';
 import { shortId } from '../change-requests/change-request';
 import { printMessage } from '../../terminal/terminal-text';
+import { quoteForShell } from '../../terminal/shell-quoting';
 import { formatTime, parsePastTime, parseRangeEnd } from '../../terminal/time-arguments';
 import { describeMissingChanges } from '../shared/removed-content';
 import { loadUserNames } from '../shared/user-names';
@@ -53,7 +54,7 @@ export const activityCommand = (): Command =>
     .option('--mine', 'Only your own changes')
     .option('--everywhere', 'Include all projects and environments in which you have a role')
     .action(
-      withContext(async ({ api, out, currentProject }, options: Options) => {
+      withContext(async ({ api, out, currentProject, profileFlags }, options: Options) => {
         const { limit, environment, production, key, mine, everywhere } = options;
         const query = {
           projectId: everywhere ? undefined : (await currentProject()).id,
@@ -78,6 +79,7 @@ export const activityCommand = (): Command =>
           out.message(
             'Deleted projects and environments are not listed. For their records, run: cg audit list -p NAME',
           );
+        out.message(describeRestores(changes, profileFlags));
         if (changes.length > 0) out.message('To undo a change, run: cg undo NUMBER');
       }),
     );
@@ -120,6 +122,20 @@ async function fetchLatest(api: Api, query: Query, maxItems: number) {
 export const formatProject = ({ projectName, environment }: ApiSchemas['AuditPlaceDto']): string =>
   environment === null ? (projectName ?? '') : `${projectName}/${environment}`;
 
+/** Suggests a restore in each project in which one of the changes has made an app worse, and can be reversed. */
+export function describeRestores(changes: readonly Activity[], profileFlags: string): readonly string[] {
+  const edits = changes.filter(({ rotation, items }) => !rotation && items.some(({ source }) => !source));
+  const names = edits.flatMap(({ health, places }) => {
+    const worseApps = health?.apps.filter(({ state }) => state === 'worse') ?? [];
+    const projectIds = worseApps.map(({ projectId, sourceProjectId }) => sourceProjectId ?? projectId);
+    return places.filter(({ projectId }) => projectIds.includes(projectId)).map(formatProject);
+  });
+  return Array.from(
+    new Set(names),
+    (name) => `To restore the last good values, run: cg restore --last-good -p ${quoteForShell(name)}${profileFlags}`,
+  );
+}
+
 const operationLabels = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
 
 const actorOf = ({ actorId: id, actorName: name }: Activity | RolloutEntry): Person => ({ id, name });
@@ -155,6 +171,7 @@ export function formatHealth({ at: publishedAt, health }: Pick<Activity, 'at' | 
   return [
     `health: ${state}${detail === undefined ? '' : ` (${detail})`}. ${message}`,
     ...apps.filter((app) => app.state === 'worse' && app.message !== message).map((app) => app.message),
+    ...apps.flatMap(({ unexplainedFailure }) => unexplainedFailure ?? []),
     ...(failedAt === undefined ? [] : [describeDistanceFromOnset({ publishedAt, restartedAt, failedAt })]),
     ...(suspects.length > 1 ? [`suspects, most likely first: ${suspects.join(', ')}`] : []),
     ...(lessLikely.length > 0 ? [`less likely suspects: ${lessLikely.join(', ')}`] : []),

@@ -13,6 +13,7 @@ export interface PreviewedWrite {
   readonly items: readonly ApiSchemas['ChangesetItemRequestDto'][];
   /** The change that the items undo. */
   readonly reverts?: number | undefined;
+  readonly isRollback?: true | undefined;
 }
 
 export interface WritePreview {
@@ -38,11 +39,11 @@ function toFailureWarnings(error: unknown): readonly Finding[] {
 
 export async function previewWrite(
   { api }: Pick<Context, 'api'>,
-  { items, reverts }: PreviewedWrite,
+  { items, reverts, isRollback }: PreviewedWrite,
   options: ChangeOptions,
 ): Promise<WritePreview> {
   if (items.length === 0) return { items: [], warnings: [] };
-  const body = { title: 'Preview', ...toDryRunFields(options), items, reverts };
+  const body = { title: 'Preview', ...toDryRunFields(options), items, reverts, isRollback };
   try {
     const dryRun = await api.check<ApiSchemas['ChangesetDryRunDto']>('/v1/changesets', body, { retryTimeoutMs: 0 });
     return { items: dryRun.items, warnings: dryRun.warnings ?? [] };

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { formatCount, isSameJsonValue } from '@config-guardian/values';
 import { applyProposal } from '../activity/proposal';
 import type { Proposal } from '../activity/proposal';
@@ -22,6 +22,7 @@ import { remindToPromote } from '../shared/sibling-environments';
 import type { Project } from '../../api/find-project';
 import { removalLabels } from '../shared/removed-content';
 import { reportChangedSecrets, requireNoLaterRotation } from '../secrets/changed-secrets';
+import { restoreLastGood } from './restore-last-good';
 import { requireKey } from '../../api/config-path';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { listRevisions } from '../shared/revisions';
@@ -32,6 +33,7 @@ import type { StoredConfig } from '../shared/stored-config';
 interface Options extends ChangeOptions {
   readonly withSchema?: true;
   readonly asOf?: string;
+  readonly lastGood?: true;
   readonly skipRemoved?: true;
   readonly haltRollouts?: boolean;
 }
@@ -47,6 +49,8 @@ export function rollbackCommand(): Command {
       'cg rollback --as-of 2h --yes',
       '# Restore a deleted config',
       'cg restore legacy-banner',
+      '# End an outage after a change, also where stages are required',
+      'cg restore --last-good --yes',
     ]),
     { isRecovery: true },
   )
@@ -59,16 +63,27 @@ export function rollbackCommand(): Command {
     )
     .option('--with-schema', 'Also roll back to the schema of that version')
     .addOption(asOfOption().conflicts('withSchema'))
+    .addOption(
+      new Option('--last-good', 'Restore the last good values of the apps that are worse after a change').conflicts([
+        'asOf',
+        'withSchema',
+        'skipRemoved',
+        'haltRollouts',
+      ]),
+    )
     .option('--skip-removed', 'With --as-of, skip the configs whose version was pruned or erased, and exit with 1')
     .option('--halt-rollouts', 'With --as-of, first halt the rollouts that are in progress')
     .option('--no-halt-rollouts', 'With --as-of, let them go on without exiting with 1')
-    .option('--yes', 'Confirm a rollback that deletes configs or covers the whole project')
+    .option('--yes', 'Confirm a rollback that deletes configs or has no key')
     .addHelpText(
       'after',
       '\nA rollback also discards all later changes. To undo one change and keep the others, use cg undo.',
     )
     .action(
       withContext(async (context, key: string | undefined, requestedVersion: number | undefined, options: Options) => {
+        if (options.lastGood && key !== undefined)
+          return abortCommand('failed', 'Specify either a config or --last-good, not both.');
+        if (options.lastGood) return restoreLastGood(context, options);
         if (options.asOf !== undefined && requestedVersion !== undefined)
           return abortCommand('failed', 'Specify either a version or --as-of, not both.');
         if (options.asOf !== undefined) return rollBackToTime(context, key, options.asOf, options);

@@ -5,7 +5,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
-import { formatProject } from '../activity/show-activity.command';
+import { describeRestores, formatProject } from '../activity/show-activity.command';
 import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
 import { type Context, parseDurationMs } from '../shared/command';
 import { listRevisions, type Revision } from '../shared/revisions';
@@ -125,7 +125,10 @@ function cannotTell({ label }: AwaitedVersion, reasons: readonly string[]): neve
 }
 
 /** Returns the change that published the version. Fails if an app got worse after it, even if that has recovered. */
-export async function requireNotWorse({ api, targetFlags }: Context, target: AwaitedVersion): Promise<Change> {
+export async function requireNotWorse(
+  { api, targetFlags, profileFlags }: Context,
+  target: AwaitedVersion,
+): Promise<Change> {
   const query = { projectId: target.project.id, index: target.modIndex };
   const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query);
   const change = page.items[0] ?? cannotTell(target, ['The server has no record of this change.']);
@@ -136,6 +139,7 @@ export async function requireNotWorse({ api, targetFlags }: Context, target: Awa
     ...hangingIndent([`Worse after ${target.label}:`, ...worseApps.map(({ message }) => escapeControls(message))]),
     ...(suspects.length > 1 ? [`Suspects in cg activity, most likely first: ${suspects.join(', ')}.`] : []),
     ...(lessLikely.length > 0 ? [`Less likely suspects: ${lessLikely.join(', ')}.`] : []),
+    ...describeRestores([change], profileFlags),
     describeUndo(change, targetFlags),
   ]);
 }

@@ -104,6 +104,7 @@ async function waitForVersion(context: Context, key: string, options: Options): 
       ...describeArrival(label, instances.items, rollouts ?? []),
       ...describeRestarts(instances, key),
       ...describeFailures(instances, key),
+      ...describeUncounted(instances),
     ]),
   );
   if (durationMs === undefined) return;
@@ -249,6 +250,12 @@ export function describeFailures({ items }: Pick<Instances, 'items'>, key: strin
   );
   // The workers of an instance share its name.
   return [...new Set(warnings)];
+}
+
+function describeUncounted({ items, uncountedApps = [] }: Instances): readonly string[] {
+  const apps = uncountedApps.filter((app) => items.some((item) => item.app === app));
+  if (apps.length === 0) return [];
+  return [`No requests are counted in ${escapeControls(listNames(apps))}, so failed ones would go unnoticed.`];
 }
 
 /** A missing instance does not fail the command, because one with another name may have replaced it. */

@@ -38,6 +38,8 @@ export interface Context {
    * suggested command, or it could act on another project.
    */
   readonly targetFlags: string;
+  /** The part of `targetFlags` for a suggested command that names its own project. */
+  readonly profileFlags: string;
   /** Settles the risks of the command's writes, according to its flags. */
   readonly risks: Risks;
   /** The API client, authenticated with the user's session or token. Fails with `login-needed` if there is neither. */
@@ -89,10 +91,8 @@ export function createContext(options: GlobalOptions): Context {
   const progress = new Progress();
   let cachedApi: Api | undefined;
   const api = (): Api => (cachedApi ??= new Api(resolveAccess(env, sessions, profile), progress));
-  const targetFlags = [
-    project === undefined ? '' : ` -p ${quoteForShell(project)}`,
-    profileFlag ? ` --profile ${quoteForShell(profileFlag)}` : '',
-  ].join('');
+  const profileFlags = profileFlag ? ` --profile ${quoteForShell(profileFlag)}` : '';
+  const targetFlags = (project === undefined ? '' : ` -p ${quoteForShell(project)}`) + profileFlags;
   return {
     out: new Output(output),
     progress,
@@ -101,6 +101,7 @@ export function createContext(options: GlobalOptions): Context {
     profile,
     projectFlag: project,
     targetFlags,
+    profileFlags,
     risks: new Risks(options, env, (finding) => findAdvice(api, targetFlags, finding)),
     get api() {
       return api();

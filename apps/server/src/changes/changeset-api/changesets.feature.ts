@@ -5,13 +5,14 @@ import {
   applyChangesetV2,
   expireChangesV3,
   applyChangeset,
+  restoreLastGood,
   applyChangesetV1,
   expireChanges,
 } from '../changesets/commands/apply-changeset.command';
 
 export const changesetsFeature: Feature = {
   tables: [changesets, changesetItems, rejectedChangesets],
-  commands: [applyChangesetV1, applyChangesetV2, expireChangesV3, applyChangeset, expireChanges],
+  commands: [applyChangesetV1, applyChangesetV2, expireChangesV3, applyChangeset, expireChanges, restoreLastGood],
   hashedHistory: changesetAuditHashes,
   tags: { Changesets: 'Change multiple configs atomically, and revert them with one request.' },
   module: async () => (await import('./changeset-api.module.js')).ChangesetApiModule,

@@ -14,6 +14,7 @@ import type { ChangesetInput } from '../changesets/changeset-writer';
 import { projectsOf } from '../changesets/changeset.rules';
 import type { CreateChangesetDto, ListChangesetsQuery, RevertChangesetDto } from '../changesets/changesets.dto';
 import type { DryRunItem } from '../changesets/dry-run-item';
+import { LastGoodValues } from '../undo/last-good-values';
 import { PartialUndos } from '../undo/partial-undos';
 import { UndoPlans } from '../undo/undo-plans';
 import { parsePreviewedRequest } from '../changesets/previewed-request.dto';
@@ -35,6 +36,7 @@ export class ChangesetsService {
     private readonly history: ChangesetHistory,
     private readonly undoPlans: UndoPlans,
     private readonly partialUndos: PartialUndos,
+    private readonly lastGood: LastGoodValues,
   ) {}
 
   list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetResponse>> {
@@ -46,7 +48,7 @@ export class ChangesetsService {
   }
 
   async create(dto: CreateChangesetDto, context: RequestContext): Promise<WriteResponse> {
-    const items = await parseChangeInputs(dto.items);
+    const items = await this.lastGood.recognize(await parseChangeInputs(dto.items), dto, context);
     // Items that claim to undo a change must match the server's plan. A retry is exempt: its undo is already applied.
     const mustVerifyUndo = dto.reverts !== undefined && !this.consensus.findRepeated(context);
     const changes = mustVerifyUndo ? await this.undoPlans.verify(dto.reverts, items, context) : { items };

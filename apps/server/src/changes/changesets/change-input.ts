@@ -15,9 +15,9 @@ import type { PatchInput } from './patches/patch-content';
 /** Content from the database or a file stays canonical JSON text and is parsed only during validation. */
 export type ContentInput = JsonValue | JsonText;
 
-/** Set only by the server, when it computes ("plans") the items of an undo. Requests that contain them are rejected. */
+/** Set only by the server, when it computes ("plans") an undo or a restore. Requests that contain them are rejected. */
 export interface PlannedFields {
-  readonly planned?: Pick<WriteOptions, 'isExactUndo' | 'releases' | 'restores'> & {
+  readonly planned?: Pick<WriteOptions, 'isExactUndo' | 'lastGoodUntil' | 'releases' | 'restores'> & {
     /** The version that the undone change created. Only previews use it. */
     readonly undoneVersion?: number;
   };

@@ -32,7 +32,7 @@ import {
   requireBaseItemWrites,
 } from './changeset.rules';
 import type { ChangesetItem, SiblingItem } from './changeset.rules';
-import { applyChangeset } from './commands/apply-changeset.command';
+import { applyChangeset, restoreLastGood } from './commands/apply-changeset.command';
 import { targetSchema, toCheckedWrite } from './dry-run-item';
 import type { SimulatedItem, DryRunItem, SizedDryRunItem } from './dry-run-item';
 import { ExpiryWarnings } from './warnings/expiry-warnings';
@@ -97,7 +97,8 @@ export class ChangesetWriter {
   async write(input: ChangesetInput, context: RequestContext): Promise<Executed<AppliedChangeset>> {
     const prepare = await this.preparePayload(input, context);
     const patchedConfigs = input.items.filter(({ operation }) => operation === 'patch').map(qualifiedKeyOf);
-    if (patchedConfigs.length === 0) return validateAndPropose(this.consensus, applyChangeset, prepare, context);
+    const command = input.items.some(({ planned }) => planned?.lastGoodUntil) ? restoreLastGood : applyChangeset;
+    if (patchedConfigs.length === 0) return validateAndPropose(this.consensus, command, prepare, context);
     // A patch is computed from the current content, so the patches of a config take turns on this node. A patch that
     // still loses a race retries until the request times out, and newer patches on all nodes wait for its "claim".
     const prepareInTurn = () => this.patches.waitForEarlierClaims(context.commandId, patchedConfigs).then(prepare);
@@ -229,7 +230,7 @@ export class ChangesetWriter {
         if (isPatchOutdated) reject('schema-changed');
         // Dry-run the real command to learn whether the write would need a change request or a size confirmation.
         const policyRejections = previewPolicy(intent, (triedIntent) => {
-          const isUndoPreview = item.planned !== undefined; // Only the items of an undo have `planned`.
+          const isUndoPreview = item.planned !== undefined; // Only an undo or a restore has `planned`.
           const payload = Object.assign({ isUndoPreview }, validated, toCommandFields(state, triedIntent, item));
           const outcome = this.consensus.dryRun(commandByOperation[operation] as never, payload, context);
           return outcome.status === 'rejected' ? new Rejected(outcome.code, outcome.detail) : undefined;

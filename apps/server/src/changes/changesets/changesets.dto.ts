@@ -154,7 +154,8 @@ export const IsRollbackProperty = () =>
       type: Boolean,
       description:
         'Whether the items restore an earlier state, as those of a restoration do. Their risks are then only ' +
-        'reported, so that nothing delays a recovery.',
+        'reported, so that nothing delays a recovery. It skips required stages only for the items of a `lastGood` ' +
+        'restoration.',
     }),
     IsOptional(),
     IsBoolean(),

@@ -1,5 +1,6 @@
 import type { ConfigState } from '@config-guardian/values';
-import { JsonText } from '@config-guardian/values';
+import { JsonText, jsonText } from '@config-guardian/values';
+import { isDeepStrictEqual } from 'node:util';
 import type { ConfigName } from '../../common/config-name';
 import { baseVersionOf } from '../../content/configs/config-base.rules';
 import { configs } from '../../content/configs/tables/configs.table';
@@ -20,6 +21,18 @@ export function currentStateOf(state: StateView, name: ConfigName): VersionedCon
 export const isSameState = (one: ConfigState, other: ConfigState): boolean =>
   one.content === other.content &&
   (one.content === null || (one.schemaId === other.schemaId && one.baseVersion === other.baseVersion));
+
+/** Returns whether a client's item has the same effect as the one that the server planned. */
+export function isSameChange(state: StateView, item: ChangeInput, planned: ChangeInput): boolean {
+  const current = currentStateOf(state, planned);
+  const [one, other] = [item, planned].map((change) => ({
+    operation: change.operation,
+    content: 'content' in change ? jsonText(change.content) : null,
+    schemaId: ('schemaId' in change ? change.schemaId : undefined) ?? current.schemaId,
+    baseVersion: change.baseVersion === undefined ? current.baseVersion : change.baseVersion,
+  }));
+  return isDeepStrictEqual(one, other);
+}
 
 /** Builds the item that takes a config from its current state to another one. Every undo and rollback uses it. */
 export function changeToState(

@@ -13,9 +13,9 @@ export class RestoreDto {
   @ApiPropertyOptional({
     format: 'date-time',
     example: '2026-01-31T12:00:00Z',
-    description: 'The point in time to restore to. Required unless you send `index`.',
+    description: 'The point in time to restore to. Required unless you send `index` or `lastGood`.',
   })
-  @ValidateIf(({ index }: RestoreDto) => index === undefined)
+  @ValidateIf(({ index, lastGood }: RestoreDto) => index === undefined && !lastGood)
   @IsTimestamp()
   readonly at?: string;
 
@@ -29,6 +29,16 @@ export class RestoreDto {
   @ValidateIf((_dto, value) => value !== undefined)
   @IsIntBetween(1, Number.MAX_SAFE_INTEGER)
   readonly index?: number;
+
+  @ApiPropertyOptional({
+    description:
+      'Instead of `at`: restores the last good values of the apps that are worse after a change. If you submit all ' +
+      'items unchanged while the apps are worse, and the values were replaced within the undo window, they skip ' +
+      'required stages. They also halt the rollouts of their configs. Implies `skipRemoved`.',
+  })
+  @ValidateIf((_dto, value) => value !== undefined)
+  @IsBoolean()
+  readonly lastGood?: boolean;
 
   @ApiPropertyOptional({
     type: [String],
@@ -69,6 +79,15 @@ export class RestoreDto {
 export class RestorationDto extends ProposedChangesDto {
   @ApiProperty({ type: Boolean, description: 'Always true. Submit it with the items, so that no risk refuses them.' })
   readonly isRollback: true;
+
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['web'],
+    description:
+      'With `lastGood`: the worse apps whose last good values are known, including those of consumers (as ' +
+      '`PROJECT:APP`) after a change of a shared config. Untrusted text.',
+  })
+  readonly worseApps?: readonly string[];
 
   @ApiPropertyOptional({
     type: [String],

@@ -8,7 +8,6 @@
 // The "base version" of an environment's config is the version of the base project that was last promoted to it.
 import type { BaseContents, ConfigState, LeftAlone } from '@config-guardian/values';
 import { Injectable } from '@nestjs/common';
-import { isDeepStrictEqual } from 'node:util';
 import { jsonText } from '@config-guardian/values';
 import {
   changeRequests,
@@ -29,7 +28,7 @@ import { environmentOf } from '../../access/projects/environment.rules';
 import { projects } from '../../access/projects/projects.table';
 import type { ChangeInput } from '../changesets/change-input';
 import { contentJobs } from '../changesets/content-jobs';
-import { changeToState, currentStateOf, isSameState } from './change-to-state';
+import { changeToState, currentStateOf, isSameChange, isSameState } from './change-to-state';
 import type { VersionedConfigState } from './change-to-state';
 import { ChangesetHistory } from '../changesets/changeset-history';
 import type { ItemWithRevisions } from '../changesets/changeset-history';
@@ -213,7 +212,7 @@ export class UndoPlans {
     const verified: ChangeInput[] = [];
     tryEach(items, (item) => {
       const expected = plan.items.find((other) => isSameConfig(other, item));
-      if (!expected || !this.#isSameChange(item, expected))
+      if (!expected || !isSameChange(this.consensus.state, item, expected))
         return reject(
           'version-conflict',
           `${item.key} is not what undoing this change requires now. Preview the undo again, and send its items unchanged.`,
@@ -326,17 +325,6 @@ export class UndoPlans {
     const [old = null, current = null] = references.map((reference) => lookUp(reference)?.content);
     // A config that is no longer based on anything has no promoted values to follow.
     return current === null ? undefined : { old, current };
-  }
-
-  #isSameChange(item: ChangeInput, planned: ChangeInput): boolean {
-    const current = currentStateOf(this.consensus.state, planned);
-    const [one, other] = [item, planned].map((change) => ({
-      operation: change.operation,
-      content: 'content' in change ? jsonText(change.content) : null,
-      schemaId: ('schemaId' in change ? change.schemaId : undefined) ?? current.schemaId,
-      baseVersion: change.baseVersion === undefined ? current.baseVersion : change.baseVersion,
-    }));
-    return isDeepStrictEqual(one, other);
   }
 
   #loadTakeovers(index: number, { deadline }: TimedContext): Promise<readonly TakeoverEntity[]> {

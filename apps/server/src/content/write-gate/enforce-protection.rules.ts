@@ -56,8 +56,12 @@ export function enforceProtection(state: WritableState, change: ConfigWrite, con
   if (!endsTemporaryChange) recordUndoable(state, rules, change, { isTakeover: takeovers.length > 0 }, context);
 }
 
-/** These four kinds of write halt a rollout. `isUrgent` marks scheduled and emergency changesets. */
-function describeCause({ emergency }: ConfigWrite, { authorization, isUrgent }: AuthorizedContext): string {
+/** These kinds of write halt a rollout. `isUrgent` marks scheduled and emergency changesets. */
+function describeCause(
+  { emergency, lastGoodUntil }: ConfigWrite,
+  { authorization, isUrgent }: AuthorizedContext,
+): string {
+  if (lastGoodUntil !== undefined) return 'a restore of the last good values';
   if (authorization === 'expiry') return 'the expiry of a temporary change';
   if (isUrgent && authorization === 'request') return 'a scheduled change';
   return isUrgent || emergency ? 'an emergency change' : 'an undo';

@@ -1,10 +1,12 @@
 // Decides whether protection and safeguards allow a config write: `classifyWrite` picks the kind of write, and
 // `checksByKind` lists the checks for that kind. There are two ways around approval: an emergency, and the "undo
-// window", the `undoHours` in which a config's last change (see `undoableChanges`) can be reversed once.
+// window", the `undoHours` in which a config's last change (see `undoableChanges`) can be reversed once. Stages have a
+// third: the restore of a worse app's last good values, if they were replaced within `undoHours`.
 import { hash } from 'node:crypto';
 import type { ConfigName } from '../../common/config-name';
 import type { Caller } from '../../common/caller';
 import { Rejected, reject } from '../../common/problems/rejected';
+import type { VersionedFeature } from '../../storage/consensus/command';
 import type { StateView } from '../../storage/consensus/state/state';
 import type { ProtectionEntity } from '../../access/projects/protection.entity';
 import { defaultProtection, protectionOf } from '../../access/projects/protection.rules';
@@ -25,11 +27,16 @@ export type ChangeAuthorization = 'request' | 'emergency' | 'expiry' | 'secret' 
 /** A config's schema and content, or undefined if the config does not exist. */
 type ConfigValue = { readonly schemaId: string; readonly content: string } | undefined;
 
+/** The restore of last good values needs this cluster version. */
+export const restoringLastGood = { since: 10 } as const satisfies VersionedFeature;
+
 export interface UndoFields {
   /** Set if the server computed this write as the exact reverse of the config's last change. */
   readonly isExactUndo?: boolean;
   /** Replaces `ChangesetCircumstances.isUndo` in a dry run, which simulates each item without its changeset. */
   readonly isUndoPreview?: boolean;
+  /** Set if `LastGoodValues` verified that this write restores last good values: the time when they were replaced. */
+  readonly lastGoodUntil?: string | undefined;
 }
 
 export interface ProposedWrite extends ConfigName, UndoFields, PolicyFields {
@@ -91,6 +98,7 @@ const checksByKind = {
   urgent: ['sizeGuard', 'stages', 'approval'],
   emergency: ['sizeGuard', 'emergencyRole'],
   undoOutsideWindow: ['stages', 'approval'],
+  restoreInWindow: ['approval'],
   emergencyUndo: ['emergencyRole'],
   undoInWindow: [],
   automatic: [],
@@ -119,7 +127,9 @@ function classifyWrite(state: StateView, write: ProposedWrite, circumstances: Wr
   // The undo window must not be a way to make a temporary value permanent without approval.
   if (rules && !keepsTemporaryValue && isUndoInWindow(state, rules, write, circumstances.atMs)) return 'undoInWindow';
   const isEmergency = circumstances.isEmergency || authorization === 'emergency';
-  if (circumstances.isUndo || write.isUndoPreview) return isEmergency ? 'emergencyUndo' : 'undoOutsideWindow';
+  if (rules && !isEmergency && isRestoreInWindow(rules, write, circumstances.atMs)) return 'restoreInWindow';
+  const isUndo = circumstances.isUndo || write.isUndoPreview || write.lastGoodUntil !== undefined;
+  if (isUndo) return isEmergency ? 'emergencyUndo' : 'undoOutsideWindow';
   if (isEmergency) return 'emergency';
   return circumstances.isUrgent ? 'urgent' : 'ordinary';
 }
@@ -188,6 +198,9 @@ export const hourMs = 3_600_000;
 
 export const hashValue = (value: ConfigValue): string =>
   value ? hash('sha256', `${value.schemaId}\n${value.content}`, 'hex') : '';
+
+const isRestoreInWindow = ({ undoHours }: WriteRules, { lastGoodUntil }: ProposedWrite, atMs: number): boolean =>
+  lastGoodUntil !== undefined && Date.parse(lastGoodUntil) + undoHours * hourMs > atMs;
 
 /** Returns whether the write exactly reverses the config's last change within the undo window. */
 function isUndoInWindow(

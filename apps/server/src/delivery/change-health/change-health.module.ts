@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { ProjectsModule } from '../../access/projects/projects.module';
+import { UndoPlansModule } from '../../changes/undo/undo-plans.module';
 import { InstancesModule } from '../instances/instances.module';
 import { ReadModule } from '../read/read.module';
 import { RolloutsModule } from '../rollouts/rollouts.module';
@@ -13,9 +14,10 @@ import { WindowSurvey } from './observation/window-survey';
 import { WindowConductor } from './observation/window-conductor';
 import { ChangeHealthReader } from './api/change-health-reader';
 import { CounterReportsController } from './api/counter-reports.controller';
+import { WorseAppsProvider } from './api/worse-apps-provider';
 
 @Module({
-  imports: [InstancesModule, ProjectsModule, ReadModule, RolloutsModule, TurnsModule],
+  imports: [InstancesModule, ProjectsModule, ReadModule, RolloutsModule, TurnsModule, UndoPlansModule],
   controllers: [CounterReportsController],
   providers: [
     ChangeHealthReader,
@@ -26,6 +28,7 @@ import { CounterReportsController } from './api/counter-reports.controller';
     WindowConductor,
     WindowOffers,
     WindowSurvey,
+    WorseAppsProvider,
   ],
   exports: [ChangeHealthReader, LoggedWindows],
 })

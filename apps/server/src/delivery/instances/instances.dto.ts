@@ -41,6 +41,14 @@ const WorkingAppsProperty = (): PropertyDecorator =>
       'The apps whose work is measured now, and goes well. Known only while a recent change is watched. Untrusted text.',
   });
 
+const UncountedAppsProperty = (): PropertyDecorator =>
+  ApiPropertyOptional({
+    type: [String],
+    description:
+      'The apps for which no request or job has been counted, so that failed ones would go unnoticed. Known only while ' +
+      'a recent change is watched. Absent if there are none. Untrusted text.',
+  });
+
 /** An optional list of configs in a report. */
 export const ReportedKeysProperty = (description: string): PropertyDecorator =>
   applyDecorators(
@@ -282,6 +290,9 @@ export class InstancesDto {
   @WorkingAppsProperty()
   readonly workingApps?: readonly string[];
 
+  @UncountedAppsProperty()
+  readonly uncountedApps?: readonly string[];
+
   @ApiPropertyOptional({
     type: [PendingRestartDto],
     description:
@@ -349,6 +360,9 @@ export class ConnectionsDto {
 
   @WorkingAppsProperty()
   readonly workingApps?: readonly string[];
+
+  @UncountedAppsProperty()
+  readonly uncountedApps?: readonly string[];
 
   @ApiPropertyOptional({
     type: [RestartStateDto],

@@ -73,9 +73,7 @@ interface SummaryRequest {
   readonly projectIds: readonly string[];
 }
 
-type FetchWorkingApps = (
-  projectIds: readonly string[],
-) => Promise<Readonly<Partial<Record<string, readonly string[]>>>>;
+type FetchAppNames = (projectIds: readonly string[]) => Promise<Readonly<Partial<Record<string, readonly string[]>>>>;
 
 /** Without `keys`, it describes the restarts for all configs. */
 type DescribeRestarts = (
@@ -91,12 +89,15 @@ const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/
 const summaryMethod = 'instances/summary';
 const peerTimeoutMs = 2_000;
 
+const toUncountedField = (uncountedApps: readonly string[] = []) => (uncountedApps.length > 0 ? { uncountedApps } : {});
+
 /** Tracks a project's instances across all nodes. */
 @Injectable()
 export class InstancesService implements OnModuleInit {
   readonly #registry = new InstanceRegistry();
   readonly #reportListeners: ((report: AppliedReport) => void)[] = [];
-  #fetchWorkingApps: FetchWorkingApps = () => Promise.resolve({});
+  #fetchWorkingApps: FetchAppNames = () => Promise.resolve({});
+  #fetchUncountedApps: FetchAppNames = () => Promise.resolve({});
   #describeRestarts: DescribeRestarts = () => [];
   #failingAppsOf: (projectId: string) => readonly string[] = () => [];
 
@@ -163,8 +164,12 @@ export class InstancesService implements OnModuleInit {
     this.#failingAppsOf = failingAppsOf;
   }
 
-  provideWorkingApps(fetchWorkingApps: FetchWorkingApps): void {
+  provideWorkingApps(fetchWorkingApps: FetchAppNames): void {
     this.#fetchWorkingApps = fetchWorkingApps;
+  }
+
+  provideUncountedApps(fetchUncountedApps: FetchAppNames): void {
+    this.#fetchUncountedApps = fetchUncountedApps;
   }
 
   provideRestarts(describeRestarts: DescribeRestarts): void {
@@ -193,9 +198,10 @@ export class InstancesService implements OnModuleInit {
   /** Lists the instances of the project, followed by those of the request's consumers. */
   async listAcross(request: ListRequest): Promise<InstancesDto> {
     const { projectId, key, keys = key === undefined ? undefined : [key], consumers = [] } = request;
-    const [{ views, unreachable }, working] = await Promise.all([
+    const [{ views, unreachable }, working, uncounted] = await Promise.all([
       this.#collect(request),
       this.#fetchWorkingApps([projectId, ...consumers.map((consumer) => consumer.projectId)]),
+      this.#fetchUncountedApps([projectId]),
     ]);
     const describe = (id: string, ownViews: readonly NodeView[], ownKeys?: readonly string[]): ConsumerInstances => {
       const { items, pendingRestarts } = mergeViews(id, ownViews);
@@ -219,6 +225,7 @@ export class InstancesService implements OnModuleInit {
       pendingRestarts: lists.flatMap(({ pendingRestarts }) => pendingRestarts),
       restarts: lists.flatMap(({ restarts }) => restarts),
       workingApps: lists.flatMap(({ workingApps }) => workingApps),
+      ...toUncountedField(uncounted[projectId]),
     };
   }
 
@@ -251,9 +258,10 @@ export class InstancesService implements OnModuleInit {
 
   /** Counts the clients of many projects, with one request to each node. */
   async summarize(projectIds: readonly string[]) {
-    const [{ responses, unreachable }, working] = await Promise.all([
+    const [{ responses, unreachable }, working, uncounted] = await Promise.all([
       this.requestFromPeers<ConnectionsByProject>(summaryMethod, { projectIds }),
       this.#fetchWorkingApps(projectIds),
+      this.#fetchUncountedApps(projectIds),
     ]);
     const views = [this.#summarizeLocal({ projectIds }), ...responses.map(([, view]) => view)];
     return {
@@ -261,6 +269,7 @@ export class InstancesService implements OnModuleInit {
         ...mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
         failingApps: this.#failingAppsOf(projectId),
         workingApps: working[projectId] ?? [],
+        ...toUncountedField(uncounted[projectId]),
         restarts: this.#describeRestarts(projectId, []).map(({ app, state }) => ({ app, state })),
       }),
       unreachableNodes: unreachable,

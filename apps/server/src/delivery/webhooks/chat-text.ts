@@ -41,7 +41,7 @@ const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
   const warning = event.rollout?.untested === undefined ? '' : 'Published untested: ';
-  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeWayOut(event.restarts)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeRestore(event)}${describeWayOut(event.restarts)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
 
 const describeApprovers = ({ approvers = [] }: ChatNames): string =>
@@ -50,6 +50,13 @@ const describeApprovers = ({ approvers = [] }: ChatNames): string =>
 function describeStoppedSchedules({ stoppedSchedules: titles = [] }: ChatNames): string {
   if (titles === null) return '\nCould not check whether this stopped a scheduled change.';
   return titles.length === 0 ? '' : `\nOutdated and no longer scheduled: ${formatList(titles.map(quoted))}.`;
+}
+
+function describeRestore({ type, projectId, health }: WebhookEvent): string {
+  if (type !== 'health.worsened' || !health) return '';
+  const { suspects, lessLikely = [] } = health.failure;
+  if (suspects.length > 0) return `\nTo restore the last good values, run \`cg restore --last-good -p ${projectId}\`.`;
+  return `\nNo change is a likely cause. Less likely: ${formatList(lessLikely.map((index) => `change ${index}`))}.`;
 }
 
 function describeWayOut(restarts: AppRestartsDto | undefined): string {
@@ -109,7 +116,7 @@ function describeEvent(
     case 'rollout.finished':
       return `${actorLabel} finished ${rolloutLabel} and published ${keys}`;
     case 'health.worsened':
-      return `An app in ${projectsLabel} got worse after ${describeSuspects(health?.failure.suspects ?? [])}`;
+      return `An app in ${projectsLabel} ${describeSuspects(health?.failure.suspects ?? [])}`;
     case 'health.recovered':
       return `An app in ${projectsLabel} has recovered`;
     case 'restarts.stopped':
@@ -136,7 +143,9 @@ function describeEvent(
 }
 
 const describeSuspects = ([first, ...others]: readonly number[]): string =>
-  `change ${first}${others.length === 0 ? '' : ` and ${formatCount(others.length, 'other change')}`}`;
+  first === undefined
+    ? 'is failing'
+    : `got worse after change ${first}${others.length === 0 ? '' : ` and ${formatCount(others.length, 'other change')}`}`;
 
 const describeRotation = (secret: WebhookEvent['secret']): string =>
   `${secret?.isUndo ? 'undid the rotation of' : 'rotated'} the secret \`${secret?.name ?? ''}\``;

@@ -125,12 +125,15 @@ const rolloutEventsSql = `
 
 const healthSteps = ['worsened', 'recovered'] as const;
 
+/** The fields of a summary that list log indexes. A failure has `lessLikely` only if it has no suspects. */
+const indexFields = { suspects: '(?:suspects|lessLikely)', changes: 'changes' } as const;
+
 /** Matches a consumer's event `h` if a log index in this field of its summary changed a shared config of the owner. */
-export const suspectsOwnerSql = (ownerId: string, field: 'suspects' | 'changes'): string => `(
+export const suspectsOwnerSql = (ownerId: string, field: keyof typeof indexFields): string => `(
   SELECT true FROM config_revisions AS copy JOIN config_revisions AS source
     ON source.project_id = copy.source_project_id AND source.mod_index = copy.mod_index AND source.key = copy.key
   WHERE copy.project_id = h.project_id AND copy.source_project_id = ${ownerId}
-    AND copy.mod_index = ANY (string_to_array(substring(h.summary FROM '"${field}":[[]([0-9,]*)'), ',')::bigint[])
+    AND copy.mod_index = ANY (string_to_array(substring(h.summary FROM '"${indexFields[field]}":[[]([0-9,]+)'), ',')::bigint[])
   LIMIT 1)`;
 
 /** A webhook that covers the consumer too ($5) gets the event only once. */

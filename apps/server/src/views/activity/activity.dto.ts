@@ -98,7 +98,9 @@ export class ActivityQuery extends PageQuery {
   @ApiPropertyOptional({
     type: Boolean,
     default: false,
-    description: 'Only return the suspects of failures that are still watched and have not recovered.',
+    description:
+      'Only return the suspects of failures that are still watched and have not recovered. For a failure without ' +
+      'suspects, returns the less likely changes, whose apps have `unexplainedFailure`.',
   })
   @IsFlag()
   readonly worse?: boolean;

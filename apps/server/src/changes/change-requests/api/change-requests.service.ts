@@ -5,6 +5,7 @@ import { parseChangeInputs, type ChangeInput } from '../../changesets/change-inp
 import { type Batch, ChangesetSeries } from '../../changeset-api/changeset-series';
 import { ChangesetWriter } from '../../changesets/changeset-writer';
 import { lastVersionOf, qualifiedKeyOf } from '../../changesets/changeset.rules';
+import { LastGoodValues } from '../../undo/last-good-values';
 import { UndoPlans } from '../../undo/undo-plans';
 import type { RequestContext } from '../../../common/http/request-context';
 import { reject, Rejected, withoutAdvice } from '../../../common/problems/rejected';
@@ -89,6 +90,7 @@ export class ChangeRequestsService {
     private readonly publisher: ChangeRequestPublisher,
     private readonly reader: ChangeRequestReader,
     private readonly rotations: RotationWriter,
+    private readonly lastGood: LastGoodValues,
   ) {}
 
   async open(dto: CreateRequestDto, context: RequestContext): Promise<ChangeRequestResponse> {
@@ -360,8 +362,9 @@ export class ChangeRequestsService {
         ? await this.undoPlans.verify(metadata.reverts, items, context)
         : undefined;
     const isRollback = Boolean(metadata.reverts || metadata.isRollback);
+    const inputs = await this.lastGood.recognize(items, metadata, context);
     const validateItems = await this.writer.prepare(
-      items.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
+      inputs.map((item) => (item.operation === 'patch' ? { ...item, guards } : this.#pinVersion(item))),
       context,
       { changeRequest: metadata, undoPlan: undo?.items, confirm: metadata.confirm, isRollback },
     );

@@ -46,7 +46,7 @@ export const editChangeRequestV3 = defineCommand({ ...editChangeRequestV2, versi
 /** Like version 3, but the payload may have `requireWork`. */
 export const editChangeRequestV4 = defineCommand({ ...editChangeRequestV3, version: 4, since: requiringWork.since });
 
-/** Like version 4, but the payload may have `isRollback`. */
+/** Like version 4, but the payload may have `isRollback`, and its items `lastGoodUntil`. */
 export const editChangeRequestV5 = defineCommand<ChangeRequestInput, ChangeRequestResult>({
   ...editChangeRequestV4,
   version: 5,

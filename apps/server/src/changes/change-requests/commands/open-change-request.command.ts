@@ -59,7 +59,7 @@ export const openChangeRequestV3 = defineCommand({ ...openChangeRequestV2, versi
 /** Like version 3, but the payload may have `requireWork`. */
 export const openChangeRequestV4 = defineCommand({ ...openChangeRequestV3, version: 4, since: requiringWork.since });
 
-/** Like version 4, but the payload may have `isRollback`. */
+/** Like version 4, but the payload may have `isRollback`, and its items `lastGoodUntil`. */
 export const openChangeRequestV5 = defineCommand<ChangeRequestInput & Reopening, ChangeRequestResult>({
   ...openChangeRequestV4,
   version: 5,

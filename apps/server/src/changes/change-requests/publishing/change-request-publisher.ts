@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { randomUUID } from 'node:crypto';
 import { ChangesetWriter, type ChangesetInput } from '../../changesets/changeset-writer';
 import { tryEach } from '../../changesets/item-errors';
+import { LastGoodValues } from '../../undo/last-good-values';
 import { UndoPlans } from '../../undo/undo-plans';
 import { Deadline } from '../../../common/deadline';
 import type { RequestContext } from '../../../common/http/request-context';
@@ -33,6 +34,7 @@ export class ChangeRequestPublisher {
     private readonly undoPlans: UndoPlans,
     private readonly reader: ChangeRequestReader,
     private readonly rotations: RotationWriter,
+    private readonly lastGood: LastGoodValues,
   ) {}
 
   /** The rollouts module calls this at startup. It imports this module, so injecting it here would create a cycle. */
@@ -95,7 +97,8 @@ export class ChangeRequestPublisher {
   ): Promise<ChangesetInput> {
     const { id, title, reverts, isRollback, confirm, until } = changeRequest;
     const { note, items } = await this.contents.read(changeRequest, context.deadline);
-    const inputs = items.map((item) => toChangeInput(item, changeRequest));
+    const storedInputs = items.map((item) => toChangeInput(item, changeRequest));
+    const inputs = await this.lastGood.recognize(storedInputs, changeRequest, context);
     // `reverts` is the log index of a change to undo. Check that the items still undo it.
     const changes = reverts ? await this.undoPlans.verify(reverts, inputs, context) : { items: inputs };
     const rejectOutdatedPatches = async (): Promise<void> => {

@@ -51,6 +51,9 @@ import { WriteWarnings } from '../../../content/write-gate/write-warnings';
 import type { CheckedWrite, Submission } from '../../../content/write-gate/warning-source';
 import { toCheckedWrite } from '../../changesets/dry-run-item';
 import { findRotationWarnings } from '../../../content/secrets/rotation-warnings';
+import { LastGoodValues } from '../../undo/last-good-values';
+import type { ChangeInput } from '../../changesets/change-input';
+import { isSameConfig } from '../../../common/config-name';
 import { UndoPlans } from '../../undo/undo-plans';
 
 const rootPointer = '';
@@ -91,6 +94,7 @@ export class ChangeRequestReader {
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes' | 'maxDepth'>,
     private readonly warnings: WriteWarnings,
     private readonly undoPlans: UndoPlans,
+    private readonly lastGood: LastGoodValues,
   ) {}
 
   async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
@@ -171,18 +175,21 @@ export class ChangeRequestReader {
     const views: ItemView[] = [];
     const writes: CheckedWrite[] = [];
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    const restoreItems = pending ? await this.#findRestoreItems(pending, allItems, context) : [];
     for (const [position, item] of visibleItems.entries()) {
       const { projectId, key, operation, schemaId } = item;
       const { state } = this.consensus;
-      const errors = pending ? await this.#findErrors(pending, item, position, { allItems, budget }, context) : [];
+      const input =
+        pending && (restoreItems.find((other) => isSameConfig(other, item)) ?? toChangeInput(item, pending));
+      const errors = input ? await this.#findErrors(pending, input, position, { allItems, budget }, context) : [];
       const canPreview = pending && outdatedReasons[position] === undefined;
       const preview = canPreview ? await this.#previewPatch(state, item, pending) : undefined;
       const comparison = preview ?? compareAsStored(item, replacedRevisions);
       const contentFields = await toContentFields(comparison, budget);
       const { before, after, wasDeleted, writtenPaths, contentRemoved } = comparison;
-      if (canPreview && !contentRemoved) {
+      if (input && canPreview && !contentRemoved) {
         const contents = { currentContent: before?.content ?? null, content: after.content, writtenPaths };
-        writes.push(toCheckedWrite(toChangeInput(item, pending), contents));
+        writes.push(toCheckedWrite(input, contents));
       }
       const { expectedVersion } = after;
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
@@ -210,18 +217,28 @@ export class ChangeRequestReader {
     return { items: views, writes };
   }
 
+  /** Returns the items as publishing would submit them, if the change request is a rollback. */
+  async #findRestoreItems(
+    changeRequest: ChangeRequestEntity,
+    items: readonly RequestItemEntity[],
+    context: RequestContext,
+  ): Promise<readonly ChangeInput[]> {
+    if (!changeRequest.isRollback) return [];
+    const inputs = items.map((item) => toChangeInput(item, changeRequest));
+    return this.lastGood.recognize(inputs, changeRequest, context);
+  }
+
   /** Dry-runs the item as a direct write, and drops the errors that do not apply to this change request. */
   async #findErrors(
     changeRequest: ChangeRequestEntity,
-    item: RequestItemEntity,
+    input: ChangeInput,
     position: number,
     { allItems, budget }: { readonly allItems: readonly RequestItemEntity[]; readonly budget: ResponseBudget },
     context: RequestContext,
   ): Promise<readonly InputError[]> {
-    const input = toChangeInput(item, changeRequest);
     const simulation = this.writer.simulate(input, context, { confirm: changeRequest.confirm === true }, allItems);
     const dryRun = await this.writer.dryRunOne(input, `/items/${position}`, budget, context, simulation);
-    return dryRun.item.errors.filter((error) => !isExempt(this.consensus.state, changeRequest, item.projectId, error));
+    return dryRun.item.errors.filter((error) => !isExempt(this.consensus.state, changeRequest, input.projectId, error));
   }
 
   /** Returns what a temporary change owns in the item's config: the paths and schema that its expiry will restore. */

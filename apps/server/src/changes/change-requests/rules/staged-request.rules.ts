@@ -35,7 +35,8 @@ export function requireSafeguards(
     if (item.operation === 'delete') requireNoCopies(state, item);
     const isUpdate = before !== undefined && 'content' in item;
     if (!isUpdate) return;
-    const write = { projectId, key, version: before.version + 1, before, after: item, confirm: confirm === true };
+    const options = { confirm: confirm === true, lastGoodUntil: item.lastGoodUntil };
+    const write = { projectId, key, version: before.version + 1, before, after: item, ...options };
     const decision = decideWrite(state, write, { ...context, authorization: 'request', stages, isUndo, isUrgent });
     if (decision instanceof Rejected) throw decision;
   });

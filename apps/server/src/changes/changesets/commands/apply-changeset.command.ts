@@ -1,11 +1,12 @@
-// All versions of `changeset.apply`. Versions 1, 2 and 4 apply a changeset, and 3 and 5 expire a temporary change. Old
-// versions stay, because logs contain them. `since` is a different number: the cluster version that a command needs.
-// Until the cluster reaches it, the command in `before` is proposed instead.
+// All versions of `changeset.apply`. Versions 1, 2 and 4 apply a changeset, 3 and 5 expire a temporary change, and 7
+// restores last good values. Old versions stay, because logs contain them. `since` is a different number: the cluster
+// version that a command needs. Until the cluster reaches it, the command in `before` is proposed instead.
 import { itemFieldsOf } from '../../../content/write-gate/change-intent.rules';
 import type { IntentFields } from '../../../content/write-gate/change-intent.rules';
 import { recordEmergencyWrite } from '../../../content/write-gate/emergency-writes.rules';
 import type { AuthorizedContext } from '../../../content/write-gate/enforce-protection.rules';
 import { valueChanges } from '../../../content/write-gate/temporary-values.rules';
+import { restoringLastGood } from '../../../content/write-gate/write-policy.rules';
 import { bundleConfigEvents } from '../../../content/configs/bundle-events.rules';
 import { defineCommand, theSystem } from '../../../storage/consensus/command';
 import type { WritableState } from '../../../storage/consensus/state/transaction';
@@ -115,6 +116,18 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   },
   /** If a patch loses a race against another write, its retry gets priority on these configs. */
   contendsFor: ({ items }) => items.filter((item) => item.operation === 'update' && item.isPatch).map(qualifiedKeyOf),
+});
+
+/** Like version 4, but every item has `lastGoodUntil`, with which it may skip required stages. */
+export const restoreLastGood = defineCommand<ApplyChangeset, AppliedChangeset>({
+  ...applyChangeset,
+  version: 7,
+  since: restoringLastGood.since,
+  admit: (state, { items }) => enforceComparisonLimit(state, items, 'undo'),
+  audit(payload, result) {
+    const record = applyChangeset.audit(payload, result);
+    return { ...record, summary: `restore the last good values without stages: ${record.summary}` };
+  },
 });
 
 export interface ExpireChanges extends ApplyChangeset {

@@ -10,7 +10,7 @@ import { History } from '../../../storage/consensus/history';
 import { findConsumers, findPastConsumerIds, qualifyApp } from '../../instances/consumers.rules';
 import { InstancesService } from '../../instances/instances.service';
 import { healthOf } from '../rule/health.rules';
-import { failingAppsOf, isOngoing, openSuspectsOf } from '../rule/window.rules';
+import { failingAppsOf, isFailingNow } from '../rule/window.rules';
 import type { Failure, HealthWindow } from '../rule/window.rules';
 import { healthWindows } from '../log/health.table';
 import { Recoveries } from '../../turns/api/recoveries';
@@ -23,6 +23,7 @@ import type { Scope } from '../observation/window-survey';
 import { WindowConductor } from '../observation/window-conductor';
 import type { Link } from '../rule/health.rules';
 import type { ChangeHealthDto } from './change-health.dto';
+import { describeOngoingFailures, findAnnouncedChanges, findUncountedApps } from './current-status.rules';
 
 export interface PublishedChange {
   readonly index: number;
@@ -84,13 +85,17 @@ export class ChangeHealthReader implements OnModuleInit {
       return watched && findOutageOnset(watched);
     });
     this.instances.provideWorkingApps((projectIds) => this.conductor.fetchWorkingApps(projectIds));
+    this.instances.provideUncountedApps(async (projectIds) => {
+      const windows = Object.entries(await this.conductor.fetchLiveWindows(projectIds));
+      return Object.fromEntries(windows.map(([id, window]) => [id, window && findUncountedApps(window)]));
+    });
   }
 
-  /** Returns the suspects of ongoing failures, each with the project whose app fails. */
+  /** Returns the changes that ongoing failures were announced with, each with the project whose app fails. */
   suspectsIn(projectIds: readonly string[]): readonly Pick<ChangeScope, 'projectId' | 'index'>[] {
     return projectIds.flatMap((projectId) => {
       const window = this.windows.openIn(projectId);
-      return window ? openSuspectsOf(window).map((index) => ({ projectId, index })) : [];
+      return window ? findAnnouncedChanges(window).map((index) => ({ projectId, index })) : [];
     });
   }
 
@@ -134,7 +139,13 @@ export class ChangeHealthReader implements OnModuleInit {
         };
       });
       const health = healthOf(change, evidence, this.consensus.now);
-      if (health) healthByIndex.set(change.index, { ...health, until: new Date(health.until).toISOString() });
+      if (!health) continue;
+      const apps = health.apps.map((app) => {
+        const scope = evidence.find(({ projectId }) => projectId === app.projectId);
+        const window = scope?.windows.find(({ closedAt }) => closedAt === null);
+        return { ...app, ...(window && describeOngoingFailures(window, app.app, change.index)) };
+      });
+      healthByIndex.set(change.index, { ...health, apps, until: new Date(health.until).toISOString() });
     }
     return healthByIndex;
   }
@@ -150,7 +161,7 @@ export class ChangeHealthReader implements OnModuleInit {
       const latest = keys.map((key) => findCopy(state, { projectId, key })?.modIndex);
       const indexes = new Set([...recent.map(({ index }) => index), ...latest]);
       const isHarm = (failure: Failure): boolean =>
-        isOngoing(failure) && failure.suspects.some((index) => indexes.has(index));
+        isFailingNow(failure) && failure.suspects.some((index) => indexes.has(index));
       return window.apps.filter(({ failures }) => failures.some(isHarm)).map(({ app }) => qualifyApp(name, app));
     });
   }

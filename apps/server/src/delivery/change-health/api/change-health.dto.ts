@@ -54,6 +54,15 @@ export class AppHealthDto {
   })
   readonly restartedAt?: string;
 
+  @ApiPropertyOptional({ description: 'True if its latest work is good, but not yet enough to prove a recovery.' })
+  readonly isRecovering?: boolean;
+
+  @ApiPropertyOptional({
+    description:
+      'Describes an ongoing failure that followed this change, but for which no change is a likely cause. Untrusted text.',
+  })
+  readonly unexplainedFailure?: string;
+
   @ApiPropertyOptional({ type: CountDto, description: 'For `latency`, `bad` is the total time in milliseconds.' })
   readonly before?: CountDto;
 

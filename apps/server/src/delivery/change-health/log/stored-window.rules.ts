@@ -5,6 +5,7 @@ import type { Count } from '../../instances/counters.rules';
 import { outcomePrefix } from '../../instances/counters.rules';
 import { carryOverBaselines } from '../rule/baseline.rules';
 import { describeFailure, withoutOutcomeName } from '../rule/messages.rules';
+import { isBlamed } from '../rule/window.rules';
 import type { Failure, HealthWindow, Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from './health.entity';
 import { healthWindows } from './health.table';
@@ -15,6 +16,8 @@ export interface AnnouncedFailure {
   readonly app: string;
   readonly signal: string;
   readonly suspects: readonly number[];
+  /** Only if there are no suspects: the changes of the ten minutes before the failure. */
+  readonly lessLikely?: readonly number[] | undefined;
   readonly before?: Count | undefined;
   readonly after: Count;
   readonly message: string;
@@ -84,5 +87,6 @@ const omitOutcomes = <Value>(bySignal: Readonly<Record<string, Value>>): Record<
 function announce({ app, failure }: Transition): AnnouncedFailure {
   const unnamed = withoutOutcomeName(failure);
   const { signal, suspects, before, after } = unnamed;
-  return { app, signal, suspects, before, after, message: describeFailure(app, unnamed, suspects[0]) };
+  const lessLikely = isBlamed(failure) ? undefined : failure.lessLikely;
+  return { app, signal, suspects, lessLikely, before, after, message: describeFailure(app, unnamed, suspects[0]) };
 }

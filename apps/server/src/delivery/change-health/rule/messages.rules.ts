@@ -41,8 +41,10 @@ function describeEvidence({ signal, key, before = noCount, after }: Failure, cir
  */
 export function describeFailure(app: string, failure: Failure, changeIndex: number | undefined): string {
   const { group = wholeApp, afterRestart = [] } = failure;
+  if (changeIndex === undefined)
+    return `${describeScope(app, group)}: ${describeEvidence(failure, 'in this incident')}.`;
   // `afterRestart` lists the suspected changes that the app began to use only when it restarted.
-  const isAfterRestart = changeIndex !== undefined && afterRestart.includes(changeIndex);
+  const isAfterRestart = afterRestart.includes(changeIndex);
   if (!isAfterRestart) return `${describeScope(app, group)}: ${describeEvidence(failure, 'after the change')}.`;
   // The sentence blames the restart instead of the change, because new code may have arrived with it. It therefore need
   // not name `restartedGroup`, which is no real label but stands for the instances that have restarted.

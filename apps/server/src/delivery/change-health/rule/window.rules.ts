@@ -224,6 +224,7 @@ export interface Transition {
 }
 
 export const isOngoing = ({ recoveredAt }: Failure): boolean => recoveredAt === undefined;
+export const isFailingNow = (failure: Failure): boolean => isOngoing(failure) && failure.recoveringSince === undefined;
 export const isBlamed = ({ suspects }: Failure): boolean => suspects.length > 0;
 
 /** A failure that follows a change is announced even if no change is a likely cause, because it may be a delayed one. */
@@ -237,7 +238,7 @@ const appsIfOpen = ({ closedAt, apps }: HealthWindow): readonly WatchedApp[] => 
 /** Returns the apps that are failing now, whether or not a change is blamed. */
 export const failingAppsOf = (window: HealthWindow): readonly string[] =>
   appsIfOpen(window)
-    .filter(({ failures }) => failures.some(isOngoing))
+    .filter(({ failures }) => failures.some(isFailingNow))
     .map(({ app }) => app);
 
 /** Returns the apps that have just done good work, and show no sign of a failure. */

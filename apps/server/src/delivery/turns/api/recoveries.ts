@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
+import { restoreLastGood } from '../../../changes/changesets/commands/apply-changeset.command';
 import { Deadline } from '../../../common/deadline';
+import { commandName } from '../../../storage/consensus/command';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { configs } from '../../../content/configs/tables/configs.table';
@@ -10,20 +12,21 @@ import type { Change } from '../rule/turn.rules';
 
 type FindOutageOnset = (name: AppName) => number | undefined;
 
+const restoreCommand = commandName(restoreLastGood.type, restoreLastGood.version);
 const historyTimeoutMs = 2_000;
 const maxCachedIndexes = 1_000;
 
 /**
  * The log index is the same in the owner of a shared config and in its consumers. A rollback is an undo only if it
  * returns to the previous version, because an older one may no longer start. The expiry of a temporary change is stored
- * as an undo without an author, but is planned and needs no hurry.
+ * as an undo without an author, but is planned and needs no hurry. A restore of the last good values counts as an undo.
  */
 const undoSql = `SELECT
   EXISTS (
     SELECT FROM changesets
     WHERE index = $1 AND created_by IS NOT NULL AND (reverts IS NOT NULL OR undoes_index IS NOT NULL)
   )
-  OR EXISTS (SELECT FROM audit_records WHERE index = $1 AND split_part(command, '@', 1) = 'secret.undo')
+  OR EXISTS (SELECT FROM audit_records WHERE index = $1 AND (split_part(command, '@', 1) = 'secret.undo' OR command = $3))
   OR EXISTS (
     SELECT FROM config_revisions AS own JOIN config_revisions AS source
       ON source.project_id = coalesce(own.source_project_id, own.project_id) AND source.mod_index = own.mod_index
@@ -89,7 +92,7 @@ export class Recoveries {
 
   async #loadIsUndo(projectId: string, index: number): Promise<boolean> {
     const [row] = await this.history.at(index, Deadline.after(historyTimeoutMs), (transaction) =>
-      transaction.query<{ isUndo: boolean }[]>(undoSql, [index, projectId]),
+      transaction.query<{ isUndo: boolean }[]>(undoSql, [index, projectId, restoreCommand]),
     );
     return row?.isUndo ?? false;
   }

@@ -1,0 +1,203 @@
+import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
+import { Recoveries } from '../../../apps/server/src/delivery/turns/api/recoveries';
+import { CommandLine } from '../../support/cli/command-line';
+import { aConsumer } from '../../support/delivery/linked-projects';
+import { longStages } from '../../support/delivery/rollouts';
+import { recordWorseApp } from '../../support/delivery/worse-apps';
+import type { UntestedWrite } from '../../support/delivery/worse-apps';
+import type { Session, TestProject } from '../../support/node/remote-world';
+import { initial, RolloutSuite } from './suite';
+
+const suite = new RolloutSuite();
+let editor: Session;
+/** A bad change of `menu` and `prices`, and a wrong fix of `menu`, after which no undo returns to the good values. */
+let writes: readonly UntestedWrite[];
+
+async function write(contentByKey: Record<string, unknown>): Promise<UntestedWrite> {
+  const { world, shop } = suite;
+  const items = Object.entries(contentByKey).map(([key, value]) => {
+    return { projectId: shop.id, key, operation: 'patch', patch: [{ op: 'replace', path: '/discount', value }] };
+  });
+  const { body } = await world.asAdmin('post', '/v1/changesets').send({ title: 'Change', items }).expect(201);
+  return { index: body.index, keys: Object.keys(contentByKey) };
+}
+
+beforeAll(() => jest.spyOn(suite.world.app.get(WindowConductor), 'perform').mockResolvedValue());
+beforeEach(async () => {
+  const { world, shop } = suite;
+  editor = await world.aMember(shop, 'editor');
+  await world.aConfig(shop, suite.anySchema, 'prices', { discount: 1 });
+  await write({ prices: 2 });
+  writes = [await write({ menu: 'bad', prices: 'bad' }), await write({ menu: 'wrong fix' })];
+});
+
+const requireStages = () => suite.rollouts.setSafeguards({ stages: longStages }).expect(200);
+
+async function propose({ id }: TestProject = suite.shop, caller = editor) {
+  const request = suite.world.as(caller, 'post', `/v1/projects/${id}/restorations`);
+  return (await request.send({ lastGood: true }).expect(200)).body;
+}
+
+const submit = (items: readonly object[], path = '/v1/changesets', fields = {}) =>
+  suite.world.as(editor, 'post', path).send({ title: 'Restore', isRollback: true, items, ...fields });
+
+const stagesRequired = { body: { code: 'stages-required' } };
+const keywordsOf = ({ preview }: { preview: { errors: { keyword: string }[] }[] }) =>
+  preview.flatMap(({ errors }) => errors.map(({ keyword }) => keyword));
+
+it('skips required stages, is audited, and counts as a recovery for restart turns', async () => {
+  const { world, shop } = suite;
+  await requireStages();
+  expect(await propose()).toMatchObject({ worseApps: [], items: [] });
+  await recordWorseApp(world, shop, writes);
+
+  const proposal = await propose();
+  expect(proposal).toMatchObject({
+    worseApps: ['web'],
+    items: [
+      { key: 'menu', content: initial },
+      { key: 'prices', content: { discount: 2 } },
+    ],
+  });
+  expect(keywordsOf(proposal)).toEqual([]);
+  const { index } = (await submit(proposal.items).expect(201)).body;
+
+  expect(await suite.served()).toEqual(initial);
+  expect(await propose()).toMatchObject({ worseApps: ['web'], items: [] });
+  const audit = await world.asAdmin('get', `/v1/audit?projectId=${shop.id}&limit=1`).expect(200);
+  expect(audit.body.items).toMatchObject([{ index, summary: expect.stringMatching(/^restore the last good values/) }]);
+  const changes = [...writes.map((each) => each.index), index].map((each) => ({ key: 'menu', index: each }));
+  expect(await world.app.get(Recoveries).findUndos(shop.id, changes)).toEqual(new Set([index]));
+});
+
+it('requires stages of every other write that claims to be a rollback', async () => {
+  const { world, shop } = suite;
+  await world.aConfig(shop, suite.anySchema, 'other', 1);
+  await requireStages();
+  await recordWorseApp(world, shop, writes);
+  const { items } = await propose();
+  const [menu, prices] = items;
+
+  const other = { projectId: shop.id, key: 'other', operation: 'update', content: 2, expectedVersion: 1 };
+  for (const claimed of [[menu], [menu, { ...prices, content: { discount: 1 } }], [menu, prices, other]])
+    expect(await submit(claimed)).toMatchObject(stagesRequired);
+  const until = new Date(Date.now() + 3_600_000).toISOString();
+  expect(await submit(items, '/v1/requests', { until })).toMatchObject(stagesRequired);
+
+  for (const failure of [{ recoveredAt: Date.now() }, { suspects: [], lessLikely: [1] }]) {
+    await recordWorseApp(world, shop, writes, failure);
+    expect(await submit(items)).toMatchObject(stagesRequired);
+  }
+});
+
+it('still needs approval, and is then published without stages', async () => {
+  const { world, shop, requests } = suite;
+  await requireStages();
+  await requests.protect(shop).expect(200);
+  await recordWorseApp(world, shop, writes);
+  const proposal = await propose();
+  expect(keywordsOf(proposal)).toEqual(['approval-required', 'approval-required']);
+  expect(await submit(proposal.items)).toMatchObject({ body: { code: 'approval-required' } });
+
+  const { id, hash } = (await submit(proposal.items, '/v1/requests', { publishOnApproval: true }).expect(201)).body;
+  expect((await requests.get(id)).body.items).toMatchObject([{ errors: [] }, { errors: [] }]);
+  await world.asAdmin('post', `/v1/requests/${id}/approve`).send({ hash }).expect(200);
+
+  expect(await suite.served()).toEqual(initial);
+});
+
+it('requires stages of an approved restore if the app has recovered in the meantime', async () => {
+  const { world, shop, requests } = suite;
+  await requireStages();
+  await requests.protect(shop).expect(200);
+  await recordWorseApp(world, shop, writes);
+  const { id, hash } = (await submit((await propose()).items, '/v1/requests').expect(201)).body;
+  await world.asAdmin('post', `/v1/requests/${id}/approve`).send({ hash }).expect(200);
+
+  await recordWorseApp(world, shop, writes, { recoveredAt: Date.now() });
+
+  expect(await world.as(editor, 'post', `/v1/requests/${id}/publish`).send({ hash })).toMatchObject(stagesRequired);
+});
+
+it('halts a rollout of its configs', async () => {
+  const { world, shop, rollouts } = suite;
+  await requireStages();
+  await rollouts.connect({ instance: 'a' });
+  const id = await suite.roll(20);
+  await recordWorseApp(world, shop, writes);
+
+  const { body } = await submit((await propose()).items).expect(201);
+
+  expect(body.warnings).toMatchObject([{ code: 'rollout-interrupted' }]);
+  const reason = 'menu was changed by a restore of the last good values.';
+  expect(await rollouts.get(id)).toMatchObject({ state: 'halted', reason });
+});
+
+it('deletes a config that was created since, but lets an editor restore the rest', async () => {
+  const { world, shop } = suite;
+  const { modIndex } = await world.aConfig(shop, suite.anySchema, 'new', 1);
+  await requireStages();
+  await recordWorseApp(world, shop, [...writes, { index: modIndex, keys: ['new'] }]);
+  const [menu, deletion, prices] = (await propose()).items;
+  expect(deletion).toMatchObject({ key: 'new', operation: 'delete' });
+
+  await submit([menu, deletion, prices]).expect(403);
+  await submit([menu, prices]).expect(201);
+});
+
+it('names a rotated secret, and does not restore it', async () => {
+  const { world, shop } = suite;
+  const rotate = (value: string) => world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value });
+  await rotate('right-password').expect(200);
+  await write({ prices: { $secret: 'db' } });
+  const { headers } = await rotate('wrong-password').expect(200);
+  await recordWorseApp(world, shop, [{ index: Number(headers['x-config-index']), keys: ['prices'] }]);
+
+  expect(await propose()).toMatchObject({ worseApps: ['web'], items: [], changedSecrets: ['db'] });
+});
+
+it("restores a shared config in its owner when a consumer's app is worse", async () => {
+  const { world, shop } = suite;
+  const consumer = await aConsumer(world, shop, 'menu');
+  const { modIndex } = await world.aConfig(consumer, suite.anySchema, 'private', 1);
+  const shared = [await write({ menu: 'shared bad' }), await write({ menu: 'shared fix' })];
+  await requireStages();
+  await recordWorseApp(world, consumer, [{ index: modIndex, keys: ['private'] }, ...shared]);
+
+  expect(await propose(consumer, world.admin)).toMatchObject({
+    items: [{ key: 'private' }],
+    linkedConfigs: [{ key: 'menu', source: { projectId: shop.id } }],
+  });
+  const proposal = await propose();
+  expect(proposal).toMatchObject({ worseApps: [`${consumer.name}:web`], items: [{ projectId: shop.id, key: 'menu' }] });
+  await submit(proposal.items).expect(201);
+  expect(await suite.served()).toMatchObject({ discount: 'wrong fix' });
+});
+
+it('does not return a shared config to a time before the consumer linked it', async () => {
+  const { world, shop } = suite;
+  const consumer = await aConsumer(world, shop, 'menu');
+  await recordWorseApp(world, consumer, writes);
+
+  expect((await propose()).items).toEqual([]);
+});
+
+it('is previewed and published by cg, which cg activity suggests', async () => {
+  const { world, shop } = suite;
+  const shell = new CommandLine({ CG_URL: world.url, CG_TOKEN: editor.accessToken, CG_PROJECT: shop.name });
+  try {
+    await requireStages();
+    const noneWorse = await shell.cg('restore', '--last-good');
+    expect(noneWorse).toMatchObject({ code: 2, err: expect.stringContaining('No app') });
+    await recordWorseApp(world, shop, writes);
+    expect((await shell.cg('activity')).err).toContain(`cg restore --last-good -p ${shop.name}`);
+
+    const preview = await shell.cg('restore', '--last-good');
+    expect(preview).toMatchObject({ code: 2, err: expect.stringContaining('Add --yes to change 2 configs.') });
+    expect(preview.out).toContain('"wrong fix" → 10');
+    expect(await shell.cg('restore', '--last-good', '--yes')).toMatchObject({ code: 0 });
+    expect(await suite.served()).toEqual(initial);
+  } finally {
+    shell.remove();
+  }
+});
