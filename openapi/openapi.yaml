@@ -3118,7 +3118,7 @@ paths:
         - Read
   /v1/watch/health:
     post:
-      description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one or serve as a control. The body can have 16 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
+      description: Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they hold one or serve as a control. The body can have 32 KiB. It does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportHealth
       parameters: []
       requestBody:
@@ -10274,7 +10274,7 @@ paths:
         - Changesets
   /v1/watch/applied:
     post:
-      description: Records the log index that an instance has applied, for the instance list. SDKs call this after each change. The body can have 16 KiB. A goodbye, or a report with `unreadKeys`, does not count against the rate limit. Send the API key in the X-API-Key header.
+      description: Records the log index that an instance has applied, for the instance list. SDKs call this after each change. The body can have 32 KiB. A goodbye, or a report with `unreadKeys` or `service`, does not count against the rate limit. Send the API key in the X-API-Key header.
       operationId: reportApplied
       parameters: []
       requestBody:
@@ -14250,6 +14250,55 @@ components:
           description: False if the history is too long for one request. Repeat the request until this is true.
       required:
         - isComplete
+    HeldCandidateDto:
+      type: object
+      properties:
+        key:
+          type: string
+          example: env
+        rollout:
+          type: string
+          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
+          description: The `id` of the rollout.
+        attempt:
+          type: integer
+          format: int64
+          example: 42
+      required:
+        - key
+        - rollout
+        - attempt
+    ServiceReportDto:
+      type: object
+      properties:
+        index:
+          type: integer
+          format: int64
+          minimum: 0
+          example: 42
+          description: The log index of the published values that the service runs, or 0 if they are unknown.
+        candidates:
+          maxItems: 200
+          description: The candidates that it runs.
+          type: array
+          items:
+            $ref: "#/components/schemas/HeldCandidateDto"
+          x-nullable: true
+        serviceUptimeMs:
+          type: integer
+          minimum: 0
+          example: 8000
+          description: The time since the service was last started or reloaded.
+          format: int64
+        stopAgeMs:
+          type: integer
+          minimum: 0
+          example: 8200
+          description: The time since the client last ordered the service to end, or was itself told to stop.
+          format: int64
+      required:
+        - index
+        - serviceUptimeMs
     CountDto:
       type: object
       properties:
@@ -14365,6 +14414,10 @@ components:
           maxLength: 64
           example: checkout-7d9f
           description: Identifies this instance among the instances of the service.
+        service:
+          description: The service that the client starts, restarts or reloads, as `cg agent` does.
+          allOf:
+            - $ref: "#/components/schemas/ServiceReportDto"
         client:
           type: string
           maxLength: 64
@@ -14448,6 +14501,10 @@ components:
           maxLength: 64
           example: checkout-7d9f
           description: Identifies this instance among the instances of the service.
+        service:
+          description: The service that the client starts, restarts or reloads, as `cg agent` does.
+          allOf:
+            - $ref: "#/components/schemas/ServiceReportDto"
         client:
           type: string
           maxLength: 64
@@ -15575,24 +15632,6 @@ components:
         - defaultStages
         - canMakeEmergency
         - blockedSchedules
-    HeldCandidateDto:
-      type: object
-      properties:
-        key:
-          type: string
-          example: env
-        rollout:
-          type: string
-          example: 3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2
-          description: The `id` of the rollout.
-        attempt:
-          type: integer
-          format: int64
-          example: 42
-      required:
-        - key
-        - rollout
-        - attempt
     TurnAskDto:
       type: object
       properties:
@@ -21940,6 +21979,10 @@ components:
           description: The work of the last ten minutes. Send it with `unreadKeys`.
           allOf:
             - $ref: "#/components/schemas/CountersDto"
+        service:
+          description: The service that the client starts, restarts or reloads, as `cg agent` does.
+          allOf:
+            - $ref: "#/components/schemas/ServiceReportDto"
       required:
         - app
         - instance

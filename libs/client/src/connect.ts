@@ -28,6 +28,7 @@ import { ProjectReads } from './connection/project-reads';
 import { Outcomes } from './signals/outcomes';
 import type { ReceivedConfig } from './values/received-config';
 import { ReportSender } from './http/report-sender';
+import { type ServiceFields, type ServiceReport, toServiceFields } from './restarts/service-report';
 import { SignalHistory } from './signals/signal-history';
 import type { SignalSource } from './signals/signal-source';
 import type { StoredChanges } from './values/config-store';
@@ -40,7 +41,7 @@ export type { FailureKind } from './values/failures';
 export { ignoreInGit } from './values/ignore-in-git';
 export { ReadKeys } from './values/read-keys';
 export { parseProject, parseUnavailable } from './values/received-config';
-export type { Clock };
+export type { Clock, ServiceReport };
 export type { TurnResponse } from './restarts/turn-routes';
 
 /** The parts of a client through which the agent reports the failures of its service, and takes turns. */
@@ -49,6 +50,7 @@ export interface ServiceClient {
   readonly windows: Pick<WindowReports, 'usedKeys'>;
   readonly trials: Pick<Trials, 'all'>;
   readonly turns: TurnRoutes;
+  readonly reports: Pick<AppliedReports, 'scheduleReport' | 'sendReport'>;
 }
 
 /** The process for which the agent reads the configs. */
@@ -61,6 +63,8 @@ export interface ExternalService {
   /** Whether the next start may use these published values. If not, the cache file keeps its old ones. */
   readonly mayCache?: CacheCheck;
   readonly onCacheRead?: (configs: readonly ReceivedConfig[]) => void;
+  /** Returns undefined unless the agent has started or reloaded the service. */
+  readonly describe?: () => ServiceReport | undefined;
   /** Whether the agent asks this project for turns. */
   readonly takesTurns?: boolean;
   /** Returns the configs, of any project, that wait for a turn. */
@@ -115,6 +119,7 @@ class Session implements ConfigSession {
   readonly outcomes: Outcomes;
   readonly windows: WindowReports;
   readonly turns: TurnRoutes;
+  readonly reports: AppliedReports;
   readonly #candidates: CandidateFeed | undefined;
   readonly #health: HealthReports;
   readonly #restarts: PendingRestarts;
@@ -123,7 +128,6 @@ class Session implements ConfigSession {
   readonly #connection: Connection;
   readonly #confirmations: Confirmations;
   readonly #applied: AppliedIndex;
-  readonly #reports: AppliedReports;
   readonly #cache: CacheFile | undefined;
   readonly #shutdown = new AbortController();
   #closing: Promise<void> | undefined;
@@ -146,15 +150,26 @@ class Session implements ConfigSession {
     const findUnreadKeys = runtime.service?.findUnreadKeys;
     const pendingReads = findUnreadKeys && toPendingReads(() => findUnreadKeys().filter((key) => values.isUsed(key)));
     const restarts = (this.#restarts = new PendingRestarts(pendingReads ?? values.startupReads, clock));
-    const reports = new AppliedReports(settings, requests, nodes, apiKey, runtime, applied, values.failures, restarts);
+    const serviceFields: ServiceFields = () => toServiceFields(runtime.service?.describe?.());
+    const reports = new AppliedReports(
+      settings,
+      requests,
+      nodes,
+      apiKey,
+      runtime,
+      applied,
+      values.failures,
+      restarts,
+      serviceFields,
+    );
     const trials = (this.trials = new Trials(values, warn));
     this.outcomes = new Outcomes(warn);
     const identity = { app: settings.app, instance: settings.instance, client: reports.clientId };
     const { listeners } = values;
     const sender = new ReportSender(identity, requests, nodes, apiKey);
-    this.#health = new HealthReports(trials, { listeners, applied, restarts, sender, clock });
+    this.#health = new HealthReports(trials, { listeners, applied, restarts, serviceFields, sender, clock });
     const isUsed = (key: string): boolean => values.isUsed(key) && (runtime.service?.hasReceived(key) ?? true);
-    this.windows = new WindowReports(isUsed, restarts, sender, clock, this.#shutdown.signal);
+    this.windows = new WindowReports(isUsed, restarts, serviceFields, sender, clock, this.#shutdown.signal);
     trials.onChange(() => this.#health.update());
     this.#candidates = settings.rollouts ? new CandidateFeed(trials, settings, clock) : undefined;
     this.turns = new TurnRoutes(identity, requests, nodes, apiKey, sender);
@@ -168,7 +183,7 @@ class Session implements ConfigSession {
       if (values.source !== 'defaults') this.#cache?.save(values);
       void this.#defaultsCheck.run(this.#shutdown.signal);
     };
-    this.#reports = reports;
+    this.reports = reports;
     // Accept a partial read only with explicit keys. Otherwise the service could mistake a config that is missing from
     // `keys()` for a deleted one.
     this.#initialRead = new InitialRead(reads, nodes, apiKey, backoff, clock, keys !== null);
@@ -232,7 +247,7 @@ class Session implements ConfigSession {
   reportApplied(index: number): void {
     this.#requireManual('reportApplied');
     this.#applied.confirm(index);
-    this.#reports.scheduleReport();
+    this.reports.scheduleReport();
     this.#health.update();
   }
 
@@ -241,7 +256,7 @@ class Session implements ConfigSession {
     if (this.#applied.problem === reason) return;
     this.#applied.problem = reason;
     this.settings.warn(`The latest changes are not applied: ${reason}`);
-    this.#reports.scheduleReport();
+    this.reports.scheduleReport();
     this.#health.update();
   }
 
@@ -252,11 +267,11 @@ class Session implements ConfigSession {
   async #close(): Promise<void> {
     // Close the stream first: a stream opened after the leave report would be listed as a lost instance.
     this.#shutdown.abort();
-    this.#reports.stop();
+    this.reports.stop();
     const healthClosed = this.#health.close();
     this.#candidates?.close();
     await healthClosed;
-    if (!this.#hasFailed()) await this.#reports.reportLeaving();
+    if (!this.#hasFailed()) await this.reports.reportLeaving();
     // The handlers stay until now, because a service may exit without waiting for `close`.
     this.#removeExitHandlers();
     await this.#cache?.close(this.values);
@@ -300,17 +315,17 @@ class Session implements ConfigSession {
     values.onChange(() => {
       this.#cache?.save(values);
       // A resync without changes and a finished rollout call no listener, so the service will not confirm them.
-      if (this.#applied.value === values.index || this.trials.all.length > 0) this.#reports.scheduleReport();
+      if (this.#applied.value === values.index || this.trials.all.length > 0) this.reports.scheduleReport();
     });
     void this.#connection.run(this.#shutdown.signal);
     if (this.settings.rollouts) this.#countSignals();
     // The agent's reads do not show when its service reads, so it knows only the configs that wait for a turn.
     const { service } = this.runtime;
     if (this.settings.rollouts && (!service || service.findUnreadKeys))
-      this.#restarts.start(() => this.#reports.scheduleReport(), this.#shutdown.signal);
+      this.#restarts.start(() => this.reports.scheduleReport(), this.#shutdown.signal);
     this.#removeExitHandlers = onNormalExit({
       onIdle: () => this.#cache?.flushIfScheduled(values),
-      prepareGoodbye: () => (this.#needsGoodbyeAtExit() ? this.#reports.prepareLeaving() : []),
+      prepareGoodbye: () => (this.#needsGoodbyeAtExit() ? this.reports.prepareLeaving() : []),
     });
   }
 

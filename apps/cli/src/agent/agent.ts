@@ -11,10 +11,11 @@ import { type Signal, withSignalHandler, isStopSignal } from '../terminal/signal
 import { toConfigVariables } from '../processes/config-variables';
 import { initWarning } from '../processes/init-process';
 import { AgentLog } from './agent-log';
+import { findFinishedAfter } from './agent-values';
 import { formatSeconds } from './delays';
 import { type ConsulPort, openConsulPort } from './consul/consul-port';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
-import { HealthCheck } from './health-check';
+import { HealthCheck, isPortClosed } from './health-check';
 import type { OpenPort } from './http/listener';
 import { openPort } from './http/open-port';
 import { ServiceMetrics } from './metrics/service-metrics';
@@ -30,6 +31,8 @@ import { buildServiceVariables } from './service-variables';
 import type { AgentSettings } from './settings/agent-settings';
 import { selectDelivered } from './turns/delivered-configs';
 import { openReadyPort } from './turns/ready-port';
+import { RunningValues } from './turns/running-values';
+import { ServiceLoads } from './turns/service-loads';
 import { ServiceTurns } from './turns/service-turns';
 import { reportsUnreadFiles, UnreadCandidates } from './unread-candidates';
 import { Wakeup } from './wakeup';
@@ -89,6 +92,7 @@ class Agent {
   readonly #validate: Validation | undefined;
   readonly #health: HealthCheck | undefined;
   readonly #metrics: ServiceMetrics | undefined;
+  readonly #loads: ServiceLoads;
   readonly #turns: ServiceTurns | undefined;
   readonly #unreadCandidates: UnreadCandidates | undefined;
   /**
@@ -128,7 +132,15 @@ class Agent {
       this.#projects.failures.onCrash();
       this.#projects.rejectCandidates(reason, this.#triedCandidates);
     };
-    this.#service = service && new Service(service, variables, stopTimeoutMs, log, onCrash);
+    const listener = {
+      onStarted: () => {
+        this.#loads.onStarted();
+        this.#metrics?.onStarted();
+      },
+      onReplacing: () => this.#loads.onStopOrdered(),
+      onCrash,
+    };
+    this.#service = service && new Service(service, variables, stopTimeoutMs, log, listener);
     this.#validate =
       settings.validateCommands.length > 0 ? createValidation(settings, this.#shutdown.signal) : undefined;
     this.#health =
@@ -144,6 +156,8 @@ class Agent {
     const hadFiles = this.#files.allFilesExist;
     if (reportsUnreadFiles(settings))
       this.#unreadCandidates = new UnreadCandidates(settings, hadFiles, () => this.#served.inspect(), log);
+    this.#loads = this.#createLoads(hadFiles);
+    if (service || actions.length > 0) this.#projects.reportService((project) => this.#loads.describe(project));
     if (turns) {
       const isServiceUp = (): boolean => this.#isServiceUp;
       const parts = {
@@ -154,12 +168,14 @@ class Agent {
         hadFiles,
         isServiceUp,
       };
-      this.#turns = new ServiceTurns(settings, turns, parts);
-      this.#projects.failures.trackTurns(this.#turns.running);
+      this.#turns = new ServiceTurns(settings, turns, this.#loads.running, parts);
+      this.#projects.failures.trackTurns(this.#loads.running);
     }
     const onDone = (sequence: number): Promise<void> =>
       this.#mutex.runExclusive(async () => this.#onReloaded(sequence));
-    this.#reloads = new ReloadScheduler(actions, { log, spreadMs, random: Math.random, gate: this.#turns, onDone });
+    const gate = this.#turns;
+    const observers = gate ? [this.#loads, gate] : [this.#loads];
+    this.#reloads = new ReloadScheduler(actions, { log, spreadMs, random: Math.random, gate, observers, onDone });
   }
 
   async run(): Promise<number> {
@@ -214,7 +230,7 @@ class Agent {
 
   #onChange(keys: readonly string[]): void {
     for (const key of keys) this.#unwrittenKeys.add(key);
-    this.#turns?.running.recordChange(keys);
+    this.#loads.running.recordChange(keys);
     this.#hasUpdates = true;
     this.#consulPort?.notifyChange();
     this.#wakeup.notify();
@@ -249,7 +265,7 @@ class Agent {
     // A child has exited by now, but any other service outlives the agent.
     if (this.#service || !this.#mayRunStaleCandidate) return;
     // A service that has only waited for its turn must not be given the change now.
-    if (this.#turns?.running.mayRunCandidate ?? true) await this.#reloadOnce(signal);
+    if (!this.#turns || this.#loads.running.mayRunCandidate) await this.#reloadOnce(signal);
   }
 
   async #reloadOnce(signal: AbortSignal): Promise<void> {
@@ -275,12 +291,16 @@ class Agent {
   }
 
   #handleSignal(signal: Signal): void {
-    if (isStopSignal(signal)) this.#turns?.stop();
+    if (isStopSignal(signal)) {
+      this.#loads.onStopOrdered();
+      this.#turns?.stop();
+    }
     if (this.#service?.isStarted) return this.#service.forwardSignal(signal);
     if (signal === 'SIGWINCH') return;
     if (!isStopSignal(signal) && signal !== 'SIGHUP')
       return this.#log.info(`Ignored ${signal}: there is no service to forward it to.`);
     this.#log.info(`Received ${signal}, shutting down.`);
+    this.#loads.onStopOrdered();
     return this.#shutdown.abort();
   }
 
@@ -338,15 +358,16 @@ class Agent {
     const hasUpdates = wasUpdated && !rejectedKeys.some((key) => changedKeys.has(key));
     this.#scheduleReloadIfNeeded(result, changedKeys, hasUpdates);
     this.#unreadCandidates?.onWritten();
-    this.#turns?.onWritten({
+    const needsReload = !this.#reloads.isDone();
+    this.#loads.onWritten({
       configs: selectDelivered(this.#served.inspect(), this.settings, this.#reloadsAfterEveryChange),
-      index: positions[0] ?? 0,
       unwrittenKeys: this.#unwrittenKeys,
       hasChangedFiles: result.hasChanged,
       hasReplacedCandidate: wasMarked && result.hasChanged,
-      needsReload: !this.#reloads.isDone(),
+      needsReload,
       hasRejectedChange: this.#rejection !== undefined,
     });
+    this.#turns?.onWritten({ index: positions[0] ?? 0, needsReload });
     if (isComplete && this.#rejection === undefined && !this.#awaitsConfig) {
       const write = { positions, startedAt, reload: this.#reloads.latestSequence };
       this.#unreportedWrites = [...this.#unreportedWrites, write];
@@ -395,8 +416,8 @@ class Agent {
       this.#files.clearPendingReload();
       this.#mayRunStaleCandidate = false;
       // The restart may have been skipped.
-      if (this.#turns?.running.outdatedKeys.length === 0) this.#service?.markCurrent();
-      this.#turns?.onUpToDate();
+      if (this.#turns && this.#loads.running.outdatedKeys.length === 0) this.#service?.markCurrent();
+      this.#loads.onUpToDate();
     }
     this.#reportApplied();
   }
@@ -421,7 +442,7 @@ class Agent {
 
   /** The candidates in use, except for those that wait for a turn. */
   get #triedCandidates(): readonly string[] {
-    return this.#projects.candidatesInUse.filter((key) => !this.#turns?.running.isUntried(key));
+    return this.#projects.candidatesInUse.filter((key) => !this.#turns || !this.#loads.running.isUntried(key));
   }
 
   get #awaitsConfig(): boolean {
@@ -434,6 +455,7 @@ class Agent {
 
   #onProbe(error: string | undefined): void {
     this.#projects.failures.onProbe(error === undefined);
+    if (error !== undefined && isPortClosed(error)) this.#loads.onPortClosed();
     this.#turns?.onProbe(error);
     this.#unreadCandidates?.onProbe(error);
     this.#reportApplied();
@@ -482,6 +504,19 @@ class Agent {
     this.#hasReportedFailedProbe = false;
     this.#projects.reportApplied(positions);
     if (this.#rejection !== undefined) this.#projects.reportFailure(this.#rejection);
+  }
+
+  #createLoads(hadFiles: boolean): ServiceLoads {
+    const projects = this.#projects;
+    const now = (): number => performance.now();
+    const running = new RunningValues(now, (key, config) => findFinishedAfter(projects, key, config) !== undefined);
+    const options = { hasChild: this.#service !== undefined, restartsChild: this.settings.restart, hadFiles };
+    return new ServiceLoads(running, options, {
+      now,
+      getReceivedValues: () => projects.receivedValues,
+      onLoadOrStop: () => projects.sendReports(),
+      onValuesChange: () => projects.scheduleReports(),
+    });
   }
 
   #createActions(): readonly ReloadAction[] {

@@ -33,6 +33,14 @@ interface Instance {
   stopping?: Promise<readonly number[]> | undefined;
 }
 
+export interface ServiceListener {
+  onStarted(): void;
+  /** Called before a restart stops the old processes. */
+  onReplacing(): void;
+  /** Called when the command fails without having been asked to stop. */
+  onCrash(reason: string, exitCode: number): void;
+}
+
 /**
  * Runs and restarts the service, which is the command after `--`. The agent exits when the service exits, except
  * during a restart.
@@ -55,8 +63,7 @@ export class Service implements ReloadAction {
      */
     private readonly stopTimeoutMs: number | undefined,
     private readonly log: AgentLog,
-    /** Called when the command fails without having been asked to stop. */
-    private readonly onCrash: (reason: string, exitCode: number) => void = () => undefined,
+    private readonly listener?: ServiceListener,
   ) {
     this.#name = command[0] ?? '';
     this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
@@ -121,6 +128,7 @@ export class Service implements ReloadAction {
       wasKilled: false,
     };
     this.#instance = instance;
+    this.listener?.onStarted();
     this.log.info(`Started ${this.#name}${pid === undefined ? '' : ` (${pid})`}.`, { pid });
     void exitCode.then(() => (instance.isReplaced ? undefined : this.#finish(instance)));
   }
@@ -147,6 +155,7 @@ export class Service implements ReloadAction {
     const problem = this.#validate(validatedVariables);
     if (problem !== undefined) throw new Error(`${this.#name} keeps running with its current values. ${problem}`);
     instance.isReplaced = true;
+    this.listener?.onReplacing();
     const survivors = await this.#stop(instance);
     if (survivors.length > 0) throw new Error(`${this.#name} is not restarted while its old processes are running.`);
     await instance.tree.release();
@@ -170,7 +179,7 @@ export class Service implements ReloadAction {
     this.#isEnding = true;
     const code = await instance.exitCode;
     this.log.info(`${this.#name} exited with code ${code}.`, { exitCode: code });
-    if (code !== 0 && !this.#stopSignal) this.onCrash(`${this.#name} exited with code ${code}.`, code);
+    if (code !== 0 && !this.#stopSignal) this.listener?.onCrash(`${this.#name} exited with code ${code}.`, code);
     // A command that exits successfully and leaves a daemon behind did so on purpose.
     const sparesDaemons = code === 0 && !this.#stopSignal;
     const survivors = await this.#stop(instance, sparesDaemons);

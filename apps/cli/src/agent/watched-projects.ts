@@ -11,6 +11,7 @@ import {
   type ExternalService,
   ignoreInGit,
   type ServiceClient,
+  type ServiceReport,
   systemRuntime,
 } from '../../../../libs/client/src/connect';
 import { defaultInstanceName } from '../../../../libs/client/src/options/instance-name';
@@ -31,6 +32,7 @@ import { createSpringAccessCheck, type SpringAccessCheck } from './spring-access
 import { reportsUnreadFiles } from './unread-candidates';
 import { createTlsReader, type PemTexts } from './tls-files';
 import type { DeliveredConfig, DeliveredConfigs } from './turns/running-values';
+import type { TurnValues } from './turns/turn-messages';
 
 /** How long to wait for a node at startup before falling back to the cache. */
 const cacheFallbackMs = 5_000;
@@ -62,6 +64,7 @@ export class WatchedProjects implements AgentValues {
   #wasDisconnected = false;
   #runtime = systemRuntime;
   #overrides: Overrides | undefined;
+  #describeService: ((project: number) => ServiceReport | undefined) | undefined;
 
   constructor(
     private readonly settings: Pick<
@@ -220,6 +223,32 @@ export class WatchedProjects implements AgentValues {
     return this.#projects.map(({ status }) => status.index);
   }
 
+  /** The log index and the candidates of each project. */
+  get receivedValues(): readonly TurnValues[] {
+    return this.#projects.map((live) => {
+      const client = this.#clientOf(live);
+      const keys = new Set(client?.trials.all.flatMap(({ candidates }) => [...candidates.keys()]));
+      const visibleKeys = [...keys].filter((key) => this.#projects.find((project) => project.has(key)) === live);
+      const candidates = visibleKeys.flatMap((key) => (client && findCandidate(client, key).candidate) ?? []);
+      return { index: live.status.index, candidates };
+    });
+  }
+
+  /** Adds a description of the service to the reports. `describe` gets the position of the report's project. */
+  reportService(describe: (project: number) => ServiceReport | undefined): void {
+    this.#describeService = describe;
+  }
+
+  /** Sends an applied report to each project immediately, if the reports describe a service. */
+  sendReports(): void {
+    if (this.#describeService) for (const { reports } of this.#clients.values()) reports.sendReport();
+  }
+
+  /** Like `sendReports`, within a second. */
+  scheduleReports(): void {
+    if (this.#describeService) for (const { reports } of this.#clients.values()) reports.scheduleReport();
+  }
+
   /** Reports to the server that the service has applied everything up to these positions. */
   reportApplied(positions: LogPositions): void {
     for (const [n, live] of this.#projects.entries()) live.reportApplied(positions[n] ?? 0);
@@ -347,6 +376,7 @@ export class WatchedProjects implements AgentValues {
       ...service,
       takesTurns: takesTurns && project === this.settings.projects[0],
       findUnreadKeys: takesTurns || reportsUnreadFiles(this.settings) ? this.findUnreadKeys : undefined,
+      describe: () => this.#describeService?.(this.settings.projects.indexOf(project)),
       requiresValidKey: this.settings.once,
       mayCache: (configs) => this.#accepted.mayCache(project, configs),
       onCacheRead: (configs) => {

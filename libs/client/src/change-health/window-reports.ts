@@ -6,6 +6,7 @@ import type { Clock } from '../common/clock';
 import type { HealthWindow } from './health-window';
 import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { ReportSender } from '../http/report-sender';
+import type { ServiceFields } from '../restarts/service-report';
 import type { SignalHistory } from '../signals/signal-history';
 import { WindowCounters } from './window-counters';
 
@@ -34,6 +35,7 @@ export class WindowReports {
     /** Whether the service uses a config. */
     private readonly isUsed: (key: string) => boolean,
     private readonly restarts: PendingRestarts,
+    private readonly serviceFields: ServiceFields,
     private readonly sender: ReportSender,
     private readonly clock: Clock,
     /** Aborts when the client closes. */
@@ -115,6 +117,7 @@ export class WindowReports {
       uptimeMs: Math.floor(this.clock.now() - this.#startedAt),
       used: offered.keys.filter(this.isUsed),
       ...this.restarts.forWindowReport(offered.keys),
+      ...this.serviceFields(),
       counters: counters?.describe(),
     };
   }

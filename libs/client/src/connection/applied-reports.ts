@@ -6,6 +6,7 @@ import type { Failures } from '../values/failures';
 import type { NodeRequest, NodeRequests, RequestContent } from '../http/node-requests';
 import type { Nodes } from '../http/nodes';
 import type { PendingRestarts } from '../restarts/pending-restarts';
+import type { ServiceFields } from '../restarts/service-report';
 import type { Settings } from '../options/options';
 import type { PlainRequest } from '../http/outgoing-request';
 import type { SignalSource } from '../signals/signal-source';
@@ -27,7 +28,10 @@ export class AppliedReports {
   readonly clientId: string = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
   #hasUnreportedChange = false;
+  /** Whether the next report must not wait for the random delay. */
+  #isUrgent = false;
   #isScheduled = false;
+  #isSending = false;
   #cancelTimer: () => void = () => undefined;
 
   constructor(
@@ -43,6 +47,7 @@ export class AppliedReports {
     private readonly applied: AppliedIndex,
     private readonly failures: Failures,
     private readonly restarts: PendingRestarts,
+    private readonly serviceFields: ServiceFields,
   ) {
     if (settings.rollouts) failures.onChange(() => this.scheduleReport());
     runtime.signalSource?.page?.onChange(() => this.scheduleReport());
@@ -66,15 +71,22 @@ export class AppliedReports {
     return this.runtime.signalSource?.page?.isUnusable ? { 'X-Config-Metrics': 'unusable' } : {};
   }
 
-  /** Repeats the failures and the unread keys, because only the node with the stream keeps them. */
+  /** Repeats the failures, the unread keys and the service, because only the node with the stream keeps them. */
   onNewStream(): void {
-    if (this.failures.latest.length > 0 || this.restarts.hasUnreadKeys) this.scheduleReport();
+    const hasService = this.serviceFields().service !== undefined;
+    if (this.failures.latest.length > 0 || this.restarts.hasUnreadKeys || hasService) this.scheduleReport();
   }
 
   /** Schedules a report after a change was applied. */
   scheduleReport(): void {
     this.#hasUnreportedChange = true;
     if (!this.#isScheduled) this.#schedule(maxReportDelayMs * this.runtime.random());
+  }
+
+  /** Sends a report immediately, or after the one that is in flight, so that they arrive in order. */
+  sendReport(): void {
+    this.#isUrgent = true;
+    if (!this.#isSending) this.#schedule(0);
   }
 
   /**
@@ -117,12 +129,20 @@ export class AppliedReports {
     const { signal } = this.#abort;
     if (signal.aborted) return;
     this.#hasUnreportedChange = false;
+    this.#isUrgent = false;
+    this.#isSending = true;
     const wasSent = await this.#postApplied(signal).then(
       () => true,
       () => false,
     );
+    this.#isSending = false;
     this.#isScheduled = false;
-    if (!wasSent) this.#schedule(retryDelayMs);
+    this.#scheduleNext(wasSent);
+  }
+
+  #scheduleNext(wasSent: boolean): void {
+    if (this.#isUrgent) this.#schedule(0);
+    else if (!wasSent) this.#schedule(retryDelayMs);
     else if (this.#hasUnreportedChange) this.#schedule(maxReportDelayMs * this.runtime.random());
     // A problem is repeated, because only the node with the stream keeps it, and the stream may move to another.
     else if (this.applied.problem !== undefined)
@@ -149,6 +169,7 @@ export class AppliedReports {
       index: this.applied.value,
       ...(failures.length > 0 && { failures }),
       ...this.restarts.forAppliedReport(),
+      ...this.serviceFields(),
       ...extraFields,
     };
     return { method: 'POST', path: '/v1/watch/applied', headers: this.#metricsHeaders, body: JSON.stringify(report) };

@@ -11,6 +11,7 @@ import type { Clock } from '../common/clock';
 import type { Listeners } from '../values/listeners';
 import type { PendingRestarts } from '../restarts/pending-restarts';
 import type { ReportSender } from '../http/report-sender';
+import type { ServiceFields } from '../restarts/service-report';
 import { toReportText } from '../common/report-text';
 import { sleep } from '../common/sleep';
 import type { TrialCounters } from './trial-counters';
@@ -22,6 +23,7 @@ export interface TrialReporterDependencies {
   readonly applied: AppliedIndex;
   /** Knows the configs whose new values the service uses only after a restart. */
   readonly restarts: PendingRestarts;
+  readonly serviceFields: ServiceFields;
   readonly sender: ReportSender;
   readonly clock: Clock;
   readonly clientStartedAt: number;
@@ -177,6 +179,7 @@ export class TrialReporter {
       healthyMs: !end && readiness.status === 'healthy' ? Math.floor(now - readiness.since) : 0,
       ...(end && { reason: toReportText(end.reason, maxReasonLength) }),
       ...this.counters?.describe(offer),
+      ...this.deps.serviceFields(),
       // The offer of a halted rollout has no candidates, so it does not say which configs matter.
       ...restarts.forRolloutReport((key) => offer.isHalted || offer.texts.has(key)),
     };

@@ -243,6 +243,19 @@ describe('the metrics of a service', () => {
     expect(await scrape(requests(1, 12), requests(5, 13))).toMatchObject({ responses: count(5, 1) });
   });
 
+  it('counts from the first page of a restarted service, which it asks for within 250 ms', async () => {
+    await scrape(requests(0), requests(3));
+    metrics.onStarted();
+    health.isStarting = true;
+    const startedAt = now;
+    await scrape(requests(0));
+    const pauseWhileStartingMs = now - startedAt;
+    health.isStarting = false;
+
+    expect(await scrape(requests(0), requests(0, 4))).toMatchObject({ responses: count(7, 4) });
+    expect([pauseWhileStartingMs, now - startedAt]).toEqual([250, 8_250]);
+  });
+
   it('does not use counters that jump between workers, until they stop jumping', async () => {
     const first = recorded('flask-3workers');
     const second = first.replaceAll('} 2.0', '} 5.0');

@@ -1,9 +1,9 @@
 import { setFlagsFromString } from 'node:v8';
 import type { SignalSource, SignalTotals } from '../../../../../libs/client/src/signals/signal-source';
 import type { AgentLog } from '../agent-log';
-import { sleep } from '../delays';
 import type { HealthCheck } from '../health-check';
 import type { MetricsSettings } from '../settings/agent-settings';
+import { Wakeup } from '../wakeup';
 import { CounterResets } from './counter-resets';
 import { downloadPage, PageError } from './download-page';
 import { type Family, knownFamilies, outcomeFamily } from './families';
@@ -15,6 +15,8 @@ import { emptyTally, increaseOf } from './tally';
 
 /** Rollouts compare counts every five seconds, and each comparison should have new ones. */
 const intervalMs = 4_000;
+/** Counting begins with the first page of a started service, so the agent asks for that page more often. */
+const startIntervalMs = 250;
 /** The pause is this many times as long as the last read, so that a slow page does not keep the service busy. */
 const pauseFactor = 4;
 const oversizedPauseMs = 60_000;
@@ -50,7 +52,10 @@ export class ServiceMetrics implements SignalSource {
   readonly #seenFamilies = new Set<Family>();
   readonly #seenProbeRoutes = new Set<string>();
   readonly #resets = new CounterResets();
+  readonly #wakeup = new Wakeup();
   #previous: Reading | undefined;
+  /** When the agent last started the service. */
+  #startedAt = -Infinity;
   #isMeasured = false;
   #problemSince: number | undefined;
 
@@ -72,10 +77,18 @@ export class ServiceMetrics implements SignalSource {
     this.#resets.expectRestart();
   }
 
+  /** Announces a new process. Its counts are not compared with those of the previous one, which ran other values. */
+  onStarted(): void {
+    this.#previous = undefined;
+    this.#startedAt = performance.now();
+    this.#wakeup.notify();
+  }
+
   async run(signal: AbortSignal): Promise<void> {
     // Parsing leaves much garbage. A sidecar has little memory, so V8 should collect it instead of growing its heap.
     setFlagsFromString('--semi-space-growth-factor=1 --incremental-marking-hard-trigger=20');
-    while (!signal.aborted) await sleep(await this.scrape(), signal);
+    signal.addEventListener('abort', () => this.#wakeup.notify());
+    while (!signal.aborted) await this.#wakeup.wait(await this.scrape());
   }
 
   /** Reads the page once. Resolves with the pause before the next read. */
@@ -93,7 +106,15 @@ export class ServiceMetrics implements SignalSource {
       } else this.#markUnmeasured(error.message);
       if (error.kind === 'too-large') return oversizedPauseMs;
     }
-    return Math.max(intervalMs, pauseFactor * (performance.now() - startedAt));
+    return Math.max(
+      this.#awaitsFirstPage ? startIntervalMs : intervalMs,
+      pauseFactor * (performance.now() - startedAt),
+    );
+  }
+
+  get #awaitsFirstPage(): boolean {
+    const hasPage = this.#previous?.isServiceStarting === false;
+    return !hasPage && performance.now() - this.#startedAt < missingPageGraceMs;
   }
 
   #record(current: Reading): void {

@@ -16,6 +16,10 @@ export interface ReloadAction {
 export interface ReloadGate {
   /** Called once for each batch of changes, but not before a retry. Resolves early if the signal is aborted. */
   waitForDecision(signal: AbortSignal): Promise<'restart' | 'skip'>;
+}
+
+/** Is notified around each run of the actions. */
+export interface ReloadObserver {
   beforeActions(): void;
   afterActions(hasSucceeded: boolean): void;
 }
@@ -26,6 +30,7 @@ export interface ReloadOptions {
   readonly spreadMs: number;
   readonly random: () => number;
   readonly gate?: ReloadGate | undefined;
+  readonly observers?: readonly ReloadObserver[];
   /** Called once all actions have succeeded for every change up to this sequence number. */
   readonly onDone: (sequence: number) => Promise<void>;
 }
@@ -93,7 +98,8 @@ export class ReloadScheduler {
     const changedAt = this.#changedAt;
     this.#lastDelayedSequence = targetSequence;
     if (decision === 'skip') return this.#complete(targetSequence);
-    this.options.gate?.beforeActions();
+    const { observers = [] } = this.options;
+    for (const observer of observers) observer.beforeActions();
     const errorMessages: string[] = [];
     for (const action of this.actions) {
       if (signal.aborted) return Infinity;
@@ -107,7 +113,7 @@ export class ReloadScheduler {
       }
     }
     this.#attemptedSequence = targetSequence;
-    this.options.gate?.afterActions(errorMessages.length === 0);
+    for (const observer of observers) observer.afterActions(errorMessages.length === 0);
     if (errorMessages.length > 0) {
       const delayMs = this.#backoff.next();
       for (const reason of errorMessages) this.options.log.warn(`${reason} Retrying in ${formatSeconds(delayMs)}.`);

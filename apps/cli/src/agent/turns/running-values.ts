@@ -6,7 +6,7 @@
 // A config is untried while its two values differ. It is uncertain if the agent cannot tell which value the service
 // has, for example after a failed reload. In both cases it is outdated, and needs a load.
 // A candidate is a value that a rollout is trying, and that has not been published.
-// `ServiceTurns` records the writes and loads. Times are from the agent's `performance.now()`.
+// `ServiceLoads` records the writes and loads. Times are from the agent's `performance.now()`.
 import type { TurnCandidate } from './turn-messages';
 
 /** The part of a config that the service gets at a load (see `selectDelivered`). */
@@ -46,6 +46,10 @@ export class RunningValues {
 
   get isFullyWritten(): boolean {
     return this.#unwrittenKeys.size === 0;
+  }
+
+  get isUncertain(): boolean {
+    return this.#uncertainKeys.size > 0;
   }
 
   get latestCandidates(): readonly TurnCandidate[] {

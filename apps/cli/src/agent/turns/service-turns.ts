@@ -2,24 +2,23 @@
 //
 // The agent passes configs to its service in files and environment variables. It calls this class after each write of
 // the files, after each health probe, and around each run of the reload actions (`--signal`, `--reload` and
-// `--restart`). The class forwards these events to two others:
+// `--restart`). The class connects two others:
 //
 // - `RunningValues` (running-values.ts) knows which values the service has loaded. A config is untried if the service
 //   has not been given its latest value, uncertain if its loaded value is unknown, and outdated in both cases.
+//   `ServiceLoads` (service-loads.ts) keeps it up to date, so the agent passes each event to that class first.
 // - `TurnTaker` (turn-taker.ts) asks for the turn, decides when to restart, and reports the result to the cluster.
 //
 // A candidate is a value that a rollout is trying, and withdraws if it halts. Everything runs on the agent's event
 // loop.
 import { systemRuntime } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
-import { findFinishedAfter } from '../agent-values';
 import { type HealthCheck, isPortClosed } from '../health-check';
-import type { ReloadGate } from '../reload/reload-scheduler';
 import type { Service } from '../service';
 import type { AgentSettings, TurnSettings } from '../settings/agent-settings';
 import type { WatchedProjects } from '../watched-projects';
 import { ConnectedCluster } from './connected-cluster';
-import { type DeliveredConfigs, RunningValues } from './running-values';
+import type { RunningValues } from './running-values';
 import type { TurnValues } from './turn-messages';
 import { type RestartDecision, TurnTaker } from './turn-taker';
 
@@ -42,38 +41,25 @@ export interface AgentParts {
   readonly isServiceUp: () => boolean;
 }
 
-/** The state after a write of the files. */
-export interface WrittenValues {
-  readonly configs: DeliveredConfigs;
+interface Write {
   /** The log index of the agent's first project when the write began. Only that project gives turns. */
   readonly index: number;
-  /** The configs that have changed since the write began, or that it failed to write. */
-  readonly unwrittenKeys: ReadonlySet<string>;
-  readonly hasChangedFiles: boolean;
-  /** Whether the write has changed files that may have held a candidate. */
-  readonly hasReplacedCandidate: boolean;
   /** Whether a reload is scheduled or running, for this write or an earlier one. */
   readonly needsReload: boolean;
-  /** Whether a change is held back, for example because it failed validation. */
-  readonly hasRejectedChange: boolean;
 }
 
 /** A run of the reload actions. */
 interface ReloadRun {
   readonly values: TurnValues;
-  readonly keys: readonly string[];
-  /** Whether the service may have had a candidate before this run, and so may still have it if the run fails. */
-  readonly mayReplaceCandidate: boolean;
   readonly wasServiceUp: boolean;
 }
 
-export class ServiceTurns implements ReloadGate {
-  readonly running: RunningValues;
+export class ServiceTurns {
   readonly #cluster: ConnectedCluster;
   readonly #taker: TurnTaker;
   /** Set while a reload waits in `waitForDecision`. */
   #resolveDecision: ((decision: RestartDecision) => void) | undefined;
-  #lastWrite: WrittenValues | undefined;
+  #lastWrite: Write | undefined;
   #currentRun: ReloadRun | undefined;
   /** When the service last started or reloaded, from `performance.now()`. */
   #lastStartAt = -Infinity;
@@ -82,13 +68,10 @@ export class ServiceTurns implements ReloadGate {
   constructor(
     private readonly settings: AgentSettings,
     turns: TurnSettings,
+    private readonly running: RunningValues,
     private readonly agent: AgentParts,
   ) {
     const { projects, log } = agent;
-    this.running = new RunningValues(
-      () => performance.now(),
-      (key, candidate) => findFinishedAfter(projects, key, candidate) !== undefined,
-    );
     this.#cluster = new ConnectedCluster(settings, () => projects.firstClient);
     this.#taker = new TurnTaker(
       { ...turns, spreadMs: settings.spreadMs },
@@ -117,13 +100,9 @@ export class ServiceTurns implements ReloadGate {
     return this.#taker.unreadKeys;
   }
 
-  onWritten(write: WrittenValues): void {
+  onWritten(write: Write): void {
     const isFirstWrite = this.#lastWrite === undefined;
-    const hasNewValues = this.running.recordWrite(write.configs, write.unwrittenKeys);
     this.#lastWrite = write;
-    if (!write.needsReload) this.onUpToDate();
-    // Files changed although no value did, so the write repaired an edited file. The service may have read the edit.
-    else if (write.hasChangedFiles && !hasNewValues) this.running.markUncertain();
     if (isFirstWrite && !this.agent.service) this.#adoptService(write);
     // A waiting reload is decided again, because the new values may need another turn, or none.
     if (this.#resolveDecision) this.#requestRestart();
@@ -131,9 +110,6 @@ export class ServiceTurns implements ReloadGate {
 
   /** Records that the service starts for the first time, with the values that were written last. */
   onFirstStart(): void {
-    this.running.recordLoad();
-    // `--signal` and `--reload` may be for another process, which still has the old files.
-    if (this.#lastWrite?.needsReload) this.running.markUncertain();
     this.#recordStart(this.#latestValues);
   }
 
@@ -155,38 +131,20 @@ export class ServiceTurns implements ReloadGate {
   /** Called just before the reload actions run. */
   beforeActions(): void {
     this.#taker.onRestarting();
-    const { outdatedKeys, mayRunCandidate } = this.running;
-    this.#currentRun = {
-      values: this.#latestValues,
-      keys: outdatedKeys,
-      mayReplaceCandidate: mayRunCandidate,
-      wasServiceUp: this.agent.isServiceUp(),
-    };
-    this.running.recordLoad();
+    this.#currentRun = { values: this.#latestValues, wasServiceUp: this.agent.isServiceUp() };
   }
 
   afterActions(hasSucceeded: boolean): void {
     if (!this.#currentRun) return;
-    const { values, keys, mayReplaceCandidate, wasServiceUp } = this.#currentRun;
+    const { values, wasServiceUp } = this.#currentRun;
     this.#currentRun = undefined;
     if (!hasSucceeded) {
-      this.running.markUncertain(keys);
-      if (mayReplaceCandidate) this.running.markCandidateUncertain();
       if (!wasServiceUp) this.#taker.giveBackTurn();
       return this.#taker.onRestartFailed(values);
     }
-    // A reload gives the service the values that were current when the reload began.
-    if (!this.settings.restart) return this.#recordStart(values);
-    // The new process has the values of its start, which may have changed while the old one was stopping.
-    this.running.recordLoad();
-    this.#recordStart(this.#latestValues);
-  }
-
-  /** Call this when no reload is left to do. */
-  onUpToDate(): void {
-    // If a value still differs from the loaded one, the difference needs no reload, so the value counts as loaded. The
-    // exception is a value that arrived together with a rejected change.
-    if (!this.#lastWrite?.hasRejectedChange) this.running.recordLoad();
+    // A reload gives the service the values that were current when the reload began. A new process has the values of
+    // its start, which may have changed while the old one was stopping.
+    this.#recordStart(this.settings.restart ? this.#latestValues : values);
   }
 
   /** `error` is undefined if the health probe succeeded. */
@@ -196,8 +154,6 @@ export class ServiceTurns implements ReloadGate {
       if (this.agent.health?.wasGoodAfter(this.#lastStartAt)) this.#taker.onProbe('good');
       return;
     }
-    // A closed port may mean that an external supervisor is restarting the service, which then reads the new files.
-    if (isPortClosed(error) && !this.agent.service) this.running.markUncertain(this.running.untriedKeys);
     this.#taker.onProbe(isPortClosed(error) ? 'closed' : 'failed');
   }
 
@@ -244,13 +200,11 @@ export class ServiceTurns implements ReloadGate {
   }
 
   /** Infers from the first write which values a service has, if the agent does not start that service itself. */
-  #adoptService({ needsReload, hasReplacedCandidate }: WrittenValues): void {
+  #adoptService({ needsReload }: Write): void {
     // Without earlier files, the service can only start with the ones that were just written.
     if (!this.agent.hadFiles) this.onFirstStart();
     // The existing files were current, so the service may be serving with the latest values.
     else if (!needsReload) this.#taker.onFound(this.#latestValues);
-    // The service may still run with a candidate from the old files.
-    else if (hasReplacedCandidate) this.running.markCandidateUncertain();
   }
 
   #recordStart(values: TurnValues): void {

@@ -12,10 +12,12 @@ export interface TurnCandidate {
 
 /** Identifies the values of one start or reload. */
 export interface TurnValues {
-  /** The log index of the published values. */
+  /** The log index of the published values, or 0 if they are unknown. */
   readonly index: number;
   readonly candidates: readonly TurnCandidate[];
 }
+
+export const unknownValues: TurnValues = { index: 0, candidates: [] };
 
 /** The values that the service would restart with, and how they differ from the running ones. */
 export interface NeededRestart extends TurnValues {

@@ -14,6 +14,7 @@ import type { AgentLog } from '../agent-log';
 import { formatSeconds } from '../delays';
 import { maxFailedProbes } from '../health-check';
 import type { NeededRestart, TurnCluster, TurnFailure, TurnOutcome, TurnReply, TurnValues } from './turn-messages';
+import { unknownValues } from './turn-messages';
 import { TurnOutbox } from './turn-outbox';
 
 export interface TurnOptions {
@@ -64,9 +65,6 @@ interface Start {
   /** It is `unknown` until the first good probe, or a failure before that. */
   outcome: 'unknown' | 'failed' | 'healthy';
 }
-
-/** The protocol uses index 0 for values that are unknown. */
-const unknownValues: TurnValues = { index: 0, candidates: [] };
 
 /**
  * While no node responds, a candidate is dropped after a random delay of up to this many times the last start's

@@ -12,10 +12,11 @@ import type { ValueFailure } from './instance';
 import type { AppliedDto } from './instances.dto';
 import { InstancesService } from './instances.service';
 import { ReportTexts } from './report-texts';
+import { toServiceReport } from './service-report.dto';
 
 /**
  * Accepts instances' reports of the changes they have applied. Reports use the project's API key and pass the same
- * admission checks as reads, except for a goodbye. Those with pending configs do not count against the rate limit.
+ * admission checks as reads, except for a goodbye. Those with pending configs or a service do not count against the rate limit.
  */
 @Injectable()
 export class AppliedReportsService {
@@ -30,8 +31,8 @@ export class AppliedReportsService {
   async accept(dto: AppliedDto, request: ContextRequest): Promise<void> {
     const { app, instance, client = '', leaving = false } = dto;
     const apiKey = String(request.headers['x-api-key'] ?? '');
-    // Every instance of an app that reads at startup sends these, and they must not use up the limit for its reads.
-    const isRateLimited = !dto.unreadKeys?.length;
+    // Every instance of an app that restarts for a change sends these, and they must not use up the limit for its reads.
+    const isRateLimited = !dto.unreadKeys?.length && !dto.service;
     // A rollout counts an instance without a goodbye as lost, so a goodbye must get through even during an election.
     if (!leaving || this.apiKeys.grantOf(apiKey) === undefined)
       await this.admission.admit(request, apiKey, { isRateLimited });
@@ -52,6 +53,7 @@ export class AppliedReportsService {
       client,
       index,
       isLeaving: leaving,
+      service: toServiceReport(dto.service && isForeign ? { ...dto.service, index: 0 } : dto.service),
       ...(problem && { problem }),
       ...(failures.length > 0 && { failures }),
       ...(unreadKeys.length > 0 && { unreadKeys, uptimeMs: dto.uptimeMs }),

@@ -63,12 +63,16 @@ export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string =
 
 export const takesTurnsOf = (headers: IncomingHttpHeaders): boolean => headers['x-config-turns'] === '1';
 
-/** The agent and the JVM do. The agent uses the Node client, and every release sends its applied index with the stream. */
-export function handlesSigtermOf(headers: IncomingHttpHeaders): boolean {
-  const sdk = sdkOf(headers);
-  const isAgent = sdk.includes(' node/') && headers['x-config-applied'] !== undefined;
-  return isAgent || sdk.includes(' java/');
-}
+/**
+ * The agent uses the Node client, and every release sends its applied index with the stream. A Node service that
+ * connects with `reportsApplied` looks the same.
+ */
+export const isAgentOf = (headers: IncomingHttpHeaders): boolean =>
+  sdkOf(headers).includes(' node/') && headers['x-config-applied'] !== undefined;
+
+/** The agent and the JVM do. */
+export const handlesSigtermOf = (headers: IncomingHttpHeaders): boolean =>
+  isAgentOf(headers) || sdkOf(headers).includes(' java/');
 
 /** An agent sends this header with its stream and its applied reports while its `--metrics` page is of no use. */
 export const hasUnusableMetrics = (headers: IncomingHttpHeaders): boolean => headers['x-config-metrics'] === 'unusable';

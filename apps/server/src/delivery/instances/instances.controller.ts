@@ -25,8 +25,8 @@ export class InstancesController {
     summary: 'Report applied changes',
     description:
       'Records the log index that an instance has applied, for the instance list. SDKs call this after each ' +
-      'change. The body can have 16 KiB. A goodbye, or a report with `unreadKeys`, does not count against the rate ' +
-      'limit. Send the API key in the X-API-Key header.',
+      'change. The body can have 32 KiB. A goodbye, or a report with `unreadKeys` or `service`, does not count ' +
+      'against the rate limit. Send the API key in the X-API-Key header.',
     security: [{ apiKey: [] }],
   })
   @ApiResponse({ status: 204, description: 'Recorded' })

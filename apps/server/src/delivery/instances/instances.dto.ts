@@ -20,6 +20,7 @@ import { AppLocationDto } from './consumer.dto';
 import { CountersDto, findPeriodProblem } from './counters.dto';
 import { failureKinds, maxNameLength } from './instance';
 import type { ValueFailure } from './instance';
+import { ServiceProperty, ServiceReportDto } from './service-report.dto';
 
 const maxProblemLength = 200;
 const maxFailures = 20;
@@ -169,6 +170,9 @@ export class AppliedDto {
     { message: ({ value }) => findBaselineProblem(value) ?? '' },
   )
   readonly baseline?: CountersDto;
+
+  @ServiceProperty()
+  readonly service?: ServiceReportDto;
 }
 
 export class InstancesQuery {

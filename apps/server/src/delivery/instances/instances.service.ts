@@ -25,6 +25,7 @@ import type { InstanceIdentity, SeenInstance, ValueFailure } from './instance';
 import { InstanceRegistry } from './instance-registry';
 import type { InstanceStream, LimitedWatchers } from './instance-registry';
 import type { ConnectionsDto, InstanceDto, InstancesDto } from './instances.dto';
+import type { ServiceReport } from './loads.rules';
 import { mergeInstances } from './merge-instances.rules';
 import type { InstanceAtNode } from './merge-instances.rules';
 import { findPendingRestarts } from './pending-restarts.rules';
@@ -42,6 +43,7 @@ export interface AppliedReport extends InstanceIdentity {
   readonly uptimeMs?: number | undefined;
   readonly baseline?: Counters;
   readonly hasUnusableMetrics?: boolean;
+  readonly service?: ServiceReport | undefined;
   /** Set if the instance's API key is limited to some configs. */
   readonly patterns?: readonly string[] | undefined;
 }

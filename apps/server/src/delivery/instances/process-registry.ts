@@ -8,10 +8,20 @@ import type { WatchStream } from '../read/watch/watch-stream';
 import { WatchStreams } from '../read/watch/watch-streams';
 import { Watchers } from '../read/watch/watchers';
 import type { Counters } from './counters.rules';
-import { handlesSigtermOf, hasUnusableMetrics, identityKeyOf, identityOf, parseName, takesTurnsOf } from './instance';
+import {
+  handlesSigtermOf,
+  hasUnusableMetrics,
+  identityKeyOf,
+  identityOf,
+  isAgentOf,
+  parseName,
+  takesTurnsOf,
+} from './instance';
 import type { InstanceIdentity, ValueFailure } from './instance';
 import { InstancesService } from './instances.service';
 import type { AppliedReport } from './instances.service';
+import { recordLoad } from './loads.rules';
+import type { Load, ServiceReport } from './loads.rules';
 
 /** A process's stream on this node. */
 export interface Follower extends InstanceIdentity {
@@ -22,6 +32,7 @@ export interface Follower extends InstanceIdentity {
   readonly supportsRollouts: boolean;
   readonly supportsHealth: boolean;
   readonly takesTurns: boolean;
+  readonly isAgent: boolean;
   /** Whether SIGTERM starts an orderly shutdown without any code in the service. */
   readonly handlesSigterm: boolean;
   readonly openedAt: number;
@@ -52,6 +63,8 @@ interface ProcessEntry extends InstanceIdentity {
   baseline?: Counters | undefined;
   /** Whether it is an agent whose `--metrics` page has no usable request metric. */
   hasUnusableMetrics?: boolean | undefined;
+  /** The last starts and reloads of an agent's service, oldest first. */
+  loads?: readonly Load[];
 }
 
 /** The registry updates a process in place, so a feature can keep a reference and attach its own data to it. */
@@ -132,6 +145,12 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     return process;
   }
 
+  /** Records what a report says about an agent's service. */
+  noteService(projectId: string, identity: InstanceIdentity, service: ServiceReport | undefined): void {
+    const process = service && this.#find(projectId, identity);
+    if (process) process.loads = recordLoad(process.loads ?? [], service, this.now);
+  }
+
   /** Like any applied report, a goodbye is ignored for an unknown process. This method adds the process. */
   noteGoodbye(report: AppliedReport): KnownProcess {
     const process = this.noteContact(report.projectId, report);
@@ -154,6 +173,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
       supportsRollouts,
       supportsHealth: supportsRollouts && headers['x-config-health'] === '1',
       takesTurns: takesTurnsOf(headers),
+      isAgent: isAgentOf(headers),
       handlesSigterm: handlesSigtermOf(headers),
       openedAt: this.now,
     };
@@ -183,6 +203,7 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     process.unreadKeys = report.unreadKeys;
     process.baseline = report.baseline;
     process.hasUnusableMetrics = report.hasUnusableMetrics;
+    this.noteService(report.projectId, report, report.service);
     if (!report.isLeaving) return;
     process.goodbye = { permitted: report.patterns ? new PermittedConfigs(report.patterns) : null };
     this.#update(report.projectId, process, process.presence);

@@ -6,6 +6,9 @@
 // Times are in milliseconds. A node records them on its monotonic clock (`ProcessRegistry.now`). The leader shifts them
 // to its own clock (`ConsensusService.now`) before it merges or judges them.
 import type { ReportedCounters } from '../instances/counters.rules';
+import { type Load, mergeLoads } from '../instances/loads.rules';
+
+export type { Load };
 
 export interface InstanceName {
   readonly app: string;
@@ -60,17 +63,6 @@ export interface HealthReport {
   readonly counters?: ReportedCounters | undefined;
 }
 
-/** One start or reload of an agent's service, with the values that the service got. */
-export interface Load {
-  /** The log index of the published values, or 0 if the agent cannot tell which values its service has. */
-  readonly index: number;
-  /** The candidates of rollouts that replace some of those values. */
-  readonly candidates: readonly { readonly key: string; readonly rollout: string; readonly attempt: number }[];
-  readonly at: number;
-  /** When the agent ordered the service to end: to restart it, or because the agent got a signal. */
-  readonly stoppedAt?: number | undefined;
-}
-
 export interface Process extends InstanceName {
   /** Distinguishes the processes of one instance. */
   readonly client: string;
@@ -84,6 +76,7 @@ export interface Process extends InstanceName {
   readonly handlesSigterm?: boolean | undefined;
   /** True for an agent whose `--metrics` page has no usable request metric. */
   readonly hasUnusableMetrics?: boolean | undefined;
+  /** True for `cg agent`. A Node service that connects with `reportsApplied` looks like an agent without loads. */
   readonly isAgent?: boolean | undefined;
   /** The latest loads of an agent, oldest first. `joinAgents` gives them to the other processes of its instance too. */
   readonly loads?: readonly Load[] | undefined;
@@ -157,13 +150,16 @@ export const instancesOf = (items: readonly { readonly instance: string }[]): re
 export function mergeProcess<View extends Process>(a: View, b: View): View {
   // A node that still has the connection knows the latest state.
   const isFirstNewer = a.isConnected === b.isConnected ? a.lastSeenAt > b.lastSeenAt : a.isConnected;
+  const [newer, older] = isFirstNewer ? [a, b] : [b, a];
   return {
-    ...(isFirstNewer ? a : b),
+    ...newer,
     // One of the nodes may not know these facts, so they are taken from either view. An unknown group is empty.
     group: a.group || b.group,
     pool: a.pool ?? b.pool,
     takesTurns: a.takesTurns ?? b.takesTurns,
     handlesSigterm: a.handlesSigterm ?? b.handlesSigterm,
+    isAgent: a.isAgent ?? b.isAgent,
+    loads: older.loads ? mergeLoads(older.loads, newer.loads ?? []) : newer.loads,
     startedAt: Math.min(a.startedAt, b.startedAt),
     hasLeft: a.hasLeft || b.hasLeft,
   };

@@ -31,13 +31,13 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/v1/auth/refresh',
   '/v1/auth/logout',
   '/v1/auth/exchange',
-  '/v1/watch/applied',
-  '/v1/watch/health',
   '/console/session',
   '/console/session/link',
 ]);
 /** These reports are public too, but they can list 8 KiB of keys several times. */
 const longReportPaths: ReadonlySet<string> = new Set([
+  '/v1/watch/applied',
+  '/v1/watch/health',
   '/v1/watch/counters',
   '/v1/watch/turns',
   '/v1/watch/turns/results',

@@ -20,7 +20,7 @@ class WindowCountersDto {
 const findProblem = (value: unknown): string | undefined => findCountersProblem(value, ['before', 'recent', 'since']);
 const logIndex = { type: 'integer', format: 'int64', minimum: 0, example: 42 } as const;
 
-export class CounterReportDto extends PickType(HealthReportDto, ['app', 'instance', 'client', 'uptimeMs']) {
+export class CounterReportDto extends PickType(HealthReportDto, ['app', 'instance', 'client', 'uptimeMs', 'service']) {
   @ApiProperty({ ...logIndex, description: 'The `id` from the `health` event.' })
   @IsIntBetween(0, Number.MAX_SAFE_INTEGER)
   readonly window: number;

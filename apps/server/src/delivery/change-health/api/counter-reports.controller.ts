@@ -8,6 +8,8 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { ApiKeys } from '../../../access/projects/api-keys';
 import { ReportTexts } from '../../instances/report-texts';
 import { toCounters } from '../../instances/counters.dto';
+import { ProcessRegistry } from '../../instances/process-registry';
+import { toServiceReport } from '../../instances/service-report.dto';
 import { maxNodeAgeMs } from '../../rollouts/conductor/rollout-survey';
 import type { WindowReport } from '../rule/evidence.rules';
 import { LoggedWindows } from '../log/logged-windows';
@@ -24,6 +26,7 @@ export class CounterReportsController {
     private readonly consensus: ConsensusService,
     private readonly apiKeys: ApiKeys,
     private readonly texts: ReportTexts,
+    private readonly registry: ProcessRegistry,
     private readonly windows: LoggedWindows,
     private readonly changes: RecentChanges,
     private readonly processes: WatchedProcesses,
@@ -77,6 +80,7 @@ export class CounterReportsController {
       counters: this.#maskCounters(dto, projectId),
     };
     this.processes.recordCounters(projectId, dto, report, dto.uptimeMs);
+    this.registry.noteService(projectId, dto, toServiceReport(dto.service));
   }
 
   #maskCounters({ counters }: CounterReportDto, projectId: string): WindowReport['counters'] {

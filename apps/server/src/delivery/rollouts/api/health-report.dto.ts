@@ -9,7 +9,7 @@ import type { HealthStatus } from '../../judging/process.rules';
 const maxReasonLength = 2_000;
 const milliseconds = { type: 'integer', minimum: 0, default: 0 } as const;
 
-export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance']) {
+export class HealthReportDto extends PickType(AppliedDto, ['app', 'instance', 'service']) {
   @ApiProperty({
     maxLength: maxNameLength,
     example: '9f3c2a1b7d4e6f80',

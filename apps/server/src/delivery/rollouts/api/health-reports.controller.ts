@@ -19,7 +19,7 @@ export class HealthReportsController {
     summary: 'Report health during a rollout',
     description:
       'Records how an instance fares with the candidates of a rollout. SDKs call this every few seconds while they ' +
-      'hold one or serve as a control. The body can have 16 KiB. It does not count against the rate limit. ' +
+      'hold one or serve as a control. The body can have 32 KiB. It does not count against the rate limit. ' +
       'Send the API key in the X-API-Key header.',
     security: [{ apiKey: [] }],
   })

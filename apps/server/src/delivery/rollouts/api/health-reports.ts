@@ -9,8 +9,10 @@ import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { withheldFromOwner } from '../../instances/consumer-instances.rules';
 import { toReportedCounters } from '../../instances/counters.dto';
+import { ProcessRegistry } from '../../instances/process-registry';
 import { toPlainText } from '../../instances/reason.rules';
 import { ReportTexts, withheldText } from '../../instances/report-texts';
+import { toServiceReport } from '../../instances/service-report.dto';
 import type { HealthReport, InstanceName, Role } from '../../judging/process.rules';
 import { haltOnEvidence } from '../commands/conduct-rollout.command';
 import { controlAttemptOf } from '../conductor/candidate-frames';
@@ -39,6 +41,7 @@ export class HealthReports {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly apiKeys: ApiKeys,
+    private readonly registry: ProcessRegistry,
     private readonly tracker: HolderTracker,
     private readonly texts: ReportTexts,
   ) {}
@@ -64,6 +67,7 @@ export class HealthReports {
     const processStartedAt = report.at - uptimeMs;
     // A rejection is recorded before its reason waits for the history, so that the stage cannot pass meanwhile.
     this.tracker.record({ projectId, attempt: rollout.attempt }, { app, instance, client }, report, processStartedAt);
+    this.registry.noteService(projectId, dto, toServiceReport(dto.service));
     if (report.status !== 'rejected') return;
     const reason =
       consumerName === undefined ? await this.texts.sanitizeReason(dto.reason ?? '', grant) : withheldFromOwner;

@@ -17,7 +17,7 @@ import type { RolloutPart } from './rollout-parts';
 
 /** Converts the registry's entry to the plain data that the rules take. */
 export function toProcess(process: KnownProcess, now: number): Process {
-  const { app, instance, client, presence, follower, startedAt, lastSeenAt, goodbye } = process;
+  const { app, instance, client, presence, follower, startedAt, lastSeenAt, goodbye, loads } = process;
   const isConnected = presence === 'streaming';
   return {
     app,
@@ -27,6 +27,8 @@ export function toProcess(process: KnownProcess, now: number): Process {
     pool: follower?.pool,
     takesTurns: follower?.takesTurns || undefined,
     handlesSigterm: follower?.handlesSigterm,
+    isAgent: loads ? true : follower?.isAgent,
+    loads,
     hasUnusableMetrics: process.hasUnusableMetrics,
     startedAt,
     lastSeenAt: isConnected ? now : lastSeenAt,

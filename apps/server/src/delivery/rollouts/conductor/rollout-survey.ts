@@ -23,6 +23,7 @@ import type { Rollout } from '../../../content/write-gate/tables/rollout.entity'
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { qualifyApp } from '../../instances/consumers.rules';
+import { shiftLoad } from '../../instances/loads.rules';
 import type { Consumer } from '../../instances/consumers.rules';
 import { instanceKeyOf } from '../../instances/instance';
 import { warmUpMs } from '../../instances/instance-registry';
@@ -341,6 +342,7 @@ export const shift = <View extends Process>(process: View, offset: number): View
   ...process,
   startedAt: Math.round(process.startedAt + offset),
   lastSeenAt: Math.round(process.lastSeenAt + offset),
+  loads: process.loads?.map((load) => shiftLoad(load, offset)),
 });
 
 function shiftObserved(process: ObservedProcess, offset: number): ObservedProcess {

@@ -3,29 +3,18 @@ import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsOptional, IsString, Matches, 
 import { IsIntBetween, IsStringUpTo } from '../../../common/http/validation/bounds';
 import { maxNameLength } from '../../instances/instance';
 import { AppliedDto } from '../../instances/instances.dto';
+import {
+  candidateListRule,
+  HeldCandidateDto,
+  isCandidateList,
+  maxCandidates,
+} from '../../instances/service-report.dto';
 import { restartFailureKinds } from '../rule/turn.rules';
-import type { HeldCandidate, RestartFailure } from '../rule/turn.rules';
+import type { RestartFailure } from '../rule/turn.rules';
 
 const maxKeys = 200;
 const maxUnavailablePattern = /^(?:[1-9][0-9]{0,5}|(?:[1-9][0-9]?|100)%)$/;
 const results = ['healthy', 'failed', 'skipped'] as const;
-
-class HeldCandidateDto implements HeldCandidate {
-  @ApiProperty({ example: 'env' })
-  readonly key: string;
-
-  @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2', description: 'The `id` of the rollout.' })
-  readonly rollout: string;
-
-  @ApiProperty({ type: 'integer', format: 'int64', example: 42 })
-  readonly attempt: number;
-}
-
-const isCandidate = (value: Partial<HeldCandidate> | null): boolean =>
-  typeof value?.key === 'string' && typeof value.rollout === 'string' && Number.isSafeInteger(value.attempt);
-
-const isCandidateList = (value: unknown): boolean =>
-  Array.isArray(value) && value.length <= maxKeys && value.every(isCandidate);
 
 class RestartFailureDto implements RestartFailure {
   @ApiProperty({ enum: restartFailureKinds, example: 'exit' })
@@ -57,12 +46,13 @@ class TurnClientDto extends PickType(AppliedDto, ['app', 'instance', 'client']) 
   @IsIntBetween(0, Number.MAX_SAFE_INTEGER)
   readonly index: number;
 
-  @ApiPropertyOptional({ type: [HeldCandidateDto], maxItems: maxKeys, description: 'The candidates among the values.' })
+  @ApiPropertyOptional({
+    type: [HeldCandidateDto],
+    maxItems: maxCandidates,
+    description: 'The candidates among the values.',
+  })
   @IsOptional()
-  @ValidateBy(
-    { name: 'isCandidateList', validator: { validate: isCandidateList } },
-    { message: `must have at most ${maxKeys} items, each with a key, a rollout and an attempt` },
-  )
+  @ValidateBy({ name: 'isCandidateList', validator: { validate: isCandidateList } }, { message: candidateListRule })
   readonly candidates?: readonly HeldCandidateDto[];
 }
 

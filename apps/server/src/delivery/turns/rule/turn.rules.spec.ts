@@ -6,7 +6,8 @@ import type { ListedInstance } from './progress.rules';
 import { recordGoodbye, recordResult } from './result.rules';
 import type { Result } from './result.rules';
 import { noTurns, withoutReleased } from './turn.rules';
-import type { AppTurns, CurrentValues, HeldCandidate } from './turn.rules';
+import type { AppTurns, CurrentValues } from './turn.rules';
+import type { HeldCandidate } from '../../instances/loads.rules';
 
 interface AskOptions extends Partial<Ask> {
   readonly keys?: readonly string[];

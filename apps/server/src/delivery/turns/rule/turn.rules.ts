@@ -10,6 +10,7 @@
 //   restarts that service.
 // Times are in milliseconds since the epoch.
 import type { InstanceIdentity } from '../../instances/instance';
+import type { HeldCandidate } from '../../instances/loads.rules';
 
 /** Identifies a value of a config without revealing it. */
 export interface Change {
@@ -18,12 +19,6 @@ export interface Change {
   readonly index: number;
   /** The ID of the rollout. Set only for a candidate. */
   readonly rollout?: string | undefined;
-}
-
-export interface HeldCandidate {
-  readonly key: string;
-  readonly rollout: string;
-  readonly attempt: number;
 }
 
 /** The values of a service: those that were published up to a log index, with some replaced by candidates. */
