@@ -61,6 +61,8 @@ export interface AppPlan {
   readonly errorShare: number;
   /** Added for 25 seconds after a start or a new value. */
   readonly warmUpErrorShare: number;
+  /** Whether every request and job fails for the first 15 seconds of work after a start. */
+  readonly failsWhenCold: boolean;
   readonly stallShare: number;
   /** The mean lifetime of a spot instance. */
   readonly spotLifeMs: number | undefined;
@@ -255,6 +257,7 @@ const drawApp = (name: string, size: number, random: Random, client = drawClient
   responsesPerSecond: random.happens(0.2) ? 0 : logUniform(random, 0.01, 500),
   errorShare: logUniform(random, 0.000_5, 0.05),
   warmUpErrorShare: random.happens(0.3) ? random.next() / 2 : 0,
+  failsWhenCold: random.happens(0.1),
   stallShare: random.happens(0.1) ? logUniform(random, 0.001, 0.05) : 0,
   spotLifeMs: random.happens(0.2) ? logUniform(random, 5, 50) * 60 * minute : undefined,
   cycle: undefined,

@@ -12,6 +12,7 @@ export interface Period {
 }
 
 const warmUpMs = 25_000;
+const coldOutageMs = 15_000;
 
 /** Returns the share of the period that an episode covers. */
 const overlap = ({ from, to }: Period, at: number, durationMs: number): number =>
@@ -39,6 +40,7 @@ export class Workload {
   ratesIn(period: Period): Rates {
     const rates = this.#usualRates(period);
     this.#addWarmUp(rates, period);
+    this.#addColdOutage(rates, period);
     this.#addIncidents(rates, period);
     this.#addDisturbances(rates, period);
     addDamage(rates, period);
@@ -90,6 +92,14 @@ export class Workload {
     rates.jobsPerSecond *= 1 - downShare;
     const warmth = Math.max(0, period.from - coldAt - restartMs) / (work.coldStart.durationMs * this.noiseFactor);
     rates.latencyMs *= 1 + (work.coldStart.slowdown - 1) * Math.max(0, 1 - warmth);
+  }
+
+  /** Longer noise does not prolong this, because a longer outage must halt a rollout. */
+  #addColdOutage(rates: Rates, period: Period): void {
+    if (!this.slot.plan.failsWhenCold) return;
+    const share = overlap(period, this.startedAt, coldOutageMs);
+    rates.errorShare += share;
+    rates.jobErrorShare += share;
   }
 
   #addIncidents(rates: Rates, period: Period): void {
