@@ -11,7 +11,7 @@ import { StagedProject } from './rollouts/staged-project';
 
 const sdk = join(__dirname, '../../dist/libs/client/src/index.js');
 const stages = [25, 50, 100].map((percent) => ({ percent, seconds: 10 }));
-/** Covers the warm-up of a client in these stages, and the interval at which the leader copies its totals. */
+/** Covers the interval at which the leader copies its totals. */
 const settleMs = 7_000;
 
 /** Sends requests to real services, and counts the responses by the value that each service used. */

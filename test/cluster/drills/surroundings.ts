@@ -12,7 +12,7 @@ import type { Deployment } from './deployment';
 import { globalModules } from './supervised-service';
 import type { SupervisedService } from './supervised-service';
 
-/** Covers a client's warm-up, and enough requests to show its usual behavior. */
+/** Covers enough requests to show a client's usual behavior. */
 export const baselineMs = 70_000;
 export const probeAgent = 'HealthCheck/1.0';
 

@@ -28,7 +28,7 @@ interface WebService {
 }
 
 const requestIntervalMs = 100;
-/** Enough to outlast the warm-up of a short stage, and then give the app a baseline. */
+/** Enough to give the app a baseline. */
 const earlierRequests = 100;
 
 /** Starts a service, and sends it requests until it is stopped. */

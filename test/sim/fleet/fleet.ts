@@ -91,7 +91,7 @@ export class Fleet {
     for (const pod of this.#pods) if (pod.seen.isConnected) this.#offer(pod);
   }
 
-  /** The former holders report again, and no longer omit their warm-up. */
+  /** The former holders report again. */
   halt(roleOf: RoleLookup): void {
     this.#isHalted = true;
     this.assign(roleOf);
@@ -211,7 +211,7 @@ export class Fleet {
       const departed = { ...pod.seen, lastSeenAt: now, isConnected: false, hasLeft: true };
       this.#pods.push({ ...pod, seen: departed, isRunning: false });
       pod.seen = { ...pod.seen, client: String(this.#startCount++), startedAt: now, roleSince: now, report: null };
-      pod.traffic = pod.traffic.forkAt(now);
+      pod.traffic = new Traffic(now, this.random);
       if (pod.isPending) this.#take(pod);
       this.#recycleWorker(pod, lifeMs);
     });
@@ -365,7 +365,7 @@ export class Fleet {
   #report({ seen, slot: { plan }, traffic, tookAt, isPending }: Pod, at: number): void {
     const { role, roleSince } = seen;
     if (!reportsHealth(role)) return;
-    const counters = traffic.report(roleSince, plan, this.#isHalted ? 0 : undefined);
+    const counters = traffic.report(roleSince, plan);
     const hidesRead = isPending && plan.mixedUse === 'unreported';
     seen.report = {
       role,

@@ -1,5 +1,5 @@
 import type { Count, Counters, ReportedCounters } from '../../../apps/server/src/delivery/instances/counters.rules';
-import { counterPeriodsOf } from '../../../apps/server/src/delivery/judging/report-periods.rules';
+import { countedPeriods } from '../../../apps/server/src/delivery/judging/report-periods.rules';
 import type { Random } from '../random';
 import type { AppPlan } from './scenario';
 
@@ -35,7 +35,6 @@ const emptySample = {
 type Sample = Readonly<typeof emptySample>;
 
 const maxLatencyMs = 10_000;
-const periods = counterPeriodsOf({ stageMs: 600_000 });
 
 const toCount = (good: number, bad: number): Count => ({ all: good + bad, bad });
 
@@ -62,15 +61,10 @@ export class Traffic {
   readonly #samples: Sample[];
 
   constructor(
-    private readonly startedAt: number,
+    startedAt: number,
     private readonly random: Random,
-    countedFrom = startedAt,
   ) {
-    this.#samples = [{ ...emptySample, at: countedFrom }];
-  }
-
-  forkAt(now: number): Traffic {
-    return new Traffic(this.startedAt, this.random, now);
+    this.#samples = [{ ...emptySample, at: startedAt }];
   }
 
   get countedUntil(): number {
@@ -112,16 +106,14 @@ export class Traffic {
   }
 
   /** Returns the counts that the app's client would send. */
-  report(roleSince: number, plan: AppPlan, warmUpMs = periods.warmUpMs): ReportedCounters | undefined {
+  report(roleSince: number, plan: AppPlan): ReportedCounters | undefined {
     if (plan.client === 'unmeasured') return undefined;
     const last = this.#samples.at(-1)!;
-    const warmAt = this.startedAt + warmUpMs;
-    const earliest = this.#firstFrom(Math.max(warmAt, roleSince - periods.beforeMs));
-    const offered = this.#firstFrom(Math.max(warmAt, roleSince));
+    const earliest = this.#firstFrom(roleSince - countedPeriods.beforeMs);
+    const offered = this.#firstFrom(roleSince);
     return { before: toCounters(earliest, offered, plan), since: toCounters(offered, last, plan) };
   }
 
-  /** Includes the warm-up. */
   countBetween(from: number, to: number, plan: AppPlan): Counters {
     return toCounters(this.#firstFrom(from), this.#firstFrom(to), plan);
   }

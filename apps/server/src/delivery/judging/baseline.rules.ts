@@ -5,6 +5,7 @@
 // - each process's own counts from the ten minutes before it became a holder or control. That may be in a later stage
 //   of a rollout, when other processes already have the change.
 import type { Count } from '../instances/counters.rules';
+import { isFailureSignal } from './signals.rules';
 import type { SignalBaseline, Work } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
 
@@ -12,6 +13,8 @@ import type { AppBaseline } from './trial.rules';
 export const minSampleSize = 20;
 /** An app was healthy before the change if its failure share was below this. */
 export const healthyShare = 0.05;
+/** From this failure share on, work counts as failing, whatever is normal for the app. */
+export const failingShare = 0.5;
 /**
  * In a healthy app, this caps the failure share that a process takes from its own earlier counts. It is high enough to
  * excuse one faulty machine, and low enough that an outage still exceeds it.
@@ -56,6 +59,12 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
     badPerEvent: Math.max(ownBadPerEvent, appBadPerEvent ?? 0),
     goodRate: own.goodRate === undefined ? appRate : Math.min(own.goodRate, appRate ?? Infinity),
   };
+}
+
+/** Returns whether at least half of the signal's events failed before the change. The requirement is then 20% or less. */
+export function wasFailingBefore(signal: string, before: Count, app: AppBaseline): boolean {
+  // The duration affects only the baseline's throughput, which is not needed here.
+  return isFailureSignal(signal) && baselineOf(signal, { ...before, seconds: 0 }, app).badPerEvent >= failingShare;
 }
 
 /** Returns whether either source has enough events for a baseline. */

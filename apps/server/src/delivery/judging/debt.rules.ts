@@ -32,6 +32,8 @@ export interface Sample {
   readonly isHolder: boolean;
   /** Whether a holder needs a restart to use the whole change. It may already use a part of it. */
   readonly isPending?: boolean;
+  /** Whether this is among the first work after a start, which may fail for its own reasons. */
+  readonly isWarmingUp?: boolean;
   /** The counts from before the process became a holder or control. */
   readonly before: Counters;
   /** The counts during this step. */

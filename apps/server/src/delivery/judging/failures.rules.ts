@@ -14,12 +14,15 @@
 // An `AppView` is one app in a trial, which is the period in which a change is judged. See trial.rules.ts.
 // `scaleToStage` shortens a period if the stage lasts under ten minutes.
 // Times are epoch milliseconds on the leader's clock.
+import { noCount } from '../instances/counters.rules';
+import type { Count } from '../instances/counters.rules';
+import { failingShare, wasFailingBefore } from './baseline.rules';
 import { suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
-import type { Episode, Scorecard, SuspiciousScorecard } from './scorecard.rules';
+import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { kindOf, signalRules } from './signals.rules';
 import { scaleToStage } from './trial.rules';
-import type { AppView, Finding } from './trial.rules';
+import type { AppBaseline, AppView, Finding } from './trial.rules';
 
 const minute = 60_000;
 
@@ -41,7 +44,7 @@ const waitsMs = {
   },
 } as const;
 
-/** An outage is an episode with at least this share and number of failures. */
+/** An outage is work with at least this share and number of failures. */
 const outageShare = 0.8;
 const minOutageCount = 10;
 /** The shortest wait for a failure that is not an outage. */
@@ -51,8 +54,7 @@ export const newLeaderWatchMs = minute;
 /** The controls are healthy if their debt has stayed below this share of the holders' debt. */
 const maxControlDebtShare = 0.25;
 
-const isOutage = (episode: Episode): boolean =>
-  episode.with.bad >= Math.max(minOutageCount, outageShare * episode.with.all);
+export const isOutage = ({ all, bad }: Count): boolean => bad >= Math.max(minOutageCount, outageShare * all);
 
 /** Returns whether the holders have lost so much work that the change cannot be called harmless. */
 export function isSuspicious(
@@ -63,7 +65,7 @@ export function isSuspicious(
   // Without an episode, the holders have no debt. `ignore` has the kinds of signals that the user chose not to judge.
   if (!episode || trial.ignore.some((ignored) => ignored === kindOf(signal))) return false;
   // Short-lived processes are always warming up, and have almost no baseline, so only an outage counts.
-  if (app.isShortLived && !isOutage(episode)) return false;
+  if (app.isShortLived && !isOutage(episode.with)) return false;
   // A short stage has a lower threshold. Debts are in seconds, but `scaleToStage` takes milliseconds.
   const thresholdMs = scaleToStage(suspiciousDebt * 1_000, trial);
   return holders.debt * 1_000 >= thresholdMs;
@@ -94,20 +96,34 @@ function findEndOfWait(view: AppView, scorecard: SuspiciousScorecard): number | 
 function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): number {
   const { signal, episode } = scorecard;
   const isEarly = episode.onset === 'early';
-  // A failure gets the shorter, `attributable` wait in three cases:
+  // A failure gets the shorter, `attributable` wait in four cases:
   // - The change is published to all instances, so it has no controls. A verdict then undoes nothing, and a false one
   //   costs less than a late one.
   // - The controls are healthy, which rules out an incident that affects the whole app.
   // - The app's only instance failed right after it got the change. It has no controls, so the timing has to suffice.
-  const isAttributable = trial.isPublished || areControlsHealthy(scorecard) || (isEarly && app.size === 1);
+  // - A new outage began right after the holders got the change. Waiting would cost more than a false halt.
+  const isTimingEnough = isEarly && (app.size === 1 || isNewOutage(scorecard, app));
+  const isAttributable = trial.isPublished || areControlsHealthy(scorecard) || isTimingEnough;
   const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
   const { reliable, noisy } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
   // The wait of a noisy signal must outlast a warm-up, so it does not shrink with the stage.
   if (signalRules[kindOf(signal)].isNoisy) return noisy;
   // A partial failure always gets a wait, because a cold cache or connection pool can cause one.
-  const waitMs = isOutage(episode) ? reliable : Math.max(reliable, minPartialWaitMs);
+  const waitMs = isOutage(episode.with) ? reliable : Math.max(reliable, minPartialWaitMs);
   return scaleToStage(waitMs, trial);
 }
+
+/** Returns whether the app's work also fails without the change: it did so before, or does so in the controls. */
+export function failsWithoutChange({ signal, before, episode }: Scorecard, app: AppBaseline): boolean {
+  const controls = episode?.without ?? noCount;
+  return controls.bad > failingShare * controls.all || wasFailingBefore(signal, before, app);
+}
+
+/** Only a reliable signal shows an outage, because a noisy one can fail completely during a warm-up. */
+const isNewOutage = (scorecard: SuspiciousScorecard, app: AppBaseline): boolean =>
+  !signalRules[kindOf(scorecard.signal)].isNoisy &&
+  isOutage(scorecard.episode.with) &&
+  !failsWithoutChange(scorecard, app);
 
 /** Controls that did no work during the episode have no debt either, but that does not show that they are healthy. */
 const areControlsHealthy = ({ holders, episode }: SuspiciousScorecard): boolean =>

@@ -31,6 +31,8 @@ export interface Scorecard {
   readonly signal: string;
   readonly holders: Balance;
   readonly controls: Balance;
+  /** The part of the holders' debt that is due to processes that were warming up. */
+  readonly warmUpDebt: number;
   /** The holders' counts from before they took the change. */
   readonly before: Count;
   /** How long the holders have worked without debt since the last step that had `isWidened`. */
@@ -108,6 +110,7 @@ export const openScorecard = ({ app, group, signal }: ScorecardName): Scorecard 
   signal,
   holders: emptyBalance,
   controls: emptyBalance,
+  warmUpDebt: 0,
   before: noCount,
   cleanSeconds: 0,
   wholeChangeSeconds: 0,
@@ -130,8 +133,8 @@ export const inheritScorecard = (name: ScorecardName, failingSince: number | und
 export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorecard {
   const { app, group, signal } = scorecard;
   const holderRating = rateHolders(signal, step);
-  const controlRating = scoreSamples(signal, step.controls, step.baseline);
-  const holders = stepBalance(scorecard.holders, holderRating, step.seconds);
+  const controlRating = scoreSamples(signal, step.controls.filter(isWarm), step.baseline);
+  const { holders, warmUpDebt } = stepHolders(scorecard, holderRating, step);
   const controls = stepBalance(scorecard.controls, controlRating, step.seconds);
   // Time is clean only if the holders had events, and the signal required something of them (`scale` is not zero).
   const hasWorkedWithoutDebt = holders.debt === 0 && holderRating.scale > 0 && holderRating.work.all > 0;
@@ -144,6 +147,7 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
     signal,
     holders,
     controls,
+    warmUpDebt,
     // A step without reports from the holders has no earlier counts, so the known ones are kept.
     before: holderRating.before.all > 0 ? holderRating.before : scorecard.before,
     cleanSeconds: earlier.cleanSeconds + newCleanSeconds,
@@ -157,6 +161,29 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
 
   const episode = scorecard.episode ?? newEpisode(onsetOf(next, step));
   return { ...next, episode: stepEpisode(episode, next, { holderRating, controlRating }, step) };
+}
+
+const isWarm = ({ isWarmingUp }: Sample): boolean => !isWarmingUp;
+
+/** `scale` is zero if the signal required nothing, as when the holders were idle. */
+const hasMetRequirement = ({ scale, shortfall }: Rating): boolean => scale > 0 && shortfall <= 0;
+
+/** Cold starts alone never reach `failingDebt`, but an outage that outlasts the warm-up does so in one more step. */
+const maxWarmUpDebt = failingDebt - suspiciousDebt;
+
+/** Failures during a warm-up add a limited debt, which the first good step cancels. */
+function stepHolders(
+  { signal, holders, warmUpDebt }: Scorecard,
+  rating: Rating,
+  step: ScorecardStep,
+): Pick<Scorecard, 'holders' | 'warmUpDebt'> {
+  const all = stepBalance(holders, rating, step.seconds);
+  const warmHolders = step.holders.filter(isWarm);
+  const warmRating =
+    warmHolders.length < step.holders.length ? rateHolders(signal, { ...step, holders: warmHolders }) : rating;
+  const warm = stepBalance({ ...holders, debt: Math.max(0, holders.debt - warmUpDebt) }, warmRating, step.seconds);
+  const debt = Math.min(all.debt, warm.debt + (hasMetRequirement(rating) ? 0 : maxWarmUpDebt));
+  return { holders: { ...all, debt }, warmUpDebt: Math.max(0, debt - warm.debt) };
 }
 
 /** Returns whether a holder that is not pending had any event of the signal in this step. */
@@ -212,9 +239,7 @@ function nextFailingSince({ failingSince }: Episode, debt: number, rating: Ratin
   if (debt >= failingDebt) return failingSince ?? now;
   // The debt also falls while the holders are idle, as between two bursts of failures. So a drop below `failingDebt` is
   // not enough for a recovery: the holders must do good work, or have repaid most of the debt.
-  // `scale` is zero if the signal required nothing, as when the holders were idle.
-  const hasMetRequirement = rating.scale > 0 && rating.shortfall <= 0;
-  const hasRecovered = hasMetRequirement || debt < suspiciousDebt;
+  const hasRecovered = hasMetRequirement(rating) || debt < suspiciousDebt;
   return hasRecovered ? undefined : failingSince;
 }
 

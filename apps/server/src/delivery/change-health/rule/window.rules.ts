@@ -18,7 +18,7 @@
 //   new watch of it. The change is tried once the restarted processes have worked well with it.
 import type { Count } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
-import { counterPeriodsOf, reportIntervalOf } from '../../judging/report-periods.rules';
+import { countedPeriods, reportIntervalOf } from '../../judging/report-periods.rules';
 import type { AppFacts } from '../../judging/trial.rules';
 
 export const watchMs = 600_000;
@@ -34,7 +34,7 @@ export const reportMs = reportIntervalOf({ stageMs: watchMs });
  * The periods over which clients count their work (see ../../judging/report-periods.rules.ts). `recentMs` is the length
  * of the one right before the newest change.
  */
-export const counterPeriods = { ...counterPeriodsOf({ stageMs: watchMs }), recentMs: 20_000 } as const;
+export const counterPeriods = { ...countedPeriods, recentMs: 20_000 } as const;
 /** A longer time without work ends a `WorkPeriod`. */
 export const maxPauseMs = 60_000;
 /** Per window. */

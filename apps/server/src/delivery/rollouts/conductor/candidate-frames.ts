@@ -12,7 +12,7 @@ import type { CandidateEntity } from '../../../content/write-gate/tables/rollout
 import { candidates } from '../../../content/write-gate/tables/rollouts.table';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { InstanceName, Role } from '../../judging/process.rules';
-import { counterPeriodsOf, reportIntervalOf } from '../../judging/report-periods.rules';
+import { countedPeriods, reportIntervalOf } from '../../judging/report-periods.rules';
 import type { WatchedKeys } from '../../read/watch/event-frames';
 import { expectsReports } from '../evidence/recovery-window.rules';
 import { maxRank } from '../rule/cuts.rules';
@@ -162,8 +162,8 @@ export class CandidateFrames {
       // An unjudged holder gets the candidates but sends no reports, because a large app has too many holders.
       cuts: [{ app, cut: maxRank, reportCut: role === 'unjudged-holder' ? noRankReports : null }],
       reportMs: reportIntervalOf(rollout),
-      counters: counterPeriodsOf(rollout),
-      ...(isHalted && recoveryFieldsOf(rollout)),
+      counters: countedPeriods,
+      ...(isHalted && { halted: true }),
     };
   }
 }
@@ -196,9 +196,3 @@ function cacheKeyOf(app: string, offers: readonly StreamOffer[], watchedKeys: Wa
   }
   return cacheKey;
 }
-
-/** After a halt, counting needs no warm-up. */
-const recoveryFieldsOf = (rollout: Progress): object => ({
-  halted: true,
-  counters: { ...counterPeriodsOf(rollout), warmUpMs: 0 },
-});

@@ -42,7 +42,7 @@ function aProcess(instance: string, role: Role, since: Counters, before = respon
     instance,
     client: instance,
     group: '',
-    startedAt: 0,
+    startedAt: -900_000,
     lastSeenAt: 0,
     isConnected: true,
     hasLeft: false,

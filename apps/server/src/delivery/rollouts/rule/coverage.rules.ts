@@ -7,12 +7,12 @@
 // the change.
 // A `RolloutAppView` has the stored progress of one app (`app`, see progress.rules.ts), and its processes.
 import { listNames } from '../../../common/problems/list-names';
-import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
+import { hasBaseline, minSampleSize, wasFailingBefore } from '../../judging/baseline.rules';
 import { wholeApp } from '../../judging/groups.rules';
 import { isPending, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
-import { isFailureSignal, isResponsesOrOutcomes } from '../../judging/signals.rules';
+import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
 import { countSuccesses, sumWork } from '../../judging/work.rules';
 import type { RolloutAppView } from './evidence.rules';
@@ -24,8 +24,6 @@ const expectedSignals: readonly ExpectedSignal[] = ['responses', 'stalls'];
 export const minCounts: Readonly<Record<ExpectedSignal, number>> = { responses: 200, stalls: 60 };
 /** The successful requests or jobs that the holders need before the app counts as having worked with a change. */
 export const minWorkCount = 20;
-/** If this share failed before the rollout, a stage tolerates so many failures that passing it shows little. */
-const failingShare = 0.5;
 
 export const describeUnusableMetrics = (apps: readonly string[]): string =>
   `The --metrics page of ${listNames(apps)} has no request metric that the agent can use, so it counts no failed requests. ` +
@@ -80,7 +78,7 @@ export function findBlindSpots(
   return {
     hasStoppedWorking: appWide.some((scorecard) => hasLostTraffic(scorecard, app, rollout)) || undefined,
     lacksBaseline: appWide.some((scorecard) => lacksBaseline(scorecard, app)) || undefined,
-    wasFailingBefore: appWide.some((scorecard) => wasFailing(scorecard, app)) || undefined,
+    wasFailingBefore: appWide.some(({ signal, before }) => wasFailingBefore(signal, before, app)) || undefined,
   };
 }
 
@@ -102,12 +100,4 @@ function hasLostTraffic({ signal, idleSeconds }: Scorecard, app: AppProgress, { 
 function lacksBaseline({ signal, before, holders }: Scorecard, appBaseline: AppBaseline): boolean {
   const hasTraffic = holders.total.all >= minSampleSize;
   return signal === 'refusals' && hasTraffic && !hasBaseline(signal, before, appBaseline);
-}
-
-/** Returns whether at least `failingShare` of the signal's events failed before the change. */
-function wasFailing({ signal, before }: Scorecard, appBaseline: AppBaseline): boolean {
-  if (!isFailureSignal(signal)) return false;
-  // The duration affects only the baseline's throughput, which is not needed here.
-  const { badPerEvent: failureShare } = baselineOf(signal, { ...before, seconds: 0 }, appBaseline);
-  return failureShare >= failingShare;
 }

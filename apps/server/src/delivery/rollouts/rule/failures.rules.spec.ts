@@ -9,7 +9,7 @@ import type { Progress } from './progress.rules';
 import { describeUntested, describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
 
-interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSince'>> {
+interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSince' | 'pool'>> {
   /** The bad share, or the mean latency, in the five seconds up to a time. Null means that there was no work. */
   readonly shareAt: (seconds: number) => number | null;
   readonly earlierShare?: number;
@@ -18,6 +18,8 @@ interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSinc
   readonly isUnread?: true;
   readonly isPending?: true;
   readonly client?: 'unmeasured';
+  /** When it starts and ends, in seconds. By default, it has long been running. */
+  readonly life?: readonly [from: number, to: number];
 }
 
 interface Story extends Partial<Progress> {
@@ -28,6 +30,12 @@ interface Story extends Partial<Progress> {
 const well: Pod = { shareAt: () => 0 };
 const failing = (from = 0, to = Infinity, share = 1): Pod => ({ shareAt: (at) => (at > from && at <= to ? share : 0) });
 const control = (pod = well): Pod => ({ ...pod, role: 'control' });
+
+/** Starts with the change, and fails everything for the first seconds of its work. */
+const cold = (startsAt: number, failingSeconds: number, bootSeconds = 0): Pod => ({
+  life: [startsAt, Infinity],
+  shareAt: (at) => (at > startsAt + bootSeconds ? Number(at <= startsAt + bootSeconds + failingSeconds) : null),
+});
 
 /** A pod handles ten events a second. */
 function countBetween({ shareAt }: Pod, from: number, to: number): Count {
@@ -40,11 +48,13 @@ function countBetween({ shareAt }: Pod, from: number, to: number): Count {
 }
 
 function observe(pod: Pod, instance: string, signal: string, seconds: number): ObservedProcess {
-  const { role = 'holder', group = '', roleSince = 0, earlierShare = 0, earlierCount = 6_000 } = pod;
+  const { role = 'holder', group = '', pool, life, earlierShare = 0, earlierCount = life ? 0 : 6_000 } = pod;
+  const startedAt = (life?.[0] ?? -900) * 1_000;
+  const { roleSince = Math.max(0, startedAt) } = pod;
   const at = seconds * 1_000;
   const past = { all: earlierCount, bad: earlierCount * earlierShare };
   const toCounters = (count: Count, length: number): Counters => ({ seconds: length, counts: { [signal]: count } });
-  const total = countBetween(pod, 0, seconds);
+  const total = countBetween(pod, life?.[0] ?? 0, seconds);
   const measurements = {
     current: { counters: { before: toCounters(past, 600), since: toCounters(total, seconds) } },
     unmeasured: {},
@@ -54,7 +64,8 @@ function observe(pod: Pod, instance: string, signal: string, seconds: number): O
     instance,
     client: '',
     group,
-    startedAt: -900_000,
+    pool,
+    startedAt,
     lastSeenAt: at,
     isConnected: true,
     hasLeft: false,
@@ -73,6 +84,8 @@ function observe(pod: Pod, instance: string, signal: string, seconds: number): O
     },
   };
 }
+
+const isRunning = ({ life }: Pod, at: number): boolean => !life || (life[0] < at && at <= life[1]);
 
 const aRollout = ({ stageMs = 600_000, ...fields }: Partial<Progress>, size: number): Progress => ({
   rolloutId: 'r',
@@ -94,9 +107,12 @@ function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt = Infini
   let rollout = aRollout(fields, pods.length);
   let ledger = openLedger(rollout, 0);
   let announced: number | undefined;
+  let waitedFor: string | undefined;
   const logged = new Set<string>();
   for (let at = 5; at < 5_000; at += 5) {
-    const processes = pods.map((pod, n) => observe(pod, `pod-${n}`, signal, at));
+    const processes = pods.flatMap((pod, n) =>
+      isRunning(pod, at) ? { ...observe(pod, pod.pool ?? `pod-${n}`, signal, at), client: `${n}` } : [],
+    );
     const leaderChangedAt = at >= newLeaderAt ? newLeaderAt * 1_000 : undefined;
     const evidence = { now: at * 1_000, leaderChangedAt, processes, gap: null, checkResults: new Map() };
     ledger = at === newLeaderAt ? openLedger(rollout, evidence.now) : stepLedger(ledger, rollout, evidence);
@@ -104,9 +120,10 @@ function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt = Infini
     if (outcome.kind !== 'wait') {
       const untried = describeUntried(apps).map(({ code }) => code);
       const untested = describeUntested(apps, { reason: null });
-      return { ...outcome, at, announced, untried, untested, logEntries: logged.size };
+      return { ...outcome, at, announced, waitedFor, untried, untested, logEntries: logged.size };
     }
     announced = outcome.haltsAt && outcome.haltsAt / 1_000;
+    waitedFor = outcome.waitingFor;
     logged.add(JSON.stringify(apps));
     rollout = { ...rollout, apps };
   }
@@ -118,8 +135,9 @@ describe('failing holders', () => {
     ['early, while the controls are well', [failing(), control()], 20, 200],
     ['early, in the only instance', [failing()], 20, 200],
     ['early, along with the controls', [failing(), control(failing())], 320, 320],
-    ['early, without controls', [failing(), failing()], 320, 320],
-    ['early, while the controls are idle', [failing(), control({ shareAt: () => null })], 320, 320],
+    ['early, without controls', [failing(), failing()], 20, 320],
+    ['early, while the controls are idle', [failing(), control({ shareAt: () => null })], 20, 320],
+    ['later, without controls', [failing(100), failing(100)], 720, 720],
     ['later, while the controls are well', [failing(100), control()], 240, 720],
     ['later, along with the controls', [failing(100), control(failing(100))], 720, 720],
   ])('halt after the wait for a failure that began %s', (_name, pods, fast, slow) => {
@@ -133,8 +151,9 @@ describe('failing holders', () => {
   });
 
   it('halt sooner in a short stage only for a fast signal', () => {
-    expect(play([failing(), failing()], { stageMs: 5_000 })).toMatchObject({ kind: 'halt', at: 45 });
-    expect(play([failing(), failing()], { stageMs: 5_000, signal: 'calls' })).toMatchObject({ kind: 'halt', at: 320 });
+    const pods = [failing(), control(failing())];
+    expect(play(pods, { stageMs: 5_000 })).toMatchObject({ kind: 'halt', at: 45 });
+    expect(play(pods, { stageMs: 5_000, signal: 'calls' })).toMatchObject({ kind: 'halt', at: 320 });
   });
 
   it('halt with their counts, and name the flag that ignores the signal', () => {
@@ -163,7 +182,7 @@ describe('failing holders', () => {
   });
 
   it('pass only if their own signal is ignored', () => {
-    expect(play([failing()], { signal: 'outcomes:mail', ignore: ['outcomes'] }).kind).toBe('pass');
+    expect(play([failing(0, Infinity, 0.7)], { signal: 'outcomes:mail', ignore: ['outcomes'] }).kind).toBe('pass');
     expect(play([failing()], { signal: 'refusals', ignore: ['latency', 'reads'] }).kind).toBe('halt');
   });
 
@@ -197,10 +216,6 @@ describe('failing holders', () => {
   it('are not excused by an outage before the rollout from which the controls have recovered', () => {
     const afterOutage = (pod: Pod): Pod => ({ ...pod, earlierShare: 0.7 });
     expect(play([failing(), control()].map(afterOutage))).toMatchObject({ kind: 'halt', at: 25 });
-    expect(play([failing(), control(failing())].map(afterOutage))).toMatchObject({
-      kind: 'pass',
-      untried: expect.arrayContaining(['failing-before']),
-    });
   });
 
   it('are reported with the only failing group', () => {
@@ -213,7 +228,69 @@ describe('failing holders', () => {
   });
 });
 
+describe('an outage that is not blamed on the change', () => {
+  const afterOutage = (pod: Pod): Pod => ({ ...pod, earlierShare: 1 });
+
+  it.each<[string, Pod[], Story]>([
+    ['began before the rollout', [failing(), control(failing())].map(afterOutage), {}],
+    ['returns late in the stage', [afterOutage(failing(580))], {}],
+    ['is in an ignored signal', [failing()], { signal: 'outcomes:mail', ignore: ['outcomes'] }],
+    ['is in a holder that uses a part of the change', [afterOutage({ ...failing(), isPending: true })], {}],
+    ['is in the only restarted holder', [afterOutage(failing()), afterOutage({ ...well, isPending: true })], {}],
+  ])('holds the stage if it %s', (_name, pods, story) => {
+    expect(play(pods, story)).toMatchObject({
+      isTimeout: true,
+      waitedFor: expect.stringContaining('No stage passes while most work fails.'),
+    });
+  });
+
+  it('says that the change does not end it', () => {
+    const waitedFor = expect.stringMatching(/^shop: (\S+) of \1 responses .* The change does not end the failure\./);
+    expect(play([afterOutage(failing())])).toMatchObject({ waitedFor });
+    expect(play([failing(), control(failing())])).toMatchObject({ waitedFor, announced: 320 });
+  });
+
+  it("holds the stage after its end, until under four fifths of the stage's work have failed", () => {
+    expect(play([afterOutage(failing(0, 560))])).toMatchObject({ kind: 'pass', at: 705 });
+  });
+
+  it('holds a short stage whose last reports the ledger has not counted yet', () => {
+    const rollout = aRollout({ stageMs: 10_000 }, 1);
+    const evidenceAt = (seconds: number, reportedAt: number) => {
+      const processes = [observe(afterOutage(failing(5)), 'a', 'responses', reportedAt)];
+      return { now: seconds * 1_000, processes, gap: null, checkResults: new Map() };
+    };
+    const ledger = stepLedger(openLedger(rollout, 0), rollout, evidenceAt(9, 5));
+    expect(judge(rollout, evidenceAt(10, 10), ledger.scorecards).outcome.kind).toBe('wait');
+  });
+});
+
+describe('holders that start with the change', () => {
+  it.each([0, 60])('halt 25 s after their first request if they keep failing, and took %s s to boot', (bootSeconds) => {
+    const pods = [cold(0, Infinity, bootSeconds), cold(0, Infinity, bootSeconds)];
+    expect(play(pods)).toMatchObject({ kind: 'halt', at: bootSeconds + 25 });
+  });
+
+  it.each([0, 60])('may fail everything for 15 s one after another, after a boot of %s s', (bootSeconds) => {
+    const pods = [0, 15, 30, 45, 60, 75, 90, 105].map((at) => cold(at, 15, bootSeconds));
+    expect(play([...pods, control()])).toMatchObject({ kind: 'pass', at: 600 });
+  });
+
+  it('hold a short stage only until they work', () => {
+    expect(play([cold(0, 15)], { stageMs: 10_000 })).toMatchObject({ kind: 'pass', at: 20 });
+  });
+
+  it('get one warm-up for all workers of a pool', () => {
+    const workers = [0, 10, 20, 30].map((at): Pod => ({ ...failing(), pool: 'p', life: [at, at + 10] }));
+    expect(play(workers)).toMatchObject({ kind: 'halt', at: 25 });
+  });
+});
+
 describe('a new leader', () => {
+  it('halts without a wait if the holders have never worked with the change', () => {
+    expect(play([failing(), failing()], { newLeaderAt: 15 })).toMatchObject({ kind: 'halt', at: 40 });
+  });
+
   it('keeps the time since which the holders have been failing', () => {
     expect(play([failing(100), control()], { newLeaderAt: 150 })).toMatchObject({ kind: 'halt', at: 240 });
   });
@@ -251,7 +328,11 @@ describe('the result names an app', () => {
 
   it.each<[string, Pod, string[]]>([
     ['whose work stopped', { shareAt: (at) => (at < 100 ? 0 : null) }, ['no-stall-data', 'stopped-working']],
-    ['that was failing before', { ...failing(), earlierShare: 0.9 }, ['no-stall-data', 'failing-before']],
+    [
+      'that was failing before',
+      { ...failing(0, Infinity, 0.7), earlierShare: 0.9 },
+      ['no-stall-data', 'failing-before'],
+    ],
     ['that has stopped sending counts', { ...well, unmeasuredAt: 600 }, ['not-measured']],
     ['that sends no counts', { ...well, client: 'unmeasured' }, ['not-measured']],
   ])('%s', (_name, pod, untried) => {

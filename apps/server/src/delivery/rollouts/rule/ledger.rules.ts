@@ -13,22 +13,31 @@
 // epoch.
 import { groupBy } from '../../../common/group-by';
 import { noCounters, subtract } from '../../instances/counters.rules';
-import type { Counters } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import type { Sample } from '../../judging/debt.rules';
+import { isOutage } from '../../judging/failures.rules';
 import { wholeApp } from '../../judging/groups.rules';
 import { hasDropped, hasReadChange, isLive, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
 import type { HealthReport, ObservedProcess } from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
 import { inheritScorecard } from '../../judging/scorecard.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
-import { countSuccesses } from '../../judging/work.rules';
+import { isResponsesOrOutcomes } from '../../judging/signals.rules';
+import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import type { Evidence } from './evidence.rules';
-import type { Progress } from './progress.rules';
+import { addStageCounts } from './outages.rules';
+import type { StageCounts } from './outages.rules';
+import type { AppProgress, Progress } from './progress.rules';
+import { isWarmingUp, updateFirstWorkTimes } from './warm-up.rules';
+import type { FirstWorkTimes, ReportedWork } from './warm-up.rules';
 
 export interface StageScorecard extends Scorecard {
   /** The successful requests and jobs of the whole app with the change in this stage. Equal in all its scorecards. */
   readonly stageWorkCount?: number;
+  /** Set in the whole app's scorecards for requests and jobs. See outages.rules.ts. */
+  readonly stageCounts?: StageCounts;
+  /** The work of every live holder has been scored up to this time. */
+  readonly scoredUntil?: number;
 }
 
 export interface Ledger {
@@ -37,6 +46,7 @@ export interface Ledger {
   readonly scorecards: readonly StageScorecard[];
   /** The last counted report of each process. Counters are cumulative, so the next step subtracts it. */
   readonly lastReports: ReadonlyMap<string, HealthReport>;
+  readonly firstWorkTimes: FirstWorkTimes;
 }
 
 /**
@@ -64,6 +74,7 @@ export const openLedger = ({ stage, apps }: Progress, now: number): Ledger => ({
     ),
   ),
   lastReports: new Map(),
+  firstWorkTimes: new Map(),
 });
 
 /** Returns the same ledger if no step is due, or if reports may be missing. */
@@ -75,35 +86,69 @@ export function stepLedger(ledger: Ledger, rollout: Progress, evidence: Evidence
 
   // The length is capped, so that a single step after a long interruption cannot add enough debt to halt.
   const seconds = Math.min(now - ledger.steppedAt, 2 * intervalMs) / 1_000;
-  const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
-  // A leader that missed the start of the stage cannot tell whether a failure began right after it.
-  const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence);
-  const processesByApp = groupBy(processes, ({ app }) => app);
+  const pairs = pairReports(processes, ledger);
+  const reported = pairs.flatMap((pair) => findNewWork(pair, evidence) ?? []);
+  const firstWorkTimes = updateFirstWorkTimes(ledger.firstWorkTimes, reported);
+  const reportedByApp = groupBy(reported, ({ process }) => process.app);
   const scorecardsByApp = groupBy(ledger.scorecards, ({ app }) => app);
-  const isNewStage = rollout.stage !== ledger.stage;
+  const step = { rollout, evidence, seconds, isNewStage: rollout.stage !== ledger.stage, firstWorkTimes };
+  const scorecards = rollout.apps.flatMap((app) =>
+    stepApp(app, scorecardsByApp.get(app.app) ?? [], reportedByApp.get(app.app) ?? [], step),
+  );
+  return { steppedAt: now, stage: rollout.stage, scorecards, lastReports: collectLastReports(pairs), firstWorkTimes };
+}
 
-  const appReports = rollout.apps.map((app) => ({
-    app,
-    pairs: pairReports(processesByApp.get(app.app) ?? [], ledger),
-  }));
-  const scorecards = appReports.flatMap(({ app, pairs }) => {
-    const samples = pairs.flatMap((pair) => toSample(pair, evidence) ?? []);
-    // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
-    // app with one instance gains no further holder, so its period runs from when that instance got the change.
-    const isWidened = isNewStage && app.size !== 1;
-    // Whether any holder has read a changed config, now or earlier.
-    const isRead = app.isRead || pairs.some(({ process }) => hasReadChange(process));
-    // A pending holder may use a part of the change without reporting a read.
-    const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
-    const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
-    const previous = scorecardsByApp.get(app.app) ?? [];
-    // A rollout with `requireWork` needs work with the change in each stage. The first step of a stage still has work
-    // from the stage before, and an app that has not read the change works without it, so neither counts.
-    const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
-    return stepAppScorecards(app, previous, samples, step).map((scorecard) => ({ ...scorecard, stageWorkCount }));
+interface LedgerStep {
+  readonly rollout: Progress;
+  readonly evidence: Evidence;
+  readonly seconds: number;
+  readonly isNewStage: boolean;
+  readonly firstWorkTimes: FirstWorkTimes;
+}
+
+function stepApp(
+  app: AppProgress,
+  previous: readonly StageScorecard[],
+  reported: readonly ReportedWork[],
+  { rollout, evidence, seconds, isNewStage, firstWorkTimes }: LedgerStep,
+): readonly StageScorecard[] {
+  const { now } = evidence;
+  const samples = reported.map((it) => toSample(it, firstWorkTimes));
+  // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
+  // app with one instance gains no further holder, so its period runs from when that instance got the change.
+  const isWidened = isNewStage && app.size !== 1;
+  // A leader that missed the start of the stage cannot tell whether a failure began right after it, unless the holders
+  // have hardly ever worked with the change.
+  const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
+  const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence) && !hasAlwaysFailed(reported);
+  // Whether any holder has read a changed config, now or earlier.
+  const isRead = app.isRead || reported.some(({ process }) => hasReadChange(process));
+  // A pending holder may use a part of the change without reporting a read.
+  const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
+  // A rollout with `requireWork` needs work with the change in each stage. The first step of a stage still has work
+  // from the stage before, and an app that has not read the change works without it, so neither counts.
+  const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
+  const liveHolders = reported.filter(({ process }) => process.role === 'holder' && isLive(process, now));
+  const scoredUntil = Math.min(now, ...liveHolders.map(({ report }) => report.at));
+
+  const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
+  return stepAppScorecards(app, previous, samples, step).map((scorecard) => {
+    const { group, signal } = scorecard;
+    const next = { ...scorecard, stageWorkCount, scoredUntil };
+    if (group !== wholeApp || !isResponsesOrOutcomes(signal)) return next;
+    const known = isNewStage ? undefined : previous.find((other) => other.group === group && other.signal === signal);
+    return { ...next, stageCounts: addStageCounts(signal, samples, known?.stageCounts) };
   });
-  const lastReports = collectLastReports(appReports.flatMap(({ pairs }) => pairs));
-  return { steppedAt: now, stage: rollout.stage, scorecards, lastReports };
+}
+
+/** Returns whether all work of the holders since they got the change amounts to an outage. */
+function hasAlwaysFailed(reported: readonly ReportedWork[]): boolean {
+  const totals = reported
+    .filter(({ process }) => process.role === 'holder' && !isPending(process))
+    .flatMap(({ report }) => report.counters?.since ?? []);
+  return signalsIn(totals)
+    .filter(isResponsesOrOutcomes)
+    .some((signal) => isOutage(sumWork(signal, totals)));
 }
 
 /** A pending holder needs a restart to use the change, so its work does not count. */
@@ -144,21 +189,26 @@ function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports']
   return lastReports;
 }
 
-function toSample(pair: ReportPair, evidence: Evidence): Sample | undefined {
-  const before = pair.current?.counters?.before;
-  const work = findNewWork(pair, evidence);
-  if (!before || !work) return undefined;
-  const { instance, group, role } = pair.process;
-  return { instance, group, isHolder: role === 'holder', isPending: isPending(pair.process), before, work };
+function toSample(reported: ReportedWork, firstWorkTimes: FirstWorkTimes): Sample {
+  const { process, report, work } = reported;
+  return {
+    instance: process.instance,
+    group: process.group,
+    isHolder: process.role === 'holder',
+    isPending: isPending(process),
+    isWarmingUp: isWarmingUp(reported, firstWorkTimes),
+    before: report.counters?.before ?? noCounters,
+    work,
+  };
 }
 
 /** Returns the work between the two reports, or undefined if the process takes no part in this step. */
-function findNewWork({ process, previous, current }: ReportPair, evidence: Evidence): Counters | undefined {
+function findNewWork({ process, previous, current }: ReportPair, evidence: Evidence): ReportedWork | undefined {
   if (!current) return undefined;
   const totals = current.counters?.since ?? noCounters;
   // A new leader starts from the current totals. Counting from zero would dilute a new failure with old successes.
   const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totals : noCounters;
   const work = subtract(totals, previous?.counters?.since ?? initialTotals);
   // A process that is no longer live takes part only if its last report has work that was not counted yet.
-  return isLive(process, evidence.now) || work.seconds > 0 ? work : undefined;
+  return isLive(process, evidence.now) || work.seconds > 0 ? { process, report: current, work } : undefined;
 }

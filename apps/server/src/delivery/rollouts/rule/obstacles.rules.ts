@@ -34,6 +34,7 @@ import { minWorkCount } from './coverage.rules';
 import { waitsForLastStage } from './cuts.rules';
 import type { Evidence, RolloutAppView } from './evidence.rules';
 import type { StageScorecard } from './ledger.rules';
+import { findOutage } from './outages.rules';
 import { isWorkRequired } from './progress.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { canVouch, describeRestartingHolders, findReaders } from './restarts.rules';
@@ -47,7 +48,7 @@ export interface Obstacle {
     | 'pause'
     // Reports may be missing.
     | 'gap'
-    // There is evidence against the change, but it is not conclusive yet.
+    // The holders have an outage, or there is evidence against the change that is not conclusive yet.
     | 'finding'
     // No running instance has the change.
     | 'no-holder'
@@ -107,12 +108,16 @@ export function findObstacle(progress: Progress, apps: readonly JudgedApp[], evi
 }
 
 /**
- * Returns the finding that will halt the rollout first. Otherwise, returns an obstacle for an app whose holders are
- * restarting in turns (see turns.rules.ts), or are all gone.
+ * Returns an outage, or the finding that will halt the rollout first. Otherwise, returns an obstacle for an app whose
+ * holders are restarting in turns (see turns.rules.ts), or are all gone.
  */
 function findPossibleHarm(apps: readonly JudgedApp[]): Obstacle | undefined {
   const haltTimeOf = ({ conclusiveAt }: Finding): number => conclusiveAt ?? Number.MAX_SAFE_INTEGER;
   const [finding] = apps.flatMap(({ findings }) => findings).sort((a, b) => haltTimeOf(a) - haltTimeOf(b));
+  const [outage] = apps.flatMap(({ app, scorecards }) => findOutage(app, scorecards) ?? []);
+  // A finding blames the change, so it describes an outage better, unless that has another cause.
+  if (outage && (outage.hasOtherCause || !finding))
+    return { cause: 'finding', waitingFor: outage.text, haltsAt: finding?.conclusiveAt };
   if (finding) {
     const waitingFor = joinSentences(finding.text, 'That is not conclusive yet.', finding.advice);
     return { cause: 'finding', waitingFor, haltsAt: finding.conclusiveAt };
@@ -162,8 +167,15 @@ function findMissingEvidence(rollout: Progress, apps: readonly JudgedApp[], evid
   const missingWork = findMissingWork(rollout, apps);
   if (missingWork) return { cause: 'no-work', waitingFor: missingWork };
   const pendingCheck = findPendingCheck(rollout, evidence);
-  return pendingCheck === undefined ? undefined : { cause: 'check', waitingFor: pendingCheck };
+  if (pendingCheck !== undefined) return { cause: 'check', waitingFor: pendingCheck };
+  return apps.some(hasUnscoredWork)
+    ? { cause: 'time', waitingFor: 'The last reports of the stage are being counted.' }
+    : undefined;
 }
+
+/** The ledger lags behind the reports by up to one step, which can be half of a short stage. */
+const hasUnscoredWork = ({ rollout, scorecards }: JudgedApp): boolean =>
+  scorecards.some(({ scoredUntil = Infinity }) => scoredUntil < rollout.stageEndsAt);
 
 /** Returns whether the stage still needs proof that any app uses the change. `--ignore reads` waives that proof. */
 export const lacksReader = ({ ignore }: Progress, apps: readonly RolloutAppView[]): boolean =>

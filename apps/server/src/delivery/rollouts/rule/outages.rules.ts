@@ -1,0 +1,68 @@
+// Holds a stage while nearly all requests or jobs of the holders (the processes that have the change) fail. The debts of
+// ../../judging/scorecard.rules.ts cannot do that: they excuse what failed before the change, and skip ignored signals.
+// An outage that they do not blame on the change halts nothing, but it never lets a stage pass either.
+import { addCounts, noCount } from '../../instances/counters.rules';
+import type { Count } from '../../instances/counters.rules';
+import { minSampleSize } from '../../judging/baseline.rules';
+import type { Sample } from '../../judging/debt.rules';
+import { failsWithoutChange, isOutage } from '../../judging/failures.rules';
+import type { Scorecard } from '../../judging/scorecard.rules';
+import { describeCounts } from '../../judging/signals.rules';
+import { sumWork } from '../../judging/work.rules';
+import { showSignal } from './hidden-outcomes.rules';
+import type { AppProgress } from './progress.rules';
+
+/** The work of an app's holders in one signal. An outage in either count holds the stage. */
+export interface StageCounts {
+  readonly total: Count;
+  /** The last step, filled up to `minSampleSize` events with a proportional part of the earlier ones. */
+  readonly latest: Count;
+}
+
+export interface Outage {
+  readonly text: string;
+  /** Whether the app fails without the change too. */
+  readonly hasOtherCause: boolean;
+}
+
+const noStageCounts: StageCounts = { total: noCount, latest: noCount };
+
+/** Adds the samples of one step. */
+export function addStageCounts(signal: string, samples: readonly Sample[], previous = noStageCounts): StageCounts {
+  const work = sumHolderWork(signal, samples);
+  const missingCount = Math.max(0, minSampleSize - work.all);
+  const keptShare = Math.min(1, missingCount / Math.max(1, previous.latest.all));
+  const kept = { all: previous.latest.all * keptShare, bad: previous.latest.bad * keptShare };
+  return { total: addCounts(previous.total, work), latest: addCounts(kept, work) };
+}
+
+/** A pending holder needs a restart to use the whole change, so its work counts only if the others have none. */
+function sumHolderWork(signal: string, samples: readonly Sample[]): Count {
+  const holders = samples.filter(({ isHolder }) => isHolder);
+  const sum = (own: readonly Sample[]): Count =>
+    sumWork(
+      signal,
+      own.map(({ work }) => work),
+    );
+  const withWholeChange = sum(holders.filter(({ isPending }) => !isPending));
+  return withWholeChange.all > 0 ? withWholeChange : sum(holders);
+}
+
+/** Takes the scorecards of one app. An app that has not read the change works without it. */
+export function findOutage(
+  app: AppProgress,
+  scorecards: readonly (Scorecard & { readonly stageCounts?: StageCounts })[],
+): Outage | undefined {
+  if (!app.isRead) return undefined;
+  for (const scorecard of scorecards) {
+    const { total, latest } = scorecard.stageCounts ?? noStageCounts;
+    const failed = [total, latest].find(isOutage);
+    if (!failed) continue;
+    const counts = { with: failed, without: scorecard.controls.total, before: scorecard.before };
+    const failures = `${app.app}: ${describeCounts(showSignal(scorecard.signal, app), counts)}.`;
+    const hasOtherCause = failsWithoutChange(scorecard, app);
+    const cause = hasOtherCause && isOutage(latest) ? ' The change does not end the failure.' : '';
+    return { text: `${failures}${cause} No stage passes while most work fails.`, hasOtherCause };
+  }
+  return undefined;
+}
