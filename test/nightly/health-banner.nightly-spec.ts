@@ -50,7 +50,7 @@ describeConsole('the console while an app is worse', () => {
 
     await user.open('/');
     const banner = user.page.getByRole('alert', { name: 'web is worse' });
-    await banner.getByRole('button', { name: 'Restore the values from before the failure' }).click();
+    await banner.getByRole('button', { name: 'Restore the last good values' }).click();
     await user.page.getByRole('dialog').getByRole('button', { name: 'Request approval' }).click();
     await banner.getByText(reviewer.email).waitFor();
     expect(await readMenu()).toBe('wrong fix');

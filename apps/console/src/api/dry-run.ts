@@ -4,7 +4,7 @@ import type { ChangeItem } from './change-requests';
 import { api, dataOf } from './client';
 import type { ApiSchemas } from './client';
 
-type Changeset = Pick<ApiSchemas['CreateChangesetDto'], 'items' | 'reverts'>;
+type Changeset = Pick<ApiSchemas['CreateChangesetDto'], 'items' | 'reverts' | 'isRollback'>;
 
 export interface DryRun {
   readonly previews: readonly ApiSchemas['DryRunItemDto'][];

@@ -5,11 +5,13 @@ import type { Proposal } from '../drafts/publish-items';
 
 export interface RollbackTarget {
   readonly projectId: string;
-  readonly at: string;
+  /** Either this or `lastGood` is required. */
+  readonly at?: string;
+  readonly lastGood?: true;
   /** Selects one of the changes at that time. */
   readonly index?: number;
   /** Undefined for all configs. */
-  readonly keys: readonly string[] | undefined;
+  readonly keys?: readonly string[] | undefined;
 }
 
 const maxKeysPerRequest = 1_000;
@@ -17,12 +19,12 @@ const maxChangesetItems = 200;
 
 /** Each response holds one changeset, in the order of the keys, so the next one continues after its last item. */
 async function fetchParts(
-  { projectId, at, index, keys }: RollbackTarget,
+  { projectId, at, lastGood, index, keys }: RollbackTarget,
   skipRemoved?: true,
 ): Promise<readonly Proposal[]> {
   const parts: Proposal[] = [];
   const fetchPart = async (range: Pick<ApiSchemas['RestoreDto'], 'keys' | 'after'>): Promise<string | undefined> => {
-    const body = { ...(index === undefined ? { at } : { index }), ...range, skipRemoved };
+    const body = { ...(index === undefined ? { at, lastGood } : { index }), ...range, skipRemoved };
     const part = await dataOf(
       api.POST('/v1/projects/{projectId}/restorations', { params: { path: { projectId } }, body }),
     );
@@ -57,6 +59,7 @@ export async function proposeRollback(targets: readonly RollbackTarget[]): Promi
     hasMore: false,
     isRollback: true,
     batches: fitsInOne ? [items] : parts.map((part) => part.items),
+    worseApps: parts.flatMap((part) => part.worseApps ?? []),
     changedSecrets,
     linkedConfigs: parts.flatMap((part) => part.linkedConfigs ?? []),
     skippedKeys: [...new Set(parts.flatMap((part) => part.skippedKeys ?? []))],

@@ -14,6 +14,7 @@ import { Icon } from '../../ui/icons';
 import { proposeRollback, type RollbackTarget } from './rollback-proposal';
 
 interface RollbackProps extends RollbackTarget {
+  readonly at: string;
   readonly onClose: () => void;
 }
 
@@ -101,7 +102,7 @@ export function RollbackToChangeDialog({
 }
 
 /** Offers to halt the rollouts that a rollback would leave running. */
-export function RolloutsToHalt({ projectId }: { readonly projectId: string }) {
+function RolloutsToHalt({ projectId }: { readonly projectId: string }) {
   const { data: rollouts = [] } = useQuery(activeRolloutsQuery(projectId));
   const halt = useChange(
     async (requestId: string, header) => {

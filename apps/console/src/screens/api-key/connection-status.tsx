@@ -6,7 +6,7 @@ import { ErrorAlert } from '../../ui/error-alert';
 import { Icon } from '../../ui/icons';
 import { RelativeTime } from '../../ui/relative-time';
 import { UserText } from '../../ui/user-text';
-import { areAllWorking, listFailingApps, useFailuresElsewhere } from '../change-health/app-status';
+import { areAllWorking, hasUncountedApps, listFailingApps, useFailuresElsewhere } from '../change-health/app-status';
 
 /** Reports whether a service uses the project's API key. A single read does not count as a connection. */
 export function ConnectionStatus({ projectId }: { projectId: string }) {
@@ -39,6 +39,12 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
         {instanceCount === 1 ? '1 process receives' : `${instanceCount} processes receive`} live updates:{' '}
         <UserText>{apps.join(', ')}</UserText>
         {appCount > apps.length && ` and ${appCount - apps.length} more`}.{caveat}
+        {hasUncountedApps(data) && (
+          <div>
+            No requests are counted in <UserText>{data.uncountedApps?.join(', ')}</UserText>, so failed ones would go
+            unnoticed.
+          </div>
+        )}
       </Alert>
     );
   if (apiKeyUsedAt !== null)

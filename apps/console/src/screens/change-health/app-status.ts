@@ -10,10 +10,10 @@ export interface FailingApp {
   readonly place: Activity['places'][number];
 }
 
-/** Returns the apps that are worse after a change, in all projects. */
+/** Returns the apps that are failing after a change, in all projects. */
 export function useSuspectedApps(): readonly FailingApp[] {
   const { data: suspects = [] } = useQuery(suspectsQuery());
-  return suspects.flatMap(worseAppsOf);
+  return suspects.flatMap(worseAppsOf).filter(({ isRecovering }) => !isRecovering);
 }
 
 type Environment = { readonly id: string; readonly environment: string | null } | undefined;
@@ -40,6 +40,10 @@ export function listFailingApps(
   const others = elsewhere.filter(({ app }) => apps.includes(app) && !failingApps.includes(app));
   return [...failingApps, ...others.map(({ app, place }) => `${app} (in ${fullNameOf(place)})`)];
 }
+
+/** Whether the failed requests of a connected app would go unnoticed, which is why it is not shown in green. */
+export const hasUncountedApps = ({ apps, uncountedApps = [] }: ApiSchemas['ConnectionsDto']): boolean =>
+  uncountedApps.some((app) => apps.includes(app));
 
 /** Whether good work is being measured for every connected app. Only then may they be shown in green. */
 export const areAllWorking = ({ apps, appCount, workingApps = [] }: ApiSchemas['ConnectionsDto']): boolean =>

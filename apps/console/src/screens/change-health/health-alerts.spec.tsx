@@ -73,15 +73,30 @@ it('shows production first, and one incident in full at a time', async () => {
   await waitFor(() => expect(shownChanges()).toEqual(['Change 3']));
 });
 
-it('lists a less likely suspect, and the distance of each from the onset', async () => {
-  const likely = failingAt(suspect(2, 'production', { at: '2027-01-01T10:01:24Z' }), '2027-01-01T10:01:26Z', {
-    lessLikely: [1],
-  });
-  const harmless = suspect(1, 'production', { at: '2027-01-01T10:00:00Z', health: { state: 'unknown', apps: [] } });
-  show([likely], '/', { 'GET /v1/activity?index=1': { items: [harmless] } });
-  const others = await screen.findByRole('list', { name: 'Other suspects' });
-  expect(others.textContent).toBe('Less likely: Change 1, published 86 seconds before the failure');
-  expect(screen.getByText(/^Likely change/).textContent).toContain('published 2 seconds before the failure');
+it('names only the likely change, with its distance from the onset', async () => {
+  const likely = suspect(2, 'production', { at: '2027-01-01T10:01:24Z' });
+  show([failingAt(likely, '2027-01-01T10:01:26Z', { lessLikely: [1] })]);
+  expect((await screen.findByText(/^Likely change/)).textContent).toContain('published 2 seconds before the failure');
+  expect(screen.queryByRole('list', { name: 'Other suspects' })).toBeNull();
+});
+
+it('announces a failure without a likely change, and offers only the undo of the last one', async () => {
+  const unexplainedFailure = 'web: 98 of 98 responses failed in this incident.';
+  const apps = [{ app: 'web', projectId: 'production', state: 'unknown', message: 'Less likely.', unexplainedFailure }];
+  const health = { state: 'unknown', suspects: [], apps };
+  const earlierProposals = postedBodies('/restorations').length;
+  show([suspect(2, 'production', { health }), suspect(1, 'production', { health })]);
+  await screen.findByRole('button', { name: 'Undo this change' });
+  const { textContent } = screen.getByRole('alert', { name: 'web is failing in shop/production' });
+  expect(textContent).toContain(`${unexplainedFailure}No change is a likely cause.`);
+  expect(textContent).toContain('Earlier: Change 1');
+  expect(postedBodies('/restorations')).toHaveLength(earlierProposals);
+});
+
+it('says that an app is recovering once its latest work is good', async () => {
+  const apps = [{ app: 'web', projectId: 'production', state: 'worse', message, isRecovering: true }];
+  show([suspect(1, 'production', { health: { state: 'worse', suspects: [1], apps } })]);
+  await screen.findByRole('alert', { name: 'web is recovering in shop/production' });
 });
 
 it('offers a restore instead of an undo after a wrong fix, and shows only the requests since the failure', async () => {
@@ -109,13 +124,11 @@ it('offers a restore instead of an undo after a wrong fix, and shows only the re
     'GET /v1/requests?only=active&limit=200&projectId=production&key=db': { items: [request, older] },
     'GET /v1/requests/fix/approvers': { projects: [approvers] },
   });
-  await screen.findByRole('button', { name: 'Restore the values from before the failure' });
+  await screen.findByRole('button', { name: 'Restore the last good values' });
   await screen.findByText('Eve');
   expect(screen.queryByText('Unrelated')).toBeNull();
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
-  await waitFor(() =>
-    expect(postedBodies('/restorations')).toContainEqual({ at: '2027-01-01T09:59:59.999Z', keys: ['db'] }),
-  );
+  expect(postedBodies('/restorations')).toContainEqual({ lastGood: true });
 });
 
 it("offers the owner of a shared config an undo when a consumer's app is worse", async () => {
@@ -203,12 +216,12 @@ it('undoes a rotation in two clicks', async () => {
 });
 
 it.each([
-  [/have their values from before the failure. No recovery seen yet/, 'production', { isUndone: true }],
+  [/have their last good values. No recovery seen yet/, 'production', { isUndone: true }],
   [/is already undone, or its previous value is not kept/, 'production', { rotation: { name: 'db' } }],
   [/Ask an editor to undo it/, 'staging', {}],
 ])('explains a missing undo: %s', async (text, environment, fields) => {
   show([suspect(1, environment, { undo: null, ...fields })], '/', {
-    'POST /v1/projects/production/restorations': { items: [], preview: [] },
+    'POST /v1/projects/production/restorations': { items: [], preview: [], worseApps: ['web'] },
   });
   await screen.findByText(text);
   expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();

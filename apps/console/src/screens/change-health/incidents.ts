@@ -6,32 +6,39 @@ import { describeApp, spellOutApps } from '../../ui/app-names';
 
 export interface WorseApp extends Pick<
   ApiSchemas['AppHealthDto'],
-  'app' | 'projectId' | 'message' | 'failedAt' | 'restartedAt'
+  'app' | 'projectId' | 'message' | 'failedAt' | 'restartedAt' | 'isRecovering'
 > {
-  /** Identifies the app within all projects. */
+  /** Identifies the app within all projects, and the kind of its failure. */
   readonly id: string;
   readonly place: Activity['places'][number];
+  /** Set if the change preceded its failure, but no change is a likely cause. */
+  readonly isUnexplained: boolean;
 }
 
-/** A change, and the worse apps for which it is the most likely suspect. */
+/** A change, and the worse apps for which it is the most likely suspect, or the newest less likely one. */
 export interface Incident {
   /** Changes when another app gets worse or one fails again, so that a dismissed banner returns. */
   readonly id: string;
   readonly change: Activity;
   /** Incidents in production come first. */
   readonly apps: readonly [WorseApp, ...WorseApp[]];
-  /** The other likely suspects, most likely first. */
+  /** The other suspects of the same kind, most likely first. */
   readonly otherSuspects: readonly Activity[];
 }
 
 /** An app in a consumer of a shared config is listed where the source changed, since only that can be undone. */
 export function worseAppsOf({ health, places }: Activity): readonly WorseApp[] {
-  const worseApps = (health?.apps ?? []).filter(({ state }) => state === 'worse');
+  const worseApps = (health?.apps ?? []).filter(
+    ({ state, unexplainedFailure }) => state === 'worse' || unexplainedFailure,
+  );
   return worseApps.flatMap((app) => {
-    const id = `${app.projectId}/${app.app}`;
+    const isUnexplained = app.state !== 'worse';
+    const id = `${app.projectId}/${app.app}/${isUnexplained}`;
     const place = places.find(({ projectId }) => projectId === (app.consumer ? app.sourceProjectId : app.projectId));
-    const message = spellOutApps(app.message, [app]);
-    return place ? [{ ...app, id, place, message, app: describeApp(app), projectId: place.projectId }] : [];
+    const message = spellOutApps(app.unexplainedFailure ?? app.message, [app]);
+    return place
+      ? [{ ...app, id, place, isUnexplained, message, app: describeApp(app), projectId: place.projectId }]
+      : [];
   });
 }
 
@@ -52,7 +59,11 @@ const byUrgency = (a: WorseApp, b: WorseApp): number => urgencyOf(b) - urgencyOf
 export function toIncidents(suspects: readonly Activity[]): readonly Incident[] {
   const ranked = suspects
     .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .map((change) => ({ change, worseApps: worseAppsOf(change).filter(({ place }) => raisesAlarms(place)) }));
+    .flatMap((change) => {
+      const apps = worseAppsOf(change).filter(({ place }) => raisesAlarms(place));
+      // One change can be a likely cause in one app, and only a less likely one in another.
+      return [false, true].map((kind) => ({ change, worseApps: apps.filter((app) => app.isUnexplained === kind) }));
+    });
   const suspectsOf = (app: WorseApp): readonly Activity[] =>
     ranked.filter(({ worseApps }) => worseApps.some(({ id }) => id === app.id)).map(({ change }) => change);
   const incidents = ranked.flatMap(({ change, worseApps }): Incident | readonly Incident[] => {

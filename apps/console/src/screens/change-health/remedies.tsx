@@ -10,7 +10,7 @@ import { SharedChangeRemedies } from './shared-change-remedy';
 import { UndoButton } from './undo-button';
 
 /** Offers the ways back from an incident's likely suspects. Each goes through the project's protection as usual. */
-export function Remedies({ incident: { change, otherSuspects, apps } }: { readonly incident: Incident }) {
+export function Remedies({ incident: { id, change, otherSuspects, apps } }: { readonly incident: Incident }) {
   const projectIds = [...new Set(apps.map(({ projectId }) => projectId))];
   const access = useQueries({ queries: projectIds.map(projectPermissionsQuery) });
   if (access.some(({ isPending }) => isPending)) return null;
@@ -28,16 +28,11 @@ export function Remedies({ incident: { change, otherSuspects, apps } }: { readon
     );
 
   const ownSuspects = suspects.filter((suspect) => !changesOnlyCopies(suspect));
-  // A kept copy had the same values before, so restoring them would not return to the time before the failure.
-  const edits = ownSuspects.filter(({ rotation, isKeptCopy }) => !rotation && !isKeptCopy);
-  // An undo is exact only while its configs are unchanged, and then it restores all that a single suspect changed.
-  const canUndo = change.undo?.isExact === true;
-  const needsRestore = edits.some((edit) => edit !== change || !canUndo);
   return (
     <>
       <SharedChangeRemedies suspects={suspects} />
-      {canUndo && <UndoButton change={change} />}
-      {needsRestore && <RestoreValues suspects={edits} projectIds={editableIds} />}
+      {!apps[0].isUnexplained && <RestoreValues incidentId={id} projectIds={editableIds} />}
+      {change.undo?.isExact && <UndoButton change={change} variant="default" />}
       {latestRotationsOf(ownSuspects).map((suspect) => (
         <RotationRemedy key={suspect.index} change={suspect} projectId={apps[0].projectId} />
       ))}

@@ -1,68 +1,52 @@
 import { Button, Modal } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
-import type { Activity } from '../../api/activity';
-import { changesetQuery, queryClient } from '../../api/queries';
 import { proposeRollback } from '../activity/rollback-proposal';
-import { RolloutsToHalt } from '../activity/rollback-to-time-dialog';
-import { type Proposal, PublishItems } from '../drafts/publish-items';
-import { type SuspectConfigs, toRestoreTargets } from './restore-targets';
+import { PublishItems } from '../drafts/publish-items';
 
 interface RestoreValuesProps {
-  /** The likely suspects, without rotations. A rollback does not restore secrets. */
-  readonly suspects: readonly Activity[];
-  /** The projects with a failing app that the user can edit. */
+  /** Changes with the failure, so that a new one gets a new proposal. */
+  readonly incidentId: string;
+  /** The projects with a worse app that the user can edit. */
   readonly projectIds: readonly string[];
 }
 
-const title = 'Restore the values from before the failure';
+const title = 'Restore the last good values';
 /** Each poll is a dry run on the server. The user's own changes refresh it immediately. */
 const pollIntervalMs = 30_000;
 
-/** The feed lists only the first few configs of a changeset. */
-async function fetchConfigs({ at, items, configs, changesetId }: Activity): Promise<SuspectConfigs> {
-  if (changesetId === null || items.length >= configs) return { at, configs: items };
-  return { at, configs: (await queryClient.fetchQuery(changesetQuery(changesetId))).items };
-}
-
-const proposeRestore = async ({ suspects, projectIds }: RestoreValuesProps): Promise<Proposal> =>
-  proposeRollback(toRestoreTargets(await Promise.all(suspects.map(fetchConfigs)), projectIds));
-
-/** Offers to roll the suspects' configs back, which also discards the failed fixes that came after them. */
-export function RestoreValues(props: RestoreValuesProps) {
-  const { suspects, projectIds } = props;
+/** Offers the server's proposal, which also discards the failed fixes that came after the suspects. */
+export function RestoreValues({ incidentId, projectIds }: RestoreValuesProps) {
   const [isOpen, dialog] = useDisclosure();
-  const queryKey = ['restore', suspects.map(({ index }) => index), projectIds];
-  const { data: isRestored } = useQuery({
-    queryKey: ['activity', ...queryKey],
-    queryFn: () => proposeRestore(props),
-    select: ({ items, skippedKeys = [] }) => items.length === 0 && skippedKeys.length === 0,
+  const queryKey = ['restore', projectIds];
+  const fetchProposal = () => proposeRollback(projectIds.map((projectId) => ({ projectId, lastGood: true })));
+  const { data: proposal, isError } = useQuery({
+    queryKey: ['activity', ...queryKey, incidentId],
+    queryFn: fetchProposal,
     refetchInterval: pollIntervalMs,
   });
+  const { items = [], worseApps = [], skippedKeys = [], changedSecrets = [], linkedConfigs = [] } = proposal ?? {};
+  // The dialog explains an error, or why a config is skipped.
+  const isOffered = isError || items.length + skippedKeys.length > 0;
+  const isRestored = !isOffered && worseApps.length > 0 && changedSecrets.length + linkedConfigs.length === 0;
   return (
     <>
-      {isRestored ? (
-        <strong>The configs have their values from before the failure. No recovery seen yet.</strong>
-      ) : (
-        <Button size="xs" color="red" className="incident-restore" onClick={dialog.open}>
+      {isRestored && <strong>The configs have their last good values. No recovery seen yet.</strong>}
+      {isOffered && (
+        <Button size="xs" color="red" onClick={dialog.open}>
           {title}
         </Button>
       )}
       {isOpen && (
         <Modal opened onClose={dialog.close} size="xl" title={title}>
-          {projectIds.map((projectId) => (
-            <RolloutsToHalt key={projectId} projectId={projectId} />
-          ))}
           <PublishItems
             queryKey={queryKey}
-            fetchProposal={() => proposeRestore(props)}
+            fetchProposal={fetchProposal}
             title={title}
             submitLabel="Restore"
             successMessage={(subject) => `Restored ${subject}.`}
-            emptyMessage="The configs already have their values from before the failure."
-            intro={
-              <p>Each config returns to just before its first likely suspect. Its later changes are discarded too.</p>
-            }
+            emptyMessage="There is nothing to restore."
+            intro={<p>Each config returns to the last value that worked well. Its later changes are discarded.</p>}
             isInitiallySelected
             onClose={dialog.close}
           />

@@ -1,11 +1,11 @@
 import { formatCount } from '@config-guardian/values';
 import { Alert, Group, Stack } from '@mantine/core';
 import { useSessionStorage } from '@mantine/hooks';
-import { useQueries, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { type Activity, describeActivity } from '../../api/activity';
-import { changeHealthQuery, describeSuspectDistance } from '../../api/change-health';
+import { describeSuspectDistance } from '../../api/change-health';
 import { currentUserQuery } from '../../api/queries';
 import { type ChangedConfig, PendingRestarts } from '../../editing/publishing/pending-restarts';
 import { fullNameOf } from '../../ui/environment';
@@ -24,6 +24,9 @@ import './incidents.css';
 
 const maxListedApps = 3;
 const maxListedSuspects = 4;
+
+/** Unlike the ID of an incident, it stays the same when another app gets worse. */
+const keyOf = ({ change, apps }: Incident): string => `${change.index} ${apps[0].isUnexplained}`;
 
 /**
  * Shows one incident in full, and the others on a line each. A project's screens show only its own incidents, and those
@@ -44,23 +47,23 @@ export function WorseApps({ suspects }: { readonly suspects: readonly Activity[]
     projectId === undefined ||
     apps.some(({ place }) => family?.accessible.some(({ id }) => id === place.projectId)) ||
     [change, ...otherSuspects].some(isOwn);
-  const [expandedIndex, setExpandedIndex] = useState<number>();
+  const [expandedKey, setExpandedKey] = useState<string>();
   const incidents = toIncidents(suspects).filter(
     (incident) => isRelevant(incident) && !dismissedIds.includes(incident.id),
   );
-  const expanded = incidents.find(({ change }) => change.index === expandedIndex) ?? incidents[0];
-  const expand = ({ change }: Incident, button: HTMLElement): void => {
-    setExpandedIndex(change.index);
+  const expanded = incidents.find((incident) => keyOf(incident) === expandedKey) ?? incidents[0];
+  const expand = (incident: Incident, button: HTMLElement): void => {
+    setExpandedKey(keyOf(incident));
     // The button disappears, so its banner takes the focus.
     button.closest<HTMLElement>('.incident')?.focus();
   };
   return incidents.map((incident) => (
     <Alert
-      key={incident.change.index}
+      key={keyOf(incident)}
       className="incident"
       tabIndex={-1}
       data-collapsed={incident !== expanded || undefined}
-      color="red"
+      color={incident.apps.every(({ isRecovering }) => isRecovering) ? 'orange' : 'red'}
       icon={<Icon name="alert" />}
       title={<UserText>{describeIncident(incident)}</UserText>}
       withCloseButton
@@ -68,7 +71,7 @@ export function WorseApps({ suspects }: { readonly suspects: readonly Activity[]
       onClose={() => setDismissedIds([...dismissedIds, incident.id])}
     >
       {incident === expanded ? (
-        <IncidentDetails incident={incident} onUse={() => setExpandedIndex(incident.change.index)} />
+        <IncidentDetails incident={incident} onUse={() => setExpandedKey(keyOf(incident))} />
       ) : (
         <button
           type="button"
@@ -85,11 +88,13 @@ export function WorseApps({ suspects }: { readonly suspects: readonly Activity[]
 
 function describeIncident({ apps }: Incident): string {
   const subject = apps.length === 1 ? `${apps[0].app} is` : `${apps.length} apps are`;
+  const places = [...new Set(apps.map(({ place }) => fullNameOf(place)))].join(', ');
+  if (apps.every(({ isRecovering }) => isRecovering)) return `${subject} recovering in ${places}`;
+  if (apps[0].isUnexplained) return `${subject} failing in ${places}`;
   const cause = apps.every(({ restartedAt }) => restartedAt !== undefined)
     ? 'a restart that first used a change'
     : 'a change';
-  const placeNames = new Set(apps.map(({ place }) => fullNameOf(place)));
-  return `${subject} worse after ${cause} in ${[...placeNames].join(', ')}`;
+  return `${subject} worse after ${cause} in ${places}`;
 }
 
 /** The suspects' configs in the projects with a failing app, as far as the feed lists them. */
@@ -119,7 +124,8 @@ function IncidentDetails({ incident, onUse }: IncidentDetailsProps) {
       ))}
       <div className="incident-card">
         <div className="hint">
-          Likely change, by <Person {...(change.requestedBy ?? { id: change.actorId, name: change.actorName })} />,{' '}
+          {firstApp.isUnexplained ? 'No change is a likely cause. The last one was' : 'Likely change,'} by{' '}
+          <Person {...(change.requestedBy ?? { id: change.actorId, name: change.actorName })} />,{' '}
           <RelativeTime time={change.at} />
           {distance && `, ${distance}`}
         </div>
@@ -138,18 +144,13 @@ function IncidentDetails({ incident, onUse }: IncidentDetailsProps) {
   );
 }
 
-/** The ongoing failures list only the likely suspects, so the less likely ones are fetched by their index. */
-function OtherSuspects({ incident: { change, otherSuspects, apps } }: { readonly incident: Incident }) {
-  const likelyIndexes = otherSuspects.map(({ index }) => index);
-  const lessLikelyIndexes = (change.health?.lessLikely ?? []).filter((index) => !likelyIndexes.includes(index));
-  const results = useQueries({ queries: lessLikelyIndexes.map((index) => changeHealthQuery({ index })) });
-  const suspects = [...otherSuspects, ...results.flatMap(({ data = [] }) => data)];
+function OtherSuspects({ incident: { otherSuspects: suspects, apps } }: { readonly incident: Incident }) {
   if (suspects.length === 0) return null;
   return (
     <ul className="incident-suspects hint" aria-label="Other suspects">
       {suspects.slice(0, maxListedSuspects).map((suspect) => (
         <li key={suspect.index}>
-          {likelyIndexes.includes(suspect.index) ? 'Also likely' : 'Less likely'}:{' '}
+          {apps[0].isUnexplained ? 'Earlier' : 'Also likely'}:{' '}
           <InlineLink to="/activity" search={{ around: suspect.at, where: apps[0].projectId }}>
             <UserText>{describeActivity(suspect)}</UserText>
           </InlineLink>

@@ -43,7 +43,7 @@ export type Proposal = ApiSchemas['ProposedChangesDto'] &
   Partial<Pick<UndoPlan, 'reverts' | 'leftAlone' | 'newOverrides'>> &
   Pick<ApiSchemas['ProposedReplacementDto'], 'warnings'> &
   Partial<Pick<ApiSchemas['RestorationDto'], 'isRollback'>> &
-  Pick<ApiSchemas['RestorationDto'], 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'> & {
+  Pick<ApiSchemas['RestorationDto'], 'worseApps' | 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'> & {
     /** For each item, the patch that a change request gets in its place, if there is one. */
     readonly patches?: readonly ChangeItem['patch'][];
     /** The items, split into changesets. By default, they form one changeset. */
@@ -208,7 +208,9 @@ function ItemSelection({ proposal, onOutdated, ...options }: ItemSelectionProps)
   const affectedQueryKeys = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];
   // Leaving a config out is a choice, except in an undo, where it leaves a state that never existed before.
   const omittedCount = previews.length - (isUndo ? selectedItems : selectableItems).length;
-  const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...(reverts && { reverts }) })));
+  // A node of 0.9.0 rejects `isRollback`, and only last good values need it in a dry run.
+  const previewFields = proposal.worseApps?.length ? recovery : reverts && { reverts };
+  const dryRun = useChangesetsDryRun(selectedBatches.map((batch) => ({ items: batch, ...previewFields })));
   const warnsOfPartialUndo = dryRun.warnings.some(({ code }) => code === 'undo-incomplete');
   const publish = useMutation({
     mutationFn: (intent: WriteIntent) => publishInOrder(buildChangesets().map((body) => ({ ...body, ...intent }))),

@@ -12,6 +12,7 @@ const unused = { instanceCount: 0, appCount: 0, apps: [] };
 it.each([
   [{ staging: connected, production: working }, 'working', 'Working'],
   [{ 'production-eu': working, 'production-us': connected }, 'connected', '4 connected'],
+  [{ production: { ...connected, uncountedApps: ['web'] } }, 'connected', '2 connected, requests not counted'],
   [{ staging: working, production: unused }, 'unused', 'None connected'],
   [{ staging: failing, production: working }, 'failing', 'staging: web failing'],
   [{ development: unused, staging: connected }, 'connected', 'staging: 2 connected'],

@@ -1,7 +1,7 @@
 import type { ApiSchemas } from '../../api/client';
 import { byStage, environmentNameOf, isProduction } from '../../ui/environment';
 import { formatRelativeTime } from '../../ui/relative-time';
-import { areAllWorking } from '../change-health/app-status';
+import { areAllWorking, hasUncountedApps } from '../change-health/app-status';
 
 type Status = ApiSchemas['ProjectStatusDto'];
 
@@ -30,7 +30,8 @@ function describeConnections(all: readonly Status['connections'][]): Health {
   const connected = all.filter(({ instanceCount }) => instanceCount > 0);
   const count = connected.reduce((sum, { instanceCount }) => sum + instanceCount, 0);
   if (count > 0 && connected.every(areAllWorking)) return { state: 'working', text: 'Working' };
-  if (count > 0) return { state: 'connected', text: `${count} connected` };
+  const caveat = connected.some(hasUncountedApps) ? ', requests not counted' : '';
+  if (count > 0) return { state: 'connected', text: `${count} connected${caveat}` };
   const keyUses = all.flatMap(({ apiKeyUsedAt }) => apiKeyUsedAt ?? []);
   const lastUse = keyUses.sort().at(-1);
   if (lastUse) return { state: 'key-used', text: `Read ${formatRelativeTime(lastUse)}` };

@@ -26,7 +26,7 @@ it('puts the app with the most important evidence first among equals', () => {
 it('never shows an app as working while it is failing', () => {
   const assessments = ['cart', 'web'].map((app) => ({ app, code: 'good' }));
   expect(outline({ state: 'finished', assessments }, ['web'])).toEqual([
-    ['web', 'Failing now', 'red'],
+    ['web', 'Worked in the rollout', 'gray'],
     ['cart', 'Working well', 'green'],
   ]);
 });

@@ -18,16 +18,17 @@ export interface RolloutApp {
 
 /** The most urgent first. Missing evidence is gray, so that it never looks like success. */
 const statuses = {
-  'failing-now': ['Failing now', 'red'],
   worse: ['Worse with the change', 'orange'],
   lost: ['Instances failed', 'orange'],
   'failing-anyway': ['Also failing without it', 'orange'],
+  // The badge stands next to the rollout's counts, so it describes those. The verdict names the apps that fail now.
+  'good-earlier': ['Worked in the rollout', 'gray'],
   'not-measured': ['Not measured', 'gray'],
   'few-responses': ['Too little data', 'gray'],
   good: ['Working well', 'green'],
   unread: ['Change not read', 'gray'],
   pending: ['No data', 'gray'],
-} as const satisfies Record<Assessment['code'] | 'failing-now', RolloutApp['status']>;
+} as const satisfies Record<Assessment['code'] | 'good-earlier', RolloutApp['status']>;
 
 type StatusCode = keyof typeof statuses;
 
@@ -48,7 +49,7 @@ export function listRolloutApps(rollout: Rollout, failingApps: readonly string[]
     const instances = apps.find(isThisApp);
     if (!assessment && !instances) return [];
     const assessed = assessment?.code ?? (instances?.instances.some(isInTrouble) ? 'lost' : 'pending');
-    const code: StatusCode = assessed === 'good' && failingApps.includes(id) ? 'failing-now' : assessed;
+    const code: StatusCode = assessed === 'good' && failingApps.includes(id) ? 'good-earlier' : assessed;
     const [label, tone] = statuses[code];
     const causedHalt = state === 'halted' && (code === 'worse' || code === 'lost');
     const status = [label, causedHalt ? 'red' : tone] as const;

@@ -168,7 +168,7 @@ function Finished({ rollout }: VerdictProps) {
       )}
       {isFailing && (
         <div>
-          <b>Failing now:</b> <UserText>{failingApps.join(', ')}</UserText>
+          <b>Failing now:</b> <UserText>{failingApps.join(', ')}</UserText>. The counts below end with the rollout.
         </div>
       )}
       {untried.length > 0 && (
