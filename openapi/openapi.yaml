@@ -10231,6 +10231,9 @@ paths:
                   index: 1234567890
                   keys:
                     - database.primary
+              To the last good values of the worse apps:
+                value:
+                  lastGood: true
       responses:
         "200":
           description: OK

@@ -197,6 +197,7 @@ const changes: ExampleBodies = {
   proposeRestoration: {
     'To a point in time': { at: pastTime },
     'One config, to just after a change': { index: logIndex, keys: [key] },
+    'To the last good values of the worse apps': { lastGood: true },
   },
   createEnvironment: {
     Minimal: { name: 'production' },
