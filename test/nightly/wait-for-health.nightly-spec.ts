@@ -35,7 +35,9 @@ describe('cg wait --healthy-for', () => {
   it('fails before the delivery if the change is worse, and passes for the undo after the recovery', async () => {
     const index = await suite.publish('bad');
     await suite.run(30, 'bad');
-    expect(await wait()).toMatchObject(failure(new RegExp(`^.*Worse after.*\\s+web: .*\n.*cg undo ${index}\n`)));
+    expect(await wait()).toMatchObject(
+      failure(new RegExp(`^.*Worse after.*\\s+web: .*\n.*cg restore --last-good .*\n.*cg undo ${index}\n`)),
+    );
     expect((await shell.cg('activity')).out).toContain('health: worse. web: ');
     await shell.cg('undo', String(index));
     await reportApplied();

@@ -182,6 +182,23 @@ it('does not return a shared config to a time before the consumer linked it', as
   expect((await propose()).items).toEqual([]);
 });
 
+it('lists the less likely changes of a failure without suspects, and no recovering app as failing', async () => {
+  const { world, shop } = suite;
+  const lessLikely = writes.map(({ index }) => index).toReversed();
+  const read = async (path: string) => (await world.as(editor, 'get', path).expect(200)).body;
+  const [activity, instances] = [`/v1/activity?projectId=${shop.id}&worse=true`, `/v1/projects/${shop.id}/instances`];
+
+  await recordWorseApp(world, shop, writes, { suspects: [], lessLikely });
+  const unexplainedFailure = 'web: 98 of 98 responses failed in this incident.';
+  const health = { state: 'unknown', suspects: [], apps: [{ unexplainedFailure }] };
+  expect((await read(activity)).items).toMatchObject(lessLikely.map((index) => ({ index, health })));
+  expect((await read(instances)).failingApps).toEqual(['web']);
+
+  await recordWorseApp(world, shop, writes, { recoveringSince: Date.now() });
+  expect((await read(activity)).items[0].health.apps).toMatchObject([{ state: 'worse', isRecovering: true }]);
+  expect((await read(instances)).failingApps).toEqual([]);
+});
+
 it('is previewed and published by cg, which cg activity suggests', async () => {
   const { world, shop } = suite;
   const shell = new CommandLine({ CG_URL: world.url, CG_TOKEN: editor.accessToken, CG_PROJECT: shop.name });

@@ -16,6 +16,26 @@ const event: WebhookEvent = {
 const request = { id: 'raise', title: 'Raise the port', state: 'open', note: null };
 const textOf = (overrides: Partial<WebhookEvent>): string => formatChatMessage({ ...event, ...overrides }, names);
 
+describe('a message about a failing app', () => {
+  const failure = { app: 'web', signal: 'responses', after: { all: 9, bad: 9 }, message: 'web: 9 of 9 failed' };
+  const textFor = (changes: { suspects: readonly number[]; lessLikely?: readonly number[] }): string =>
+    textOf({ type: 'health.worsened', health: { position: 0, failure: { ...failure, ...changes } } });
+
+  it('names the likely change and the command that ends the failure', () => {
+    expect(textFor({ suspects: [41] })).toBe(
+      'An app in shop / production got worse after change 41: `web: 9 of 9 failed`\n' +
+        'To restore the last good values, run `cg restore --last-good -p shop`.',
+    );
+  });
+
+  it('blames no change and offers no restore if there is no suspect', () => {
+    expect(textFor({ suspects: [], lessLikely: [41, 40] })).toBe(
+      'An app in shop / production is failing: `web: 9 of 9 failed`\n' +
+        'No change is a likely cause. Less likely: change 41 and change 40.',
+    );
+  });
+});
+
 describe('escaping user input for chat', () => {
   it.each([
     ['<!channel>', '&lt;!channel&gt;'],
