@@ -1,0 +1,151 @@
+// Runs `cg agent` itself. Only its child process, its ports, its key file and its log are simulated.
+import childProcess from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import files from 'node:fs/promises';
+import http from 'node:http';
+import { runAgent } from '../../../../apps/cli/src/agent/agent';
+import { AgentLog } from '../../../../apps/cli/src/agent/agent-log';
+import { parseSettings } from '../../../../apps/cli/src/agent/settings/parse-settings';
+import { ProcessTree } from '../../../../apps/cli/src/processes/process-tree';
+import { appName, configKeys } from '../../world';
+import { nodeUrls } from '../cluster/virtual-cluster';
+import type { Intercept } from '../system/node-runtime';
+import type { VirtualProcess } from '../system/scheduler';
+import { ChildService } from './child-service';
+import type { Host, Program } from './service';
+
+/** The time that Node needs to load `cg`. */
+const loadMs = 300;
+
+type RequestListener = (request: object, response: object) => void;
+
+const agents = new WeakMap<VirtualProcess, AgentProgram>();
+
+export class AgentProgram implements Program {
+  readonly process: VirtualProcess;
+  #child: ChildService | undefined;
+  #readyListener: RequestListener | undefined;
+
+  constructor(readonly host: Host) {
+    this.process = host.scheduler.spawn(`${host.instance} agent`);
+    agents.set(this.process, this);
+    this.process.after(loadMs, () => {
+      runAgent(parseSettings(this.#flags, {}, ['service'])).then(
+        () => this.process.exit(),
+        (error: unknown) => host.scheduler.fail(error),
+      );
+    });
+  }
+
+  isReady(): boolean {
+    let status = 0;
+    const writeHead = (statusCode: number) => ({ end: () => (status = statusCode) });
+    this.#readyListener?.({ method: 'GET', url: '/ready', headers: {} }, { writeHead });
+    return status === 200;
+  }
+
+  terminate(): void {
+    // `cg` passes SIGTERM to the agent through a global variable, and SIGUSR1 to the same handler through a listener.
+    const handleSignal = this.process.listeners.get('SIGUSR1');
+    if (handleSignal) handleSignal('SIGTERM');
+    else this.process.exit();
+  }
+
+  spawn(variables: NodeJS.ProcessEnv): ChildService {
+    this.#child = new ChildService(this.host, this.process, variables);
+    return this.#child;
+  }
+
+  async stopChild(cause: 'turn' | 'stop'): Promise<readonly number[]> {
+    const child = this.#child;
+    if (!child || child.process.hasExited) return [];
+    child.terminate(cause);
+    await new Promise((resolve) => child.once('close', resolve));
+    return [];
+  }
+
+  get(url: string, onResponse: (response: object) => void): EventEmitter {
+    const request = new EventEmitter();
+    const body = this.#child?.respond(url);
+    this.process.after(1, () => {
+      if (body === undefined) request.emit('error', { code: 'ECONNREFUSED' });
+      else onResponse(new ServiceResponse(body));
+    });
+    return request;
+  }
+
+  createServer(listener: RequestListener): EventEmitter {
+    const server = new EventEmitter();
+    const setListener = (next: RequestListener | undefined, event: string): EventEmitter => {
+      this.#readyListener = next;
+      this.process.after(0, () => server.emit(event));
+      return server;
+    };
+    return Object.assign(server, {
+      listen: () => setListener(listener, 'listening'),
+      close: () => setListener(undefined, 'close'),
+      address: () => ({ port: 8017 }),
+    });
+  }
+
+  get #flags() {
+    const { instance, plan } = this.host;
+    return {
+      url: nodeUrls.join(),
+      apiKeyFile: 'api-key',
+      app: appName,
+      instance,
+      keys: configKeys.join(),
+      restart: true,
+      maxUnavailable: '1',
+      health: 'http://service.invalid/health',
+      readyListen: '127.0.0.1:8017',
+      ...(plan.setup === 'agent-metrics' && { metrics: 'http://service.invalid/metrics' }),
+    };
+  }
+}
+
+/** Has the members of Node's `IncomingMessage` that the agent uses. */
+class ServiceResponse {
+  readonly statusCode = 200;
+
+  constructor(private readonly body: string) {}
+
+  on(): this {
+    return this;
+  }
+
+  resume(): this {
+    return this;
+  }
+
+  destroy(): void {}
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
+    yield Buffer.from(this.body);
+  }
+}
+
+export function interceptAgentSystem(intercept: Intercept): void {
+  const agentOf = (process: VirtualProcess): AgentProgram => {
+    const agent = agents.get(process);
+    if (!agent) throw new Error(`${process.name} has made a system call that only agents can make`);
+    return agent;
+  };
+  intercept(files, 'readFile', async (process) => Buffer.from(agentOf(process).host.apiKey));
+  intercept(AgentLog.prototype, 'info', (process, message: string) => process.log(message));
+  intercept(AgentLog.prototype, 'warn', (process, message: string) => process.log(message));
+  intercept(http, 'createServer', (process, _options: object, listener: RequestListener) =>
+    agentOf(process).createServer(listener),
+  );
+  intercept(http, 'get', (process, url: string, _options: object, onResponse: (response: object) => void) =>
+    agentOf(process).get(url, onResponse),
+  );
+  // The child has no PID, so `ProcessTree` starts no watchdog, and never signals a real process.
+  intercept(childProcess, 'spawn', (process, _name: string, _args: unknown, { env }: { env: NodeJS.ProcessEnv }) =>
+    agentOf(process).spawn(env),
+  );
+  intercept(ProcessTree.prototype, 'forward', (process) => void agentOf(process).stopChild('stop'));
+  intercept(ProcessTree.prototype, 'stop', (process) => agentOf(process).stopChild('turn'));
+  intercept(ProcessTree.prototype, 'pids', () => []);
+}

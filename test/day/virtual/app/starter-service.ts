@@ -1,0 +1,206 @@
+// A Spring application with the starter. It follows `Restarter.java` and `TurnRequests.java`, on the Node client.
+import type { ExternalService, ServiceClient, TurnResponse } from '../../../../libs/client/src/connect';
+import { configKeys } from '../../world';
+import { dialects, userAgentOf } from './client-transport';
+import type { RequestCounter } from './request-counter';
+import { connectSdk, SdkService } from './sdk-service';
+import type { Configs } from './sdk-service';
+import type { Host } from './service';
+
+const pollIntervalMs = 200;
+/** Without a pending config, a slower poll has the same effect, because a config must be pending for longer. */
+const idlePollIntervalMs = 2_000;
+const minPendingMs = 3_000;
+const askTimeoutMs = 30_000;
+const confirmationTimeoutMs = 5_000;
+const unreadyForMs = 10_000;
+const retryDelayMs = 1_000;
+const command = 'day.Web';
+
+interface Candidate {
+  readonly key: string;
+  readonly rollout: string;
+  readonly attempt: number;
+}
+
+/** The values that a process started with, or that the next one would start with. */
+interface Snapshot {
+  readonly index: number;
+  readonly candidates: readonly Candidate[];
+  readonly texts: ReadonlyMap<string, string | undefined>;
+}
+
+interface Restart {
+  readonly keys: readonly string[];
+  readonly values: Snapshot;
+  readonly dropsCandidate: boolean;
+}
+
+const effectOf = ({ keys, values }: Restart): string => JSON.stringify(keys.map((key) => [key, values.texts.get(key)]));
+
+const describe = ({ index, candidates }: Snapshot) => ({
+  command,
+  index,
+  ...(candidates.length > 0 && { candidates }),
+});
+
+export class StarterService extends SdkService {
+  #client: ServiceClient;
+  #startedWith: Snapshot;
+  #connectedAtMs = 0;
+  /** The candidates that the process has started with, until they are published. */
+  #unpublishedCandidates: readonly Candidate[] = [];
+  #pendingSince = new Map<string, number>();
+  #hasReportedHealthy = false;
+  #hasUnansweredAsk = false;
+  #mayHoldTurn = false;
+  #repeatSkipAtMs = Infinity;
+
+  constructor(host: Host) {
+    super(host, 'at-startup');
+    dialects.set(this.process, { headers: { 'user-agent': userAgentOf('java/21') } });
+  }
+
+  protected override connect(counter: RequestCounter): Promise<Configs> {
+    this.#connectedAtMs = this.process.uptimeMs;
+    const service: ExternalService = {
+      takesTurns: true,
+      hasReceived: () => true,
+      onConnected: (client) => (this.#client = client),
+    };
+    const connecting = connectSdk(this.host, this.process, counter, service);
+    // Set only now, this makes the client report pending configs, which it still finds from the service's own reads.
+    Object.assign(service, { findUnreadKeys: () => [] });
+    return connecting;
+  }
+
+  protected override onRead(configs: Configs): void {
+    this.#startedWith = this.#takeSnapshot();
+    this.#unpublishedCandidates = this.#startedWith.candidates;
+    configs.on(() => this.#notePendingKeys(), { passive: true });
+  }
+
+  protected override onReady(): void {
+    void this.#run();
+  }
+
+  protected override async onFailedStart(): Promise<void> {
+    await this.#report({ result: 'failed', failure: { kind: 'start' } }).catch(() => undefined);
+  }
+
+  protected override async onShutdown(): Promise<void> {
+    if (this.#mayHoldTurn) await this.#report({ result: 'skipped' }).catch(() => undefined);
+  }
+
+  async #run(): Promise<void> {
+    while (!this.isEnding) {
+      const delayMs = await this.#step().then(
+        () => (this.#pendingSince.size > 0 ? pollIntervalMs : idlePollIntervalMs),
+        () => retryDelayMs,
+      );
+      await this.process.sleep(delayMs);
+    }
+  }
+
+  async #step(): Promise<void> {
+    if (!this.#hasReportedHealthy) await this.#report({ result: 'healthy' });
+    this.#hasReportedHealthy = true;
+    const restart = this.#findRestart();
+    if (!restart) return this.#skipTurn();
+    const response = await this.#ask(restart, askTimeoutMs);
+    if (response.status === 'granted' && (await this.#isStillNeeded(restart))) await this.#useTurn(response.drain);
+  }
+
+  #takeSnapshot(): Snapshot {
+    const { values, trials } = this.#client;
+    const texts = new Map(configKeys.map((key) => [key, values.find(key)?.text]));
+    const candidates = configKeys.flatMap((key) => {
+      const trial = trials.all.findLast((other) => other.candidates.has(key));
+      if (!trial || !values.isCandidate(key)) return [];
+      texts.set(key, trial.candidates.get(key)?.value.text);
+      return { key, rollout: trial.offer.id, attempt: trial.offer.attempt };
+    });
+    return { index: values.index, candidates, texts };
+  }
+
+  #notePendingKeys(): void {
+    const { pendingKeys } = this.#client.values.startupReads;
+    const { uptimeMs } = this.process;
+    this.#pendingSince = new Map(pendingKeys.map((key) => [key, this.#pendingSince.get(key) ?? uptimeMs]));
+  }
+
+  #findRestart(): Restart | undefined {
+    this.#unpublishedCandidates = this.#unpublishedCandidates.filter(
+      ({ key }) => this.#startedWith.texts.get(key) !== this.#client.values.configs.get(key)?.text,
+    );
+    this.#notePendingKeys();
+    const keys = [...this.#pendingSince].flatMap(([key, since]) =>
+      this.process.uptimeMs - since >= minPendingMs ? key : [],
+    );
+    if (keys.length === 0 || this.isEnding) return undefined;
+    const values = this.#takeSnapshot();
+    const isWithdrawn = ({ key, attempt }: Candidate): boolean =>
+      keys.includes(key) && !values.candidates.some((other) => other.key === key && other.attempt === attempt);
+    return { keys, values, dropsCandidate: this.#unpublishedCandidates.some(isWithdrawn) };
+  }
+
+  /** The starter reads the configs from a node here, which takes long enough for the stream to catch up. */
+  async #isStillNeeded(restart: Restart): Promise<boolean> {
+    await this.process.sleep(5);
+    const latest = this.#findRestart();
+    return latest !== undefined && effectOf(latest) === effectOf(restart);
+  }
+
+  async #ask({ keys, values, dropsCandidate }: Restart, timeoutMs: number): Promise<TurnResponse> {
+    this.#mayHoldTurn = true;
+    this.#repeatSkipAtMs = Infinity;
+    const fields = {
+      ...describe(values),
+      keys,
+      maxUnavailable: '1',
+      exits: true,
+      ...(dropsCandidate && { dropsCandidate }),
+    };
+    try {
+      return await this.#client.turns.ask(fields, AbortSignal.timeout(timeoutMs));
+    } catch (error) {
+      this.#hasUnansweredAsk = true;
+      throw error;
+    }
+  }
+
+  async #skipTurn(): Promise<void> {
+    if (!this.#mayHoldTurn && this.process.uptimeMs < this.#repeatSkipAtMs) return;
+    await this.#report({ result: 'skipped' });
+    this.#repeatSkipAtMs = this.#hasUnansweredAsk ? this.process.uptimeMs + askTimeoutMs : Infinity;
+    this.#hasUnansweredAsk = false;
+    this.#mayHoldTurn = false;
+  }
+
+  async #useTurn(drains: boolean): Promise<void> {
+    this.isAcceptingTraffic = false;
+    try {
+      const drainedAtMs = this.process.uptimeMs + (drains ? unreadyForMs : 0);
+      while (this.process.uptimeMs < drainedAtMs && this.#findRestart()) await this.process.sleep(pollIntervalMs);
+      if (!(await this.#confirmTurn())) return;
+      this.#mayHoldTurn = false;
+      await this.shutDown('turn');
+    } finally {
+      this.isAcceptingTraffic = !this.isEnding;
+    }
+  }
+
+  async #confirmTurn(): Promise<boolean> {
+    const restart = this.#findRestart();
+    if (!restart) return false;
+    const { status } = await this.#ask(restart, confirmationTimeoutMs);
+    return status === 'granted' && this.#isStillNeeded(restart);
+  }
+
+  async #report(result: object): Promise<void> {
+    const serviceUptimeMs = this.process.uptimeMs - this.#connectedAtMs;
+    const fields = { ...describe(this.#startedWith), ...result, serviceUptimeMs };
+    if (!(await this.#client.turns.report(fields, new AbortController().signal)))
+      throw new Error('no node accepted the result');
+  }
+}

@@ -1,0 +1,92 @@
+// Gives virtual processes their own time, randomness and signal listeners. Other code still gets Node's.
+import crypto from 'node:crypto';
+import timers from 'node:timers/promises';
+import { systemRuntime } from '../../../../libs/client/src/connect';
+import type { Replacements } from './replacements';
+import { Timer } from './scheduler';
+import type { Scheduler, VirtualProcess } from './scheduler';
+
+type Call = (...parameters: never[]) => unknown;
+
+/** Replaces a function for the callers that run in a virtual process. */
+export type Intercept = <Target extends object, Parameters extends unknown[]>(
+  target: Target,
+  name: keyof Target,
+  replacement: (process: VirtualProcess, ...parameters: Parameters) => unknown,
+) => void;
+
+export const createIntercept =
+  (scheduler: Scheduler, replacements: Replacements): Intercept =>
+  (target, name, replacement) => {
+    const original = target[name] as Call;
+    replacements.set(target, name, function (this: unknown, ...parameters: Parameters<typeof original>) {
+      const { current } = scheduler;
+      return current ? (replacement as Call)(current as never, ...parameters) : original.apply(this, parameters);
+    });
+  };
+
+export function interceptRuntime(scheduler: Scheduler, intercept: Intercept): void {
+  interceptTime(scheduler, intercept);
+  interceptRandomness(scheduler, intercept);
+  // The SDK's exit handler would send real requests when the test ends.
+  intercept(process, 'on', ({ listeners }, event: string, listener: (value: string) => void) => {
+    listeners.set(event, listener);
+    return process;
+  });
+  intercept(process, 'off', ({ listeners }, event: string) => {
+    listeners.delete(event);
+    return process;
+  });
+}
+
+function interceptTime(scheduler: Scheduler, intercept: Intercept): void {
+  const cancel = (_process: VirtualProcess, timer: unknown): void => {
+    if (timer instanceof Timer) timer.isCancelled = true;
+  };
+  intercept(Date, 'now', () => scheduler.wallClockMs);
+  intercept(performance, 'now', (process) => process.uptimeMs);
+  intercept(globalThis, 'setTimeout', (process, work: () => void, ms: number = 1) =>
+    process.after(Math.max(1, ms), work),
+  );
+  intercept(globalThis, 'setInterval', (process, work: () => void, ms: number) => process.every(ms, work));
+  intercept(globalThis, 'setImmediate', (process, work: () => void) => process.after(0, work));
+  intercept(globalThis, 'clearTimeout', cancel);
+  intercept(globalThis, 'clearInterval', cancel);
+  intercept(globalThis, 'clearImmediate', cancel);
+  intercept(timers, 'setImmediate', (process) => process.sleep(0));
+  intercept(timers, 'setTimeout', (process, ms: number, _value: undefined, options?: { signal?: AbortSignal }) =>
+    options?.signal ? sleepUnlessAborted(process, ms, options.signal) : process.sleep(ms),
+  );
+  intercept(AbortSignal, 'timeout', (process, ms: number) => {
+    const controller = new AbortController();
+    process.after(ms, () => controller.abort('timeout'));
+    return controller.signal;
+  });
+}
+
+function sleepUnlessAborted(process: VirtualProcess, ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const onAbort = (): void => reject(new Error('aborted'));
+    if (signal.aborted) return onAbort();
+    signal.addEventListener('abort', onAbort);
+    process.after(Math.max(1, ms), () => {
+      signal.removeEventListener('abort', onAbort);
+      resolve();
+    });
+  });
+}
+
+/** IDs must repeat with the seed, because an instance's rank in a rollout is a hash of them. */
+function interceptRandomness({ random }: Scheduler, intercept: Intercept): void {
+  const hex = (digits: number): string =>
+    random
+      .below(16 ** digits)
+      .toString(16)
+      .padStart(digits, '0');
+  intercept(Math, 'random', () => random.next());
+  intercept(systemRuntime, 'random', () => random.next());
+  intercept(crypto, 'randomBytes', (_process, length: number) =>
+    Buffer.from(Array.from({ length }, () => random.below(256))),
+  );
+  intercept(crypto, 'randomUUID', () => `${hex(8)}-${hex(4)}-4${hex(3)}-8${hex(3)}-${hex(6)}${hex(6)}`);
+}
