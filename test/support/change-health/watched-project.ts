@@ -5,12 +5,14 @@ import type {
 import { healthOf } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
 import type { ChangeHealth } from '../../../apps/server/src/delivery/change-health/rule/health.rules';
 import { NotedChanges } from '../../../apps/server/src/delivery/change-health/rule/noted-changes';
-import { findPendingApps, toRestarts } from '../../../apps/server/src/delivery/change-health/rule/restarts.rules';
-import type { PastChange } from '../../../apps/server/src/delivery/change-health/rule/undos.rules';
 import { stepWindow } from '../../../apps/server/src/delivery/change-health/rule/window-step.rules';
 import type { WindowLedger } from '../../../apps/server/src/delivery/change-health/rule/window-step.rules';
 import { counterPeriods, reportMs, watchMs } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
-import type { HealthWindow, Transition } from '../../../apps/server/src/delivery/change-health/rule/window.rules';
+import type {
+  HealthWindow,
+  NotedChange,
+  Transition,
+} from '../../../apps/server/src/delivery/change-health/rule/window.rules';
 import type { Count, Counters } from '../../../apps/server/src/delivery/instances/counters.rules';
 
 type Shares = Readonly<Partial<Record<'errors' | 'refusals', number>>>;
@@ -51,7 +53,7 @@ export class WatchedProject {
   readonly noted = new NotedChanges();
   /** The value of "checkout". */
   content = 'initial';
-  readonly #changes: PastChange[] = [];
+  readonly #changes: NotedChange[] = [];
   #appliedIndex = 0;
 
   constructor() {
@@ -67,8 +69,7 @@ export class WatchedProject {
 
   publish(key = 'checkout', ...otherKeys: string[]): number {
     const change = { index: ++this.#appliedIndex, at: this.now, keys: [key, ...otherKeys] };
-    const contentIds = { checkout: this.content };
-    this.#changes.push({ ...change, contentIds });
+    this.#changes.push(change);
     this.noted.note(change);
     return change.index;
   }
@@ -178,9 +179,8 @@ export class WatchedProject {
     const { now, window, ledger, hasGap, failedRestarts } = this;
     const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
     const evidence = { now, processes, hasGap, failedRestarts };
-    const restarts = findPendingApps(evidence).flatMap((app) => toRestarts(app, this.#changes));
     const changes = this.noted.list(now);
-    const step = stepWindow({ window, ledger, changes, restarts, appliedIndex: this.#appliedIndex, evidence });
+    const step = stepWindow({ window, ledger, changes, appliedIndex: this.#appliedIndex, evidence });
     this.#appliedIndex += step.writes.length;
     this.ledger = step.ledger;
     this.transitions.push(...step.transitions);

@@ -2,7 +2,6 @@
 import { groupBy } from '../../../../apps/server/src/common/group-by';
 import { healthOf } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
 import type { ChangeHealth } from '../../../../apps/server/src/delivery/change-health/rule/health.rules';
-import { findPendingApps, toRestarts } from '../../../../apps/server/src/delivery/change-health/rule/restarts.rules';
 import { stepWindow } from '../../../../apps/server/src/delivery/change-health/rule/window-step.rules';
 import type { WindowLedger } from '../../../../apps/server/src/delivery/change-health/rule/window-step.rules';
 import { reportMs } from '../../../../apps/server/src/delivery/change-health/rule/window.rules';
@@ -108,8 +107,7 @@ function simulateRestart(scenario: RestartScenario): RestartResult {
     if (window?.closedAt === null) reporters.collect(window, window.lastChange);
     if (now >= leaderChangeAt && now - reportMs < leaderChangeAt) ledger = undefined;
     const evidence = { now, processes: reporters.processes, hasGap: gapAt(now) !== null };
-    const restarts = findPendingApps(evidence).flatMap((app) => toRestarts(app, [change]));
-    const step = stepWindow({ window, ledger, changes: [change], restarts, appliedIndex: now, evidence });
+    const step = stepWindow({ window, ledger, changes: [change], appliedIndex: now, evidence });
     ledger = step.ledger;
     for (const written of step.writes) windows.set(written.id, written);
     window = step.writes.at(-1) ?? window;

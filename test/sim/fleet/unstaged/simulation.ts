@@ -56,7 +56,7 @@ export function simulateUnstaged(scenario: UnstagedScenario): UnstagedResult {
     if (window) reporters.place(window);
     if (now >= leaderChangeAt && now - reportMs < leaderChangeAt) ledger = undefined;
     const evidence = { now, processes: reporters.processes, hasGap: gapAt(now) !== null };
-    const step = stepWindow({ window, ledger, changes, restarts: [], appliedIndex: now, evidence });
+    const step = stepWindow({ window, ledger, changes, appliedIndex: now, evidence });
     ledger = step.ledger;
     window = step.writes.at(-1) ?? window;
     if (window?.openedAt === now) reporters.collect(window, changes.at(-1)!);

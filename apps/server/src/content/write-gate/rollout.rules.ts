@@ -53,7 +53,7 @@ export function saveRollout(
       state.of(candidates).delete(projectId, key);
   const { changeset: _changeset, ...columns } = rollout;
   if (type) state.append(rolloutEvents, { ...columns, index, type, at, actorId });
-  state.emit(rolloutChanged({ projectId }));
+  state.emit(rolloutChanged({ projectId, ...(type === 'finished' && { finished: rollout }) }));
   return rollout;
 }
 

@@ -3,6 +3,7 @@
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { Count } from '../../instances/counters.rules';
 import { outcomePrefix } from '../../instances/counters.rules';
+import { carryOverLastGood } from '../rule/last-good.rules';
 import { carryOverBaselines } from '../rule/baseline.rules';
 import { describeFailure, withoutOutcomeName } from '../rule/messages.rules';
 import { isBlamed } from '../rule/window.rules';
@@ -48,7 +49,7 @@ export function toPayload(
       closed?.id === latest.id
         ? { state: 'closed', summary: JSON.stringify(withoutVerdicts(closed)) }
         : { state: 'open', summary: JSON.stringify(latest) },
-    closed: closed ? { windowId: closed.id, summary: JSON.stringify({ ...closed, restartMarks: undefined }) } : null,
+    closed: closed ? { windowId: closed.id, summary: JSON.stringify(withoutInherited(closed)) } : null,
     events: transitions.map((transition) => ({ type: transition.kind, summary: JSON.stringify(announce(transition)) })),
   };
 }
@@ -60,6 +61,13 @@ const withoutVerdicts = (closed: HealthWindow): HealthWindow => ({
   apps: carryOverBaselines(closed, closed.observedUntil),
   gaps: [],
   restarts: undefined,
+  lastGood: carryOverLastGood(closed),
+});
+
+const withoutInherited = (closed: HealthWindow): HealthWindow => ({
+  ...closed,
+  restartMarks: undefined,
+  lastGood: undefined,
 });
 
 const withoutOutcomeNames = (window: HealthWindow): HealthWindow => ({

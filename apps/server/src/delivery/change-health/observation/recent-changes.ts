@@ -7,6 +7,9 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { History } from '../../../storage/consensus/history';
 import { onConfigChanges } from '../../../content/configs/config.events';
+import { rolloutChanged } from '../../../content/write-gate/rollout.events';
+import { appsOf } from '../../rollouts/rule/progress.rules';
+import { describeUntested } from '../../rollouts/rule/untried.rules';
 import { windowChangesOf, maxNotedChanges, maxOfferedKeys, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
 import { maxOpeningDelayMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
@@ -18,7 +21,7 @@ const sweepIntervalMs = 30_000;
 const loadTimeoutMs = 10_000;
 
 /** A row of `storedChangesSql`. PostgreSQL returns the log index, a bigint, as a string. */
-export interface StoredChange {
+interface StoredChange {
   readonly index: string;
   readonly createdAt: Date;
   readonly keys: readonly string[];
@@ -48,6 +51,8 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
    * start or from a snapshot, because no events are emitted for the changes in it.
    */
   #missedIndex: number | undefined;
+  /** The log index of the last rollout that finished tested. Its event precedes those of the configs that it publishes. */
+  #testedIndex: number | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -59,10 +64,14 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   ) {}
 
   onModuleInit(): void {
+    this.events.on(rolloutChanged, ({ index, payload: { finished } }) => {
+      if (finished && describeUntested(appsOf(finished), finished) === null) this.#testedIndex = index;
+    });
     onConfigChanges(this.events, (projectId, { index, changes }, at) => {
       // Change health can be turned off in the settings.
-      if (this.windows.isEnabled)
-        this.#note(projectId, { index, at: Date.parse(at), keys: changes.map(({ key }) => key) });
+      if (!this.windows.isEnabled) return;
+      const keys = changes.map(({ key }) => key);
+      this.#note(projectId, { index, at: Date.parse(at), keys, isTested: index === this.#testedIndex || undefined });
     });
     this.events.onReplaced((appliedIndex) => {
       this.#missedIndex = appliedIndex;
@@ -152,7 +161,7 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   }
 }
 
-export const toNotedChange = ({ index, createdAt, keys }: StoredChange): NotedChange => ({
+const toNotedChange = ({ index, createdAt, keys }: StoredChange): NotedChange => ({
   index: Number(index),
   at: createdAt.getTime(),
   keys,

@@ -7,6 +7,7 @@ import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { projects } from '../../../access/projects/projects.table';
+import { offeredKeysOf } from '../rule/noted-changes';
 import { findAppsWithHaltedCandidate } from '../rule/rollout-holders.rules';
 import { stepWindow } from '../rule/window-step.rules';
 import type { WindowLedger } from '../rule/window-step.rules';
@@ -216,13 +217,13 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     // The survey covers only the configs that have changed before it starts.
     const { appliedIndex } = this.consensus;
     const changes = this.changes.of(projectId);
-    const evidence = await this.survey.collect(projectId, this.restarts.pendingKeysOf(projectId));
-    const restarts = await this.restarts.findRestarts(projectId, evidence);
+    const window = row && windowOf(row);
+    const untested = window?.lastGood?.flatMap((entry) => entry.untested) ?? [];
+    const evidence = await this.survey.collect(projectId, offeredKeysOf(untested));
     const { ledger, writes, transitions } = stepWindow({
-      window: row && windowOf(row),
+      window,
       ledger: this.#stateByProject.get(projectId)?.ledger,
       changes,
-      restarts,
       appliedIndex,
       evidence,
     });

@@ -87,10 +87,10 @@ export class WindowSurvey implements OnModuleInit {
     });
   }
 
-  /** Returns the processes that follow a recently changed config, or one that is pending in some process. */
-  async collect(projectId: string, pendingKeys: readonly string[]): Promise<WindowEvidence> {
+  /** Returns the processes that follow a recently changed config, or one with an older change that is untested. */
+  async collect(projectId: string, untestedKeys: readonly string[]): Promise<WindowEvidence> {
     const { now } = this.consensus;
-    const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...pendingKeys])], now };
+    const query = { projectId, keys: [...new Set([...this.changes.keysOf(projectId), ...untestedKeys])], now };
     const subset = await this.#askForProcesses(query);
     const processes = mergeProcessViews(subset.views);
     const hasGap = subset.hasGap || this.#hasJustTakenOver(projectId);

@@ -4,13 +4,18 @@
 //
 // The input is an `AppContext` (app-context.rules.ts) with `WatchedProcess`es (evidence.rules.ts). A process is placed
 // when a node makes it a reporter, so `placedAt` is null for all others. Times are on the leader's clock.
+import { restartedGroup } from '../../judging/groups.rules';
+import { earlyLossMs, replacementMs } from '../../judging/losses.rules';
 import { joinWorkers } from '../../judging/pools.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView, Trial } from '../../judging/trial.rules';
 import type { AppContext } from './app-context.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
+import type { PoolStarts } from './pool-starts.rules';
 import { isInRollout } from './rollout-holders.rules';
+import { hasChange, valuesOf } from './running-values.rules';
+import type { AppProcess } from './running-values.rules';
 import { reportMs, watchMs } from './window.rules';
 import type { HealthWindow, NotedChange } from './window.rules';
 
@@ -50,9 +55,16 @@ function findLastChange(
   return isUnreported ? lastFollowed : readChanges.findLast(({ at }) => at <= until);
 }
 
-function toObserved(process: WatchedProcess, context: AppContext): ObservedProcess {
+/** The processes that have restarted with a change form a group, so that the others do not dilute their losses. */
+function groupOf(process: AppProcess, { restarts }: AppContext): string {
+  const values = valuesOf(process, process.lastSeenAt);
+  const hasRestarted = restarts.some(({ change }) => process.startedAt > change.at && hasChange(values, change));
+  return hasRestarted ? restartedGroup : process.group;
+}
+
+function toObserved(process: AppProcess, context: AppContext): ObservedProcess {
   const { window } = context;
-  const { app, instance, client, group, pool, startedAt, lastSeenAt, isConnected, placedAt } = process;
+  const { app, instance, client, pool, startedAt, lastSeenAt, isConnected, wasStopped, placedAt } = process;
   const until = workedUntil(process, window);
   // The shared rules take `roleSince` as the time at which it got the change, and blame a crash that follows soon.
   const roleSince = Math.max(startedAt, findLastChange(process, context, until)?.at ?? window.startedAt);
@@ -67,34 +79,19 @@ function toObserved(process: WatchedProcess, context: AppContext): ObservedProce
     app,
     instance,
     client,
-    group,
+    group: groupOf(process, context),
     pool,
     startedAt,
     lastSeenAt,
     isConnected,
     hasLeft: hasLeftCleanly(process),
+    wasStopped,
     role,
     roleSince,
     triesOtherChange: false,
     // The shared rules need only the time of a report. Other files of this folder judge rejections and reads.
     report: { role, status: 'healthy', isUsed: true, reason: null, at, healthySince: roleSince },
   };
-}
-
-/**
- * When the first known worker of each pool started. A pool is the workers of one supervisor, such as gunicorn, which
- * replaces them regularly. The leader must remember this, because nodes forget a replaced worker after a minute.
- */
-export type PoolStarts = ReadonlyMap<string, number>;
-
-export function updatePoolStarts(previous: PoolStarts, processes: readonly WatchedProcess[]): PoolStarts {
-  const starts = new Map<string, number>();
-  for (const { pool, startedAt } of processes) {
-    if (!pool) continue;
-    const knownStart = starts.get(pool) ?? previous.get(pool) ?? startedAt;
-    starts.set(pool, Math.min(knownStart, startedAt));
-  }
-  return starts;
 }
 
 /**
@@ -108,6 +105,33 @@ function withPoolAges(processes: readonly ObservedProcess[], starts: PoolStarts)
     if (!pool || crashed.some((other) => other.pool === pool && other.lastSeenAt <= startedAt)) return process;
     return { ...process, startedAt: starts.get(pool) ?? startedAt };
   });
+}
+
+/**
+ * Leaves out the pending processes that seem to have been stopped in order to restart. Without an agent, many send no
+ * goodbye then, and so look like crashes. That is no evidence against a change that they never read.
+ */
+function withoutStoppedForRestart({ processes, changes, window, now }: AppContext): readonly AppProcess[] {
+  const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
+  const mayHaveCrashed = (process: AppProcess): boolean => {
+    // Any later process of the app that started in the window counts, because a replacement can have another name.
+    const hasSuccessor = lastStartAt > Math.max(process.startedAt, window.startedAt);
+    const isOverdue = !hasSuccessor && now - process.lastSeenAt >= replacementMs;
+    return isOverdue || hasEndedAfterLiveChange(process, changes);
+  };
+  const hasEndedPending = ({ isConnected, unreadKeys = [] }: AppProcess) => !isConnected && unreadKeys.length > 0;
+  return processes.filter((process) => !hasEndedPending(process) || mayHaveCrashed(process));
+}
+
+/**
+ * Returns whether the process ended within `earlyLossMs` after the change of a config that it follows, and that was not
+ * pending. The end may seem to precede the change, because different nodes can have timed the two.
+ */
+function hasEndedAfterLiveChange(process: AppProcess, changes: readonly NotedChange[]): boolean {
+  const { lastSeenAt, unreadKeys = [] } = process;
+  return changes
+    .filter(({ at }) => lastSeenAt - earlyLossMs < at && at <= lastSeenAt + clockToleranceMs)
+    .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !unreadKeys.includes(key)));
 }
 
 /** Returns the changes that some process of the app follows. This only saves time in a busy project. */
@@ -127,7 +151,7 @@ export function toAppView(context: AppContext, poolStarts: PoolStarts): AppView 
   const startedAt = Math.max(window.startedAt, app.lossesClearedAt ?? -Infinity);
   const trial: Trial = { startedAt, stageMs: watchMs, ignore: [], isPublished: true };
   const followed = { ...context, changes: followedChangesOf(context) };
-  const processes = context.processes
+  const processes = withoutStoppedForRestart(context)
     .filter((process) => workedUntil(process, window) >= startedAt)
     .map((process) => toObserved(process, followed));
   // `joinWorkers` presents a worker and its replacements as one process.

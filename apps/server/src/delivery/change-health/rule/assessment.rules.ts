@@ -102,7 +102,7 @@ export function assessApp(history: AppHistory, watch: Watch): Assessment {
     return { ...assessPriorFailure(app, prior, index, work), healthyMs: worksWell ? work.healthyMs : 0 };
   }
 
-  // A change is a less likely cause of a failure if the app worked well after it, until a later change.
+  // A change is a less likely cause of a failure if the app worked well with it first.
   const lessLikelyFor = failures.findLast(({ lessLikely }) => lessLikely?.includes(index));
   if (lessLikelyFor) return { ...inconclusive('unknown', describeLessLikely(app)), failure: lessLikelyFor };
   if (hasFailedLater)
@@ -160,9 +160,9 @@ function findPendingKeys(app: string, watch: Watch): readonly string[] {
 function assessWork(history: AppHistory, watch: Watch): Assessment {
   // `before` and `earlierRates` describe the app's work before the first window.
   const [{ app, before, earlierRates }] = history;
-  const { isRunning, keys, at, until } = watch;
+  const { isRunning, at, until } = watch;
   const periods = history.flatMap(({ work }) => work);
-  const { count, healthyMs } = sumCountedWork(periods, keys, { from: at, to: until });
+  const { count, healthyMs } = sumCountedWork(periods, watch, { from: at, to: until });
   const pendingKeys = findPendingKeys(app, watch);
   // A process can report a little work before a node has told it which configs have changed, and so before it reports
   // one as pending. Work of up to three report intervals (`maxLiveAgeMs`) does not show that it has tried the change.
@@ -183,7 +183,7 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   });
   if (!before && periods.length === 0)
     return tooLittleWork(
-      `${app} has reported no requests or jobs. Counting starts 30 s after a process does, and an agent needs a --metrics page with a request metric.`,
+      `${app} has reported no requests or jobs. An agent needs a --metrics page with a request metric.`,
     );
   if (count < minSampleSize)
     return tooLittleWork(`${app} has handled too few requests or jobs to tell. Refusals do not count.`);

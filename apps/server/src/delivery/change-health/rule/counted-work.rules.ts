@@ -2,22 +2,22 @@
 // Enough of it shows that a published change is harmless.
 //
 // - A window is the time in which a project's apps are watched after changes, and a step is one evaluation of it.
-// - `unreadKeys` are the configs that were pending in the processes that did the work. Those processes still had the
-//   old values, so their work does not count for a change of these configs.
+// - A period names the changes that its processes lacked (`MissingChanges`). Their work does not count for those.
 // ./window.rules.ts describes the stored fields. Times are epoch milliseconds on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import type { AppContext } from './app-context.rules';
 import type { StepWork } from './samples.rules';
 import { maxPauseMs, reportMs } from './window.rules';
-import type { Period, WorkPeriod } from './window.rules';
+import type { MissingChanges, NotedChange, Period, WorkPeriod } from './window.rules';
 
 const maxWorkPeriods = 40;
 /** Limits the characters of all `unreadKeys` in an app's periods, because the periods are stored in the log. */
 const maxPendingKeyLength = 4_000;
 
-const joinPendingKeys = ({ unreadKeys = [] }: Pick<WorkPeriod, 'unreadKeys'>): string => unreadKeys.join('\n');
+const labelOf = ({ unreadKeys, index }: MissingChanges): string =>
+  unreadKeys ? [index, ...unreadKeys].join('\n') : '';
 
-/** Adds a step in which the app worked well. Processes with different pending configs get separate periods. */
+/** Adds a step in which the app worked well. Processes with different values get separate periods. */
 export function recordWork({ app, window, watchedSince }: AppContext, { goodWork }: StepWork): readonly WorkPeriod[] {
   // A period spans neither the time that a new leader has missed, nor a failure, which is over at `clearedAt`. This
   // leader has watched since `watchedSince`. The leader that opened the window has also seen the work between the first
@@ -28,17 +28,18 @@ export function recordWork({ app, window, watchedSince }: AppContext, { goodWork
   const recordedUntil = Math.max(earliestStart, ...app.work.map(({ to }) => to));
 
   const work = [...app.work];
-  for (const [joinedKeys, reports] of groupBy(goodWork, joinPendingKeys)) {
+  for (const [label, reports] of groupBy(goodWork, labelOf)) {
     const count = reports.reduce((sum, report) => sum + report.count, 0);
     const to = Math.max(recordedUntil, ...reports.map(({ at }) => at));
-    const position = work.findLastIndex((period) => joinPendingKeys(period) === joinedKeys);
+    const position = work.findLastIndex((period) => labelOf(period) === label);
     const last = work[position];
     if (last && last.from >= earliestStart && canExtend(last, to, app.work)) {
       work[position] = { ...last, to, count: last.count + count };
     } else {
       // A new period reaches back at most two report intervals, so that earlier idle time does not count as work.
-      const from = Math.max(recordedUntil, to - 2 * reportMs);
-      work.push({ from, to, count, unreadKeys: reports[0].unreadKeys });
+      const from = Math.max(recordedUntil, to - 2 * reportMs, Math.min(...reports.map((report) => report.from)));
+      const [{ unreadKeys, index }] = reports;
+      work.push({ from, to, count, unreadKeys, index });
     }
   }
   return keepNewest(work);
@@ -46,7 +47,7 @@ export function recordWork({ app, window, watchedSince }: AppContext, { goodWork
 
 /**
  * Returns whether the period can be extended until `to`. It can bridge a short idle time, but not a time in which the
- * app worked with other pending configs.
+ * app worked with other values.
  */
 function canExtend(period: WorkPeriod, to: number, allPeriods: readonly WorkPeriod[]): boolean {
   const wasInterrupted = allPeriods.some((other) => other !== period && other.from >= period.to);
@@ -59,7 +60,7 @@ function keepNewest(work: readonly WorkPeriod[]): readonly WorkPeriod[] {
   const kept: WorkPeriod[] = [];
   let keyLength = 0;
   for (const period of newestFirst) {
-    keyLength += joinPendingKeys(period).length;
+    keyLength += labelOf(period).length;
     if (period.unreadKeys === undefined || keyLength <= maxPendingKeyLength) kept.unshift(period);
   }
   return kept;
@@ -70,14 +71,16 @@ export const overlapOf = (a: Period, b: Period): number => Math.max(0, Math.min(
 
 /**
  * Returns the number of requests and jobs `within` a period, and the time that they cover. It omits the work of
- * processes in which one of the change's configs (`keys`) was pending.
+ * processes that lacked a part of the change.
  */
 export function sumCountedWork(
   work: readonly WorkPeriod[],
-  keys: readonly string[],
+  change: Pick<NotedChange, 'index' | 'keys'>,
   within: Period,
 ): { readonly count: number; readonly healthyMs: number } {
-  const counted = work.filter(({ unreadKeys }) => !unreadKeys?.some((key) => keys.includes(key)));
+  const lacksChange = ({ unreadKeys = [], index = 0 }: MissingChanges): boolean =>
+    index < change.index && unreadKeys.some((key) => change.keys.includes(key));
+  const counted = work.filter((period) => !lacksChange(period));
   let count = 0;
   let healthyMs = 0;
   let coveredUntil = within.from;

@@ -5,7 +5,7 @@
 //   is sudden if it closely follows the change. A live process is connected and reports.
 // - A window is the time in which a project's apps are watched after changes (./window.rules.ts).
 // - A restart is a start by which an app first uses a change of a config that it reads only at startup. The processes
-//   that have started since then get the synthetic group `restartedGroup` (./restarts.rules.ts).
+//   that have started since then get the synthetic group `restartedGroup` (./app-view.rules.ts).
 // - A symptom is evidence of a failure, with the changes that may have caused it (./app-context.rules.ts).
 //
 // An `AppContext` and an `AppView` describe the same app. The view has the form that the rules in ../../judging take,
@@ -18,13 +18,14 @@ import type { Loss } from '../../judging/losses.rules';
 import { heardAtOf, instancesOf, isLive, isSilent, silentAfterMs } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { AppView, Finding } from '../../judging/trial.rules';
-import { withRestartChanges } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { workedUntil } from './app-view.rules';
 import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
+import { mayHaveChange, valuesOf } from './running-values.rules';
+import type { AppProcess } from './running-values.rules';
 import { reportMs } from './window.rules';
-import type { NotedChange } from './window.rules';
+import type { NotedChange, UntestedChange } from './window.rules';
 
 /**
  * A process sends its first report while it connects, before it has read anything. Its second report follows one
@@ -37,16 +38,19 @@ export const holdersOf = ({ processes }: AppView): readonly ObservedProcess[] =>
   processes.filter(({ role }) => role === 'holder');
 
 /**
- * Returns the changes that the app uses, and those that it may use: a change can crash every process before one of them
- * has reported that it read the change.
+ * Returns the untested changes that the ended processes ran, and those that the app may use: a change can crash every
+ * process before one of them has reported that it read the change.
  */
-function findPossiblyReadChanges({ changes, readChanges, processes }: AppContext): readonly NotedChange[] {
-  const read = new Set(readChanges);
+function findChangesOf(ended: readonly AppProcess[], context: AppContext): readonly UntestedChange[] {
+  const { changes, readChanges, untested, processes } = context;
+  const read = new Set(readChanges.map(({ index }) => index));
   const mayBeRead = (change: NotedChange): boolean => {
-    const isWatched = processes.some((process) => followsAny(process, change.keys));
+    const isWatched = !read.has(change.index) && processes.some((process) => followsAny(process, change.keys));
     return isWatched && !processes.some((process) => hasReportedOn(process, change));
   };
-  return changes.filter((change) => read.has(change) || mayBeRead(change));
+  const endValues = ended.map((process) => valuesOf(process, process.lastSeenAt));
+  const run = untested.filter((change) => endValues.some((values) => mayHaveChange(values, change)));
+  return [...run, ...changes.filter(mayBeRead)];
 }
 
 /** Returns whether the process has run with the change for long enough that its report would show a read. */
@@ -69,9 +73,7 @@ function toSymptom(
   const live = holdersOf(view).filter((holder) => isLive(holder, view.now));
   // Counts the instances after the change, and the ended ones among them.
   const after = { all: instancesOf([...ended, ...live]).length, bad: instancesOf(ended).length };
-  // A restart is a possible cause only if restarted processes have ended.
-  const restarts = ended.some(({ group }) => group === restartedGroup) ? context.restarts : [];
-  const changes = withRestartChanges(findPossiblyReadChanges(context), restarts);
+  const changes = findChangesOf(processes, context);
   return { failure: { signal, onsetAt, after, mayBeSigterm: processes.some(mayBeSigterm) || undefined }, changes };
 }
 

@@ -35,7 +35,10 @@ export interface ReportedFailure {
 }
 
 /** An instance has failed to restart with this config in its turn, which still blocks the other instances. */
-export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'instance'> {}
+export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'instance'> {
+  /** The log index of the config's value. */
+  readonly index: number;
+}
 
 export interface WatchedProcess extends Process {
   /** The configs that it follows and may read, or null for all. Those that have not changed may be left out. */

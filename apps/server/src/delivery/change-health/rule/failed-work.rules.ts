@@ -3,31 +3,33 @@
 // window, step and suspect, and app-context.rules.ts the input.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 //
-// Each signal has a scorecard, as in a rollout: see ../../judging/scorecard.rules.ts. All processes have a published
-// change, so all are its `holders`. Their debt, in seconds of lost work, grows while work fails, and the scorecard's
+// Each signal has a scorecard, as in a rollout: see ../../judging/scorecard.rules.ts. Its `holders` are
+// the processes with the newest running values, or all if that looks worse. Their debt, in seconds of lost work, grows while work fails, and the scorecard's
 // episode lasts until good work has repaid the debt. That takes minutes, so an episode can span several failures and
 // cannot date them. This file therefore tracks runs: a run begins with failed work, and ends after a few seconds of
 // good work.
 //
 // In each step, `judgeApp` in verdict.rules.ts calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this
 // order. Its `view` is the same app in the form that the rules in ../../judging take.
+import { addCounts, noCount } from '../../instances/counters.rules';
 import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { scoreSamples } from '../../judging/debt.rules';
 import { isSuspicious, judgeFailure, newLeaderWatchMs } from '../../judging/failures.rules';
-import { restartedGroup, wholeApp } from '../../judging/groups.rules';
+import { isInScope, wholeApp } from '../../judging/groups.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
-import { withRestartChanges } from './app-context.rules';
+import { listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { isInRollout } from './rollout-holders.rules';
+import { mayHaveChange } from './running-values.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
-import { counterPeriods, reportMs } from './window.rules';
-import type { NotedChange } from './window.rules';
+import { counterPeriods, recentWorkMs, reportMs } from './window.rules';
+import type { NotedChange, UntestedChange } from './window.rules';
 
 /** A stretch of failed work in one signal. */
 interface FailureRun {
@@ -37,6 +39,8 @@ interface FailureRun {
   readonly badCount: number;
   /** The events since `lastBadAt`. */
   readonly goodCount: number;
+  /** For the log index of each untested change, the work of the processes with it and without it. */
+  readonly workByChange: ReadonlyMap<number, Readonly<Record<'with' | 'without', Count>>>;
 }
 
 /** The state of one signal, for the whole app or for one group of its instances, such as a zone. */
@@ -130,11 +134,11 @@ function hasEnded({ lastBadAt, badCount, goodCount }: FailureRun, now: number): 
 }
 
 /**
- * Clears a run that has ended, and its debt, once the debt is nearly repaid or a new change follows. A failure after
- * that change then gets its own onset and episode. That matters because the verdict comes sooner for an episode that
+ * Clears a run that has ended, and its debt, once the debt is nearly repaid or a change or start follows. A failure
+ * after that then gets its own onset and episode. That matters because the verdict comes sooner for an episode that
  * begins right after a change: see ../../judging/failures.rules.ts.
  */
-function forgetEndedRun(track: Track, { readChanges, window }: AppContext): Track {
+function forgetEndedRun(track: Track, { readChanges, processes, window }: AppContext): Track {
   const { scorecard, run } = track;
   // Without a run, the episode is mere noise. If it stayed, the next failure would continue it, with diluted counts and
   // the longer wait for a verdict.
@@ -143,7 +147,12 @@ function forgetEndedRun(track: Track, { readChanges, window }: AppContext): Trac
   if (!hasEnded(run, window.observedUntil)) return track;
 
   // `lastBadAt` is the time of a report, so the failed work can have ended up to one interval earlier.
-  const hasChangedSince = readChanges.some(({ at }) => at > run.lastBadAt - reportMs);
+  const followsRun = (at: number): boolean => at > run.lastBadAt - reportMs;
+  // The cold starts of one instance after another must not add up. A pool replaces its workers all the time.
+  const hasStartedSince = processes.some(({ loads, pool, startedAt }) =>
+    loads ? loads.some(({ at }) => followsRun(at)) : !pool && followsRun(startedAt),
+  );
+  const hasChangedSince = hasStartedSince || readChanges.some(({ at }) => followsRun(at));
   const isRepaid = scorecard.holders.debt < minRunDebt;
   return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: run.lastBadAt } : track;
 }
@@ -158,9 +167,9 @@ export function stepTracks(
   view: AppView,
   step: TrackStep,
 ): readonly Track[] {
-  const { window, readChanges, watchedSince, now } = context;
+  const { window, watchedSince, now } = context;
   const tracks = previous.map((track) => forgetEndedRun(track, context));
-  const lastChangeAt = readChanges.at(-1)?.at ?? window.startedAt;
+  const lastChangeAt = listArrivals(context).at(-1)?.at ?? window.startedAt;
   const known = tracks.map(({ scorecard }) => scorecard);
   const scorecards = stepAppScorecards(view.app, known, step.samples, {
     now,
@@ -184,16 +193,52 @@ export function stepTracks(
 
 function stepRun(
   run: FailureRun | undefined,
-  { signal, group, holders }: Scorecard,
+  scorecard: Scorecard,
   context: AppContext,
-  { samples, until }: TrackStep,
+  step: TrackStep,
 ): FailureRun | undefined {
+  const { signal, group, holders } = scorecard;
   if (!run && holders.debt < minRunDebt) return undefined;
-  const { shortfall, work } = scoreSamples(signal, samplesIn(samples, group), context.app);
+  const samples = samplesIn(step.samples, group);
+  const all = scoreSamples(signal, samples, context.app);
+  const newest = samples.filter(({ isPending }) => !isPending);
   // The shortfall is the failed work beyond what the baseline allows.
-  if (shortfall <= 0) return run && { ...run, goodCount: run.goodCount + work.all };
-  const onsetAt = run?.onsetAt ?? inheritedSuspicionOf(context) ?? until;
-  return { onsetAt, lastBadAt: until, badCount: (run?.badCount ?? 0) + work.bad, goodCount: 0 };
+  const isFailing = all.shortfall > 0 || scoreSamples(signal, newest, context.app).shortfall > 0;
+  if (!isFailing) return run && { ...run, goodCount: run.goodCount + all.work.all };
+  return {
+    onsetAt: run?.onsetAt ?? inheritedSuspicionOf(context) ?? step.until,
+    lastBadAt: step.until,
+    badCount: (run?.badCount ?? 0) + all.work.bad,
+    goodCount: 0,
+    workByChange: addWorkByChange(run, scorecard, context, step),
+  };
+}
+
+function addWorkByChange(
+  run: FailureRun | undefined,
+  { signal, group }: Scorecard,
+  { untested }: AppContext,
+  { judgedWork }: TrackStep,
+): FailureRun['workByChange'] {
+  const inScope = judgedWork.filter(({ process }) => isInScope(process, group));
+  return new Map(
+    untested.map((change) => {
+      const totals = { with: noCount, without: noCount, ...run?.workByChange.get(change.index) };
+      for (const { values, work } of inScope) {
+        const side = mayHaveChange(values, change) ? 'with' : 'without';
+        totals[side] = addCounts(totals[side], work.counts[signal] ?? noCount);
+      }
+      return [change.index, totals];
+    }),
+  );
+}
+
+/** A change is not part of the failing values if the processes without it do at least half as badly. */
+function isInFailingValues({ index, isPending }: UntestedChange, { workByChange }: FailureRun): boolean {
+  const work = workByChange.get(index);
+  if (!work || work.with.all + work.without.all === 0) return !isPending;
+  const badShareOf = ({ all, bad }: Count): number => bad / Math.max(1, all);
+  return badShareOf(work.without) < badShareOf(work.with) / 2;
 }
 
 /**
@@ -219,7 +264,11 @@ function backdate(track: Track, { priorFailures }: TrackStep): Track {
     .find(({ onsetAt }) => endedAt === undefined || onsetAt - recentMs > endedAt);
   if (!prior) return track;
   const { onsetAt, count } = prior;
-  if (!run) return { ...track, run: { onsetAt, lastBadAt: onsetAt, badCount: count.bad, goodCount: 0 } };
+  if (!run)
+    return {
+      ...track,
+      run: { onsetAt, lastBadAt: onsetAt, badCount: count.bad, goodCount: 0, workByChange: new Map() },
+    };
   return onsetAt < run.onsetAt ? { ...track, run: { ...run, onsetAt } } : track;
 }
 
@@ -227,13 +276,18 @@ function backdate(track: Track, { priorFailures }: TrackStep): Track {
 export const isDeteriorating = ({ scorecard, run }: Track): boolean =>
   run !== undefined && scorecard.episode?.isWorsening === true;
 
+/** Returns whether a signal has a suspicious debt that rose recently. That holds the app's restarts. */
+export const isSuspectedNow = ({ scorecard, run }: Track, view: AppView): boolean =>
+  run !== undefined && view.now - run.lastBadAt < recentWorkMs && isSuspicious(scorecard, view);
+
 /** Returns a symptom for each signal that is failing badly enough. */
 export function findFailedWork(
   tracks: readonly Track[],
-  { app, readChanges, restarts, now }: AppContext,
+  context: AppContext,
   view: AppView,
   { priorFailures }: TrackStep,
 ): readonly Symptom[] {
+  const { app, untested, now } = context;
   return tracks.flatMap(({ scorecard, run }): Symptom | readonly Symptom[] => {
     if (!run || hasEnded(run, now)) return [];
     const { signal } = scorecard;
@@ -243,14 +297,12 @@ export function findFailedWork(
     // A group can appear while its app is already failing, and then takes the app's earlier onset.
     const onsetAt = Math.min(run.onsetAt, findRunOf(wholeApp)?.onsetAt ?? run.onsetAt);
     const failure = { signal, group, onsetAt, before: app.before?.[signal] };
-    // A restart is a suspect only if the processes that restarted to use a change fail. They form `restartedGroup`.
-    const haveRestartedFailed = findRunOf(restartedGroup) !== undefined;
-    const changes = withRestartChanges(readChanges, haveRestartedFailed ? restarts : []);
+    const changes = untested.filter((change) => isInFailingValues(change, run));
 
     // A verdict normally waits, to protect changes from false blame. A failure that precedes all changes blames none,
     // and so is conclusive immediately.
     const prior = priorFailures.find((it) => it.signal === signal);
-    if (prior && changes.every(({ at }) => at > onsetAt))
+    if (prior && [...changes, ...listArrivals(context)].every(({ at }) => at > onsetAt))
       return { failure: { ...failure, after: prior.count }, isConclusive: true, changes };
     if (!isSuspicious(scorecard, view)) return [];
     const { isConclusive } = judgeFailure(view, scorecard);

@@ -1,15 +1,125 @@
-import { type HealthWindow, isOngoing } from './window.rules';
+// Keeps the last good values of each app. They are stored as their difference from the published values: the changes
+// that the app uses, but that are still untested. These are the possible suspects of a failure, and what Restore undoes.
+//
+// A change is tested once values with it have done a minute of good work, or its rollout has finished tested.
+// window.rules.ts defines the other terms. Times are on the leader's clock.
+import { minSampleSize } from '../../judging/baseline.rules';
+import type { AppContext } from './app-context.rules';
+import { sumCountedWork } from './counted-work.rules';
+import { maxOfferedKeyBytes } from './noted-changes';
+import { hasChange, valuesOf } from './running-values.rules';
+import { countsRequests } from './samples.rules';
+import { isOngoing, watchMs } from './window.rules';
+import type { HealthWindow, LastGood, NotedChange, UntestedChange, WatchedApp } from './window.rules';
+
+const minTestMs = 60_000;
+// These bound the size of a window in the log.
+const maxUntested = 20;
+const maxUntestedKeyBytes = 2 * maxOfferedKeyBytes;
+
+export const lastGoodOf = (window: HealthWindow, app: string): LastGood =>
+  window.lastGood?.find((other) => other.app === app) ?? { app, index: 0, untested: [] };
+
+const isSuspectIn = ({ failures }: WatchedApp, { index }: NotedChange): boolean =>
+  failures.some((failure) => isOngoing(failure) && failure.suspects.includes(index));
 
 /** Returns the log index as of which each config has its last good value, for those that may differ from it now. */
 export function findLastGoodIndexes(window: HealthWindow, app: string): ReadonlyMap<string, number> {
-  const untested = window.lastGood?.find((other) => other.app === app)?.untested ?? [];
-  const failures = window.apps.find((other) => other.app === app)?.failures.filter(isOngoing) ?? [];
-  const isSuspect = (index: number): boolean => failures.some(({ suspects }) => suspects.includes(index));
+  const { untested } = lastGoodOf(window, app);
+  const watched = window.apps.find((other) => other.app === app);
   // A change that no process uses yet is not part of the failure, and stays.
-  const inUse = untested.filter(({ index, isPending }) => !isPending || isSuspect(index));
+  const inUse = untested.filter((change) => !change.isPending || (watched && isSuspectIn(watched, change)));
   const keys = new Set(inUse.flatMap((change) => change.keys));
   const indexes = new Map<string, number>();
   for (const change of untested)
     for (const key of change.keys) if (keys.has(key) && !indexes.has(key)) indexes.set(key, change.index - 1);
   return indexes;
+}
+
+/** Adds changes to the untested ones. A known change gets the new list of the configs that the app uses. */
+export function addUntested(
+  known: readonly UntestedChange[],
+  added: readonly NotedChange[],
+): readonly UntestedChange[] {
+  const byIndex = new Map(known.map((change) => [change.index, change]));
+  for (const change of added) byIndex.set(change.index, { ...byIndex.get(change.index), ...change });
+  return limitUntested([...byIndex.values()].sort((a, b) => a.index - b.index));
+}
+
+/**
+ * A long list keeps its newest half, and the oldest change of each config, which says where Restore returns to. So a
+ * busy config displaces no other.
+ */
+function limitUntested(changes: readonly UntestedChange[]): readonly UntestedChange[] {
+  const seenKeys = new Set<string>();
+  const needed = changes.filter(({ keys }, position) => {
+    const isFirstOfConfig = keys.some((key) => !seenKeys.has(key));
+    for (const key of keys) seenKeys.add(key);
+    return isFirstOfConfig || changes.length <= maxUntested || changes.length - position <= maxUntested / 2;
+  });
+  const kept: UntestedChange[] = [];
+  let keyBytes = 0;
+  for (const change of needed.slice(-maxUntested).toReversed()) {
+    keyBytes += change.keys.join('').length;
+    if (kept.length > 0 && keyBytes > maxUntestedKeyBytes) break;
+    kept.unshift(change);
+  }
+  return kept;
+}
+
+/** Returns the last good values after a step. `context.app` already has the work and the failures of that step. */
+export function advanceLastGood(context: AppContext, isFailing: boolean): LastGood {
+  const { window, app, changes, untested, now } = context;
+  // A suspect can be missing from the list, if the app crashed before it reported that it uses the change.
+  const unlisted = changes.filter(
+    (change) => isSuspectIn(app, change) && !untested.some(({ index }) => index === change.index),
+  );
+  const isUntested = (change: UntestedChange): boolean => {
+    if (isSuspectIn(app, change)) return true;
+    if (hasDoneGoodWork(change, context) || wasTestedByRollout(change, context)) return false;
+    return isFailing || !hasOutlastedWait(change, context);
+  };
+  // A younger change is examined again in the next step, because the app may not have reported its use yet.
+  const examined = changes.findLast(({ at }) => now - at >= minTestMs);
+  return {
+    app: app.app,
+    index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0),
+    untested: addUntested(untested, unlisted).filter(isUntested),
+  };
+}
+
+function hasDoneGoodWork(change: UntestedChange, { app }: AppContext): boolean {
+  const { count, healthyMs } = sumCountedWork(app.work, change, { from: change.at, to: Infinity });
+  return count >= minSampleSize && healthyMs >= minTestMs;
+}
+
+/** A rollout also tests the earlier changes of its configs. It says nothing about an app that has yet to restart. */
+function wasTestedByRollout(change: UntestedChange, { readChanges, processes, now }: AppContext): boolean {
+  const coversChange = ({ index, keys, isTested }: NotedChange): boolean =>
+    isTested === true && index >= change.index && change.keys.every((key) => keys.includes(key));
+  return (
+    readChanges.some(coversChange) &&
+    processes.every((process) => !process.isConnected || hasChange(valuesOf(process, now), change))
+  );
+}
+
+/**
+ * Without enough work to test it, a change stops being a possible suspect at the end of its watch. An app that counts
+ * no requests only has to stay up for a minute, because more evidence will never come.
+ */
+function hasOutlastedWait({ at, isPending, restartedAt }: UntestedChange, context: AppContext): boolean {
+  const { processes, now } = context;
+  if (isPending) return false;
+  const ageMs = now - (restartedAt ?? at);
+  if (ageMs >= watchMs) return true;
+  const isStarting = processes.some(({ isConnected, hasProblem }) => isConnected && hasProblem);
+  return ageMs >= minTestMs && !isStarting && !countsRequests(context);
+}
+
+/** When a window closes, only the changes that wait for a restart remain untested. */
+export function carryOverLastGood({ lastGood = [] }: HealthWindow): readonly LastGood[] | undefined {
+  const waiting = lastGood
+    .map((entry) => ({ ...entry, untested: entry.untested.filter(({ isPending }) => isPending) }))
+    .filter(({ untested }) => untested.length > 0);
+  return waiting.length > 0 ? waiting : undefined;
 }

@@ -22,9 +22,9 @@ export class NotedChanges {
   #changes: NotedChange[] = [];
 
   /** Changes must arrive in the order of the log, one for each index. */
-  note({ index, at, keys }: NotedChange): void {
+  note(change: NotedChange): void {
     // The other keys are not needed: one more than an offer holds is enough for `exceedsOffer`.
-    this.#changes.push({ index, at, keys: keys.slice(0, maxOfferedKeys + 1) });
+    this.#changes.push({ ...change, keys: change.keys.slice(0, maxOfferedKeys + 1) });
     if (this.#changes.length > maxNotedChanges) this.#changes = thinOut(this.#changes);
   }
 

@@ -1,4 +1,4 @@
-// Finds the configs that are pending in an app, and the processes that were merely restarted for them. A config is
+// Finds the configs that are pending in an app. A config is
 // pending in a process that read it only at startup, if its value has changed since. Reports list such configs as
 // `unreadKeys`. The work of that process is no evidence for the config's changes.
 //
@@ -8,21 +8,15 @@ import { groupBy } from '../../../common/group-by';
 import type { Counters } from '../../instances/counters.rules';
 import { pendingKeysOf } from '../../instances/pending-restarts.rules';
 import { doesWork, isLongRunning } from '../../instances/process-kinds.rules';
-import { earlyLossMs, replacementMs } from '../../judging/losses.rules';
-import type { AppContext } from './app-context.rules';
-import { clockToleranceMs, followsAny } from './evidence.rules';
+import { followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { reportMs } from './window.rules';
-import type { NotedChange } from './window.rules';
 
 /** Returns the work that a process has reported: along with its pending configs, and since the window began. */
 export const knownCountersOf = ({ baseline, report }: WatchedProcess): readonly (Counters | undefined)[] => [
   baseline,
   report?.counters?.since,
 ];
-
-export const isPendingIn = ({ unreadKeys }: WatchedProcess, keys: readonly string[]): boolean =>
-  unreadKeys?.some((key) => keys.includes(key)) ?? false;
 
 /**
  * A side process, such as a cron job, is no restart of its instance, because an older process ran for its whole life.
@@ -68,32 +62,4 @@ export function pendingKeysOfApp(processes: readonly WatchedProcess[]): Readonly
   );
   const deciding = established.length > 0 ? established : processes.filter(({ unreadKeys }) => unreadKeys?.length);
   return new Set([...pendingByInstance(deciding).values()].flat());
-}
-
-/**
- * Leaves out the pending processes that seem to have been stopped in order to restart. Many send no goodbye then, and
- * so look like crashes. That is no evidence against a change that they never read.
- */
-export function withoutStoppedForRestart({ processes, changes, window, now }: AppContext): readonly WatchedProcess[] {
-  const lastStartAt = Math.max(...processes.map(({ startedAt }) => startedAt));
-  const mayHaveCrashed = (process: WatchedProcess): boolean => {
-    // Any later process of the app that started in the window counts, because a replacement can have another name.
-    const hasSuccessor = lastStartAt > Math.max(process.startedAt, window.startedAt);
-    // An agent that takes turns needs no successor: it outlives its service, and a failed restart shows in its turn.
-    const needsSuccessor = !process.takesTurns && now - process.lastSeenAt >= replacementMs;
-    return (needsSuccessor && !hasSuccessor) || hasEndedAfterLiveChange(process, changes);
-  };
-  const hasEndedPending = ({ isConnected, unreadKeys = [] }: WatchedProcess) => !isConnected && unreadKeys.length > 0;
-  return processes.filter((process) => !hasEndedPending(process) || mayHaveCrashed(process));
-}
-
-/**
- * Returns whether the process ended within `earlyLossMs` after the change of a config that it follows, and that was not
- * pending. The end may seem to precede the change, because different nodes can have timed the two.
- */
-function hasEndedAfterLiveChange(process: WatchedProcess, changes: readonly NotedChange[]): boolean {
-  const { lastSeenAt } = process;
-  return changes
-    .filter(({ at }) => lastSeenAt - earlyLossMs < at && at <= lastSeenAt + clockToleranceMs)
-    .some(({ keys }) => keys.some((key) => followsAny(process, [key]) && !isPendingIn(process, [key])));
 }

@@ -8,24 +8,27 @@
 // window.rules.ts defines `Failure` and the terms: window, step, reporter, suspect and restart. app-context.rules.ts
 // defines `AppContext`. An `AppView` is the same app in the terms of a rollout, so its holders are the app's reporters.
 // Times are in milliseconds since the epoch.
+import { groupBy } from '../../../common/group-by';
 import { noCounters } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { baselineOf } from '../../judging/baseline.rules';
+import { scoreSamples } from '../../judging/debt.rules';
+import type { Sample } from '../../judging/debt.rules';
 import { findLosses } from '../../judging/losses.rules';
 import { heardAtOf, isLive, silentAfterMs } from '../../judging/process.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { noWork, sumWork } from '../../judging/work.rules';
-import { withRestartChanges } from './app-context.rules';
+import { listArrivals } from './app-context.rules';
 import type { AppContext } from './app-context.rules';
 import { lowerBaseline } from './baseline.rules';
 import { findEndedProcesses, findLatestLost, findMissing, holdersOf } from './ended-processes.rules';
-import type { WatchedProcess } from './evidence.rules';
 import { priorFailureShare } from './failed-work.rules';
 import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
-import { isPendingIn, isSideProcess } from './pending.rules';
 import { failureReportsOf, provesFailure, runningOf } from './reported-failures.rules';
+import { hasChange, valuesOf } from './running-values.rules';
+import type { AppProcess } from './running-values.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
 import { isBlamed, isOngoing, reportMs, wasFailingAt, watchMs } from './window.rules';
@@ -75,7 +78,7 @@ function stepStreak(
   // Refusals and latency are exempt, because they are normal at some level.
   const failsOften = isFailureSignal(signal) && bad > (all * priorFailureShare) / 2;
   const isStillFailing = !isBlamed(failure) && failsOften;
-  if (all === 0 || isStillFailing) return undefined;
+  if (all === 0 || isStillFailing || hasFailingPart(signal, samples, app)) return undefined;
 
   const total = { seconds, counts: { [signal]: { all, bad } } };
   // The failure's counts determine how many good events are enough. `noWork` leaves only the app's baseline.
@@ -85,6 +88,12 @@ function stepStreak(
   if (streak.failedReports > 0) return undefined;
   const since = previous?.since ?? newestReportAt;
   return { since, total, isProven: streak.isProven && newestReportAt - since >= minStreakMs };
+}
+
+/** While the app runs older and newer values, the good work of one part must not hide the failures of the other. */
+function hasFailingPart(signal: string, samples: readonly Sample[], app: AppView['app']): boolean {
+  const parts = [...groupBy(samples, ({ isPending }) => String(isPending)).values()];
+  return parts.length > 1 && parts.some((part) => scoreSamples(signal, part, app).shortfall > 0);
 }
 
 /** Returns the time of the recovery from crashes or exits, or undefined if no process has stayed up for long enough. */
@@ -113,7 +122,7 @@ function findRecoveryFromCrashes({ readChanges, now }: AppContext, view: AppView
 /**
  * Returns the connected processes that have run for one report interval. A newer one may not have tried its values yet.
  */
-const selectEstablished = (processes: readonly WatchedProcess[], now: number): readonly WatchedProcess[] =>
+const selectEstablished = (processes: readonly AppProcess[], now: number): readonly AppProcess[] =>
   processes.filter(({ isConnected, startedAt }) => isConnected && now - startedAt >= reportMs);
 
 /** Returns whether a config that processes could not apply no longer fails. */
@@ -135,17 +144,11 @@ function isApplied(failure: Failure, context: AppContext): boolean {
  * After a failed restart, the processes that still have the old value work well. That is no recovery, because their
  * next restart would fail too.
  */
-function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { restarts, processes, now }: AppContext): boolean {
-  const established = selectEstablished(processes, now);
-  return restarts
-    .filter(({ change }) => afterRestart.includes(change.index))
-    .some(({ change }) => {
-      const predating = established.filter(({ startedAt }) => startedAt < change.at);
-      const hasRestarted = established.some(
-        (process) => process.startedAt > change.at && !isSideProcess(process, processes),
-      );
-      return !hasRestarted && predating.some((process) => isPendingIn(process, change.keys));
-    });
+function hasOnlyPendingSurvivors({ afterRestart = [] }: Failure, { untested, processes, now }: AppContext): boolean {
+  const survivors = selectEstablished(processes, now).map((process) => valuesOf(process, now));
+  return untested
+    .filter(({ index }) => afterRestart.includes(index))
+    .some((change) => survivors.length > 0 && !survivors.some((values) => hasChange(values, change)));
 }
 
 /**
@@ -174,10 +177,9 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   const failures = app.failures.map((failure) => {
     const recoveredAt = isOngoing(failure) ? findRecoveryTime(failure, context, view, streaks) : undefined;
     if (recoveredAt === undefined) return failure;
-    const recovered = { ...failure, recoveredAt };
-    const changes = withRestartChanges(context.readChanges, context.restarts);
-    // This change may be the fix. A suspect cannot be, but may appear in `changes` again at the time of a restart.
-    const lastChangeDuringFailure = changes.findLast(
+    const recovered = { ...failure, recoveringSince: undefined, recoveredAt };
+    // This change may be the fix.
+    const lastChangeDuringFailure = listArrivals(context).findLast(
       ({ at, index }) => wasFailingAt(recovered, at) && !failure.suspects.includes(index),
     );
     return { ...recovered, recoveredAfter: lastChangeDuringFailure?.index };

@@ -6,28 +6,21 @@
 // failure (see app-context.rules.ts). Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
-import { withRestartChanges } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { ReportedFailure, WatchedProcess } from './evidence.rules';
 import { isServiceFailure, minUnhealthyShare } from './failure-kinds.rules';
 import { isInRollout } from './rollout-holders.rules';
-import type { NotedChange } from './window.rules';
+import type { AppProcess } from './running-values.rules';
+import type { NotedChange, UntestedChange } from './window.rules';
 
 interface FailureReport extends ReportedFailure, Pick<WatchedProcess, 'instance'> {
-  /** Set if the service failed to start with the value, in its turn. */
-  readonly isFailedRestart?: true;
-}
-
-/** Returns the last change of each config, oldest first. */
-function lastChangesOf(keys: ReadonlySet<string>, changes: readonly NotedChange[]): readonly NotedChange[] {
-  const lastByKey = new Map<string, NotedChange>();
-  for (const change of changes) for (const key of change.keys) if (keys.has(key)) lastByKey.set(key, change);
-  return [...new Set(lastByKey.values())].sort((a, b) => a.index - b.index);
+  /** Set if the service failed to start in its turn: the log index of the value. */
+  readonly index?: number;
 }
 
 /** Returns the processes that have neither said goodbye nor gone silent. */
-export const runningOf = ({ processes, now }: AppContext): readonly WatchedProcess[] =>
+export const runningOf = ({ processes, now }: AppContext): readonly AppProcess[] =>
   processes.filter(({ hasLeft, lastSeenAt }) => !hasLeft && now - lastSeenAt < silentAfterMs);
 
 /** Adds the restarts that failed in a turn, whose processes may no longer run, to the running ones' reports. */
@@ -36,7 +29,7 @@ export const failureReportsOf = (
   { failedRestarts }: AppContext,
 ): readonly FailureReport[] => [
   ...running.flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance }))),
-  ...failedRestarts.map((failure) => ({ ...failure, isFailedRestart: true as const })),
+  ...failedRestarts,
 ];
 
 /**
@@ -44,7 +37,7 @@ export const failureReportsOf = (
  * a minimum share of the instances must report it.
  */
 export function provesFailure(reports: readonly FailureReport[], running: readonly WatchedProcess[]): boolean {
-  if (reports.some(({ kind, isFailedRestart }) => kind !== 'crash' || isFailedRestart)) return true;
+  if (reports.some(({ kind, index }) => kind !== 'crash' || index !== undefined)) return true;
   return instancesOf(reports).length >= minUnhealthyShare * instancesOf(running).length;
 }
 
@@ -56,11 +49,29 @@ const withoutRolloutCrashes = (process: WatchedProcess): WatchedProcess => ({
   failures: process.failures.filter(({ kind, at }) => kind !== 'crash' || !isInRollout(process, at)),
 });
 
-/** Returns a symptom for each changed config that a report names. The config's last change is the suspect. */
+/**
+ * A failed service is explained by the untested changes of the configs that its agent names. A value that could not be
+ * parsed or started with is a suspect itself, even if it has worked elsewhere.
+ */
+function findNamedChanges(
+  reports: readonly FailureReport[],
+  onsetAt: number,
+  { changes, untested }: AppContext,
+): readonly UntestedChange[] {
+  const isNamedBy = ({ key, index = Infinity }: FailureReport, change: NotedChange): boolean =>
+    change.keys.includes(key) && change.index <= index && change.at <= onsetAt;
+  const ofService = reports.filter(({ kind }) => isServiceFailure({ signal: kind }));
+  const named = untested.filter((change) => ofService.some((report) => isNamedBy(report, change)));
+  if (named.length > 0) return named;
+  const known = [...changes.filter(({ index }) => !untested.some((it) => it.index === index)), ...untested];
+  const newestFirst = known.sort((a, b) => b.index - a.index);
+  const exact = reports.filter((report) => report.index !== undefined || !ofService.includes(report));
+  return [...new Set(exact.flatMap((report) => newestFirst.find((change) => isNamedBy(report, change)) ?? []))];
+}
+
+/** Returns a symptom for each changed config that a report names. */
 export function findReportedFailures(context: AppContext): readonly Symptom[] {
   const { window } = context;
-  // A change that needed a restart reached the app only then, so it is also listed at the time of that restart.
-  const changes = withRestartChanges(context.changes, context.restarts);
   const running = runningOf(context);
   const reported = failureReportsOf(running.map(withoutRolloutCrashes), context).toSorted((a, b) => a.at - b.at);
   const reportsByKey = groupBy(reported, ({ key }) => key);
@@ -77,14 +88,13 @@ export function findReportedFailures(context: AppContext): readonly Symptom[] {
     const simultaneous = reported.filter(
       ({ kind, at }) => kind === signal && Math.abs(at - reportedAt) <= clockToleranceMs,
     );
-    const suspectedKeys = isServiceFailure({ signal }) ? simultaneous.map((report) => report.key) : [key];
-    const earlierChanges = changes.filter(({ at }) => at <= onsetAt);
+    const related = isServiceFailure({ signal }) ? simultaneous : reports;
     // `bad` of `all` instances have the failure.
     const after = { all: instancesOf([...running, ...reports]).length, bad: instancesOf(reports).length };
     return {
       failure: { signal, key, onsetAt, after },
       isConclusive: provesFailure(reports, running),
-      changes: lastChangesOf(new Set(suspectedKeys), earlierChanges),
+      changes: findNamedChanges(related, onsetAt, context),
     };
   });
 }

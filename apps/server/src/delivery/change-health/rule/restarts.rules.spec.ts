@@ -1,6 +1,6 @@
 import { WatchedProject } from '../../../../../../test/support/change-health/watched-project';
 import type { ScriptedProcess } from '../../../../../../test/support/change-health/watched-project';
-import { failingAppsOf, openSuspectsOf } from './window.rules';
+import { openSuspectsOf } from './window.rules';
 
 let project: WatchedProject;
 let a: ScriptedProcess;
@@ -151,21 +151,15 @@ describe('a restart', () => {
     expect(project.healthOf(first)).toMatchObject({ state: 'worse', suspects: [second, first] });
   });
 
-  it.each([
-    ['they started from a stale cache', null, 1],
-    ['they only run with the candidate of a halted rollout', 0, 0],
-  ])(
-    'is blamed on a change that is older than the pending processes only if none held a candidate: %s',
-    (_, heldCandidateAt, alarmCount) => {
-      publish('new', 700);
-      project.endAll({ hasLeft: true, unreadKeys: undefined });
-      const moved = project.start('a', { startupContent: 'other', heldCandidateAt });
-      project.run(700);
-      project.restart(moved, { shares: { errors: 1 } });
-      project.run(60);
-      expect(project.transitions).toHaveLength(alarmCount);
-    },
-  );
+  it('is blamed on a change that the old processes lacked because they started from a stale cache', () => {
+    const index = publish('new', 700);
+    project.endAll({ hasLeft: true, unreadKeys: undefined });
+    const stale = project.start('a', { startupContent: 'other' });
+    project.run(700);
+    project.restart(stale, { shares: { errors: 1 } });
+    project.run(60);
+    expect(openSuspectsOf(project.window)).toEqual([index]);
+  });
 
   it('is not watched if only the supervisor of workers that read on every request was pending', () => {
     project.end(b, { hasLeft: true });
@@ -186,7 +180,7 @@ describe('a restart', () => {
     project.run(60);
     b.shares = { errors: 1 };
     project.run(220);
-    expect([failingAppsOf(project.window), project.transitions]).toEqual([['web'], []]);
+    expect(project.window.apps[0]?.failures).toMatchObject([{ signal: 'responses', suspects: [] }]);
   });
 
   it.each(['crashes', 'fails'])('that %s and is given up has not recovered until the change is undone', (fault) => {
@@ -213,7 +207,7 @@ describe('a restart', () => {
     expect(project.healthOf(undo)).toMatchObject({ state: 'failing-before', endedFailure: true });
   });
 
-  it('ends the suspicion permanently after five minutes of good work', () => {
+  it('is no suspect at later restarts once it has done good work', () => {
     const index = publish('new', 700);
     project.restart(a);
     project.run(130);
@@ -237,7 +231,7 @@ describe('a restart', () => {
     expect(statesOf(replaced, current)).toEqual(['unknown', 'no-harm-seen']);
   });
 
-  it('is not blamed for one later deployment without goodbyes, but for crashes that repeat', () => {
+  it('raises no alarm for one later deployment without goodbyes, but for crashes that repeat', () => {
     const index = publish('new', 700);
     const killAndReplace = (): void => {
       project.endAll({ hasLeft: false });
@@ -251,7 +245,7 @@ describe('a restart', () => {
     expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
     killAndReplace();
     project.run(10);
-    expect(statesOf(index)).toEqual(['worse']);
+    expect(project.transitions).toMatchObject([{ failure: { suspects: [], lessLikely: [index] } }]);
   });
 
   describe('after a change and its undo', () => {
@@ -261,7 +255,7 @@ describe('a restart', () => {
       project.run(1_400);
     });
 
-    it.each([20, 700])('%d s apart has neither as a suspect', (seconds) => {
+    it.each([70, 700])('%d s apart has neither as a suspect', (seconds) => {
       publish('mistake', seconds);
       publish('base', seconds);
       const bad = publish('bad', seconds);
@@ -278,17 +272,9 @@ describe('a restart', () => {
       project.run(30);
       expect(project.window.restarts).toBeUndefined();
     });
-
-    it('still suspects a rotation, which leaves the content as it is', () => {
-      const rotation = publish('base', 700);
-      const bad = publish('bad', 700);
-      project.restart(a, { shares: { errors: 1 } });
-      project.run(60);
-      expect(project.healthOf(bad)?.suspects).toEqual([bad, rotation]);
-    });
   });
 
-  it('gives each window a new ID while an idle app keeps starting processes', () => {
+  it('stops watching an idle app that keeps starting processes', () => {
     publish('new', 700);
     for (let round = 0; round < 40; round++) {
       const process = project.start(`job-${round}`, { startupContent: 'new', isIdle: true });
@@ -296,7 +282,6 @@ describe('a restart', () => {
       project.end(process, { hasLeft: true });
       project.run(90);
     }
-    expect(project.windows.size).toBe(4);
-    expect(project.writeCount).toBeLessThan(60);
+    expect([project.windows.size, project.ledger]).toEqual([2, undefined]);
   });
 });

@@ -1,6 +1,8 @@
 // Recognizes the processes that a rollout may have harmed. A rollout gives an unpublished value (its candidate) to some
 // instances (its holders), and judges them itself. Their failures are no evidence against a published change.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
+import { loadAt } from '../../judging/agents.rules';
+import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
@@ -14,8 +16,9 @@ const maxStartMs = 180_000;
  * `haltedKeys` are the configs of such candidates, and `unreadKeys` those whose current values it uses only after a
  * restart.
  */
-function mayKeepCandidate({ haltedKeys, unreadKeys = [], startedAt }: WatchedProcess, at: number): boolean {
-  if (!haltedKeys) return false;
+function mayKeepCandidate(process: WatchedProcess, at: number): boolean {
+  const { haltedKeys, unreadKeys = [], startedAt } = process;
+  if (!haltedKeys || (process.isAgent && process.loads)) return false;
   const mayStillBeStarting = at - startedAt < maxStartMs;
   const needsRestartToDropIt = unreadKeys.some((key) => haltedKeys.includes(key));
   return mayStillBeStarting || needsRestartToDropIt;
@@ -29,7 +32,10 @@ export function findAppsWithHaltedCandidate({ processes, now }: WindowEvidence):
 
 /** Returns whether a failure of the process at that time may be due to a rollout's candidate. */
 export function isInRollout(process: WatchedProcess, at: number): boolean {
-  const { heldCandidateAt } = process;
-  const hasJustHeldCandidate = heldCandidateAt !== null && at - heldCandidateAt < candidateAftermathMs;
+  if (loadAt(process, at)?.candidates.length) return true;
+  const { heldCandidateAt, isAgent, loads } = process;
+  // An agent's loads show when its service has dropped the candidate.
+  const aftermathMs = isAgent && loads ? clockToleranceMs : candidateAftermathMs;
+  const hasJustHeldCandidate = heldCandidateAt !== null && at - heldCandidateAt < aftermathMs;
   return hasJustHeldCandidate || mayKeepCandidate(process, at);
 }

@@ -7,24 +7,46 @@
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
+import { loadAt, loadToleranceMs } from '../../judging/agents.rules';
 import type { Sample } from '../../judging/debt.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppContext } from './app-context.rules';
-import type { WatchedProcess, WindowReport } from './evidence.rules';
-import { pendingByInstance } from './pending.rules';
+import type { WindowReport } from './evidence.rules';
+import { knownCountersOf } from './pending.rules';
 import { isInRollout } from './rollout-holders.rules';
+import { findMissingChanges, valuesOf } from './running-values.rules';
+import type { AppProcess, RunningValues } from './running-values.rules';
 import { reportMs } from './window.rules';
-import type { HealthWindow, WorkPeriod } from './window.rules';
+import type { MissingChanges, NotedChange } from './window.rules';
 
 /** The last report that was counted for each process. Its totals are subtracted from those of the next one. */
 export type LastReports = ReadonlyMap<string, WindowReport>;
 
-/** The requests and jobs that one process has handled in a step, without refusals. `at` is the time of its report. */
-interface GoodWork extends Pick<WorkPeriod, 'count' | 'unreadKeys'> {
+/** The work that one process has reported since the previous step. */
+export interface NewWork {
+  readonly process: AppProcess;
+  /** When the work can have begun. */
+  readonly from: number;
+  /** The time of the report. */
   readonly at: number;
+  readonly work: Counters;
+  /** The process's values at that time. */
+  readonly values: RunningValues;
+  /** Whether another process runs newer values. */
+  readonly isBehind: boolean;
+}
+
+/** The requests and jobs that one process has handled in a step, without refusals. */
+interface GoodWork extends MissingChanges, Pick<NewWork, 'from' | 'at'> {
+  readonly count: number;
 }
 
 export interface StepWork {
+  /** The values of each connected process. */
+  readonly running: readonly RunningValues[];
+  readonly newWork: readonly NewWork[];
+  /** The part of `newWork` that was done with published values. The fields below describe only this part. */
+  readonly judgedWork: readonly NewWork[];
   /** One for each process, with its counts for every signal. */
   readonly samples: readonly Sample[];
   /** The time of the newest report. The samples have no later work. */
@@ -40,37 +62,59 @@ function countRequestsAndJobs({ counts }: Counters): number {
   return total - (counts.refusals?.bad ?? 0);
 }
 
-/** The work that one process has reported since the previous step. */
-interface NewWork {
-  readonly process: WatchedProcess;
-  readonly at: number;
-  readonly work: Counters;
+/** Returns whether any process of the app counts requests or jobs, even if it has had none. */
+export function countsRequests({ app, processes }: AppContext): boolean {
+  const reported = processes.flatMap(knownCountersOf).flatMap((counters) => Object.keys(counters?.counts ?? {}));
+  return [...Object.keys(app.before ?? {}), ...reported].some(isResponsesOrOutcomes);
 }
 
 export function takeSamples(context: AppContext, previousReports: LastReports): StepWork {
-  const { newWork, lastReports } = findNewWork(context, previousReports);
-  // Every process has the published change, and so is a holder. Its own counts from before the window may include an
-  // outage, which must not look normal. So `before` is empty, and the work is compared only with the app's baseline.
-  const samples = newWork.map(({ process: { instance, group }, work }): Sample => ({
+  const { window, processes, now } = context;
+  const changes = [...context.untested, ...context.restarts.map(({ change }) => change), ...context.changes];
+  const indexOf = (values: RunningValues): number => findMissingChanges(values, changes).index ?? Infinity;
+  // A process without a report may not have told its pending configs yet.
+  const running = processes
+    .filter(({ isConnected, report, loads }) => isConnected && (report ?? loads))
+    .map((process) => valuesOf(process, now));
+  const newestIndex = Math.max(...running.map(indexOf));
+
+  const { reported, lastReports } = findReportedWork(context, previousReports);
+  const newWork = reported.map((item): NewWork => {
+    const values = valuesOf(item.process, Math.max(item.from, item.at));
+    return { ...item, values, isBehind: indexOf(values) < newestIndex };
+  });
+  // Work with a rollout's candidate is no evidence about the published values. The rollout judges it.
+  const judgedWork = newWork.filter(
+    ({ process, from, at }) => !isInRollout(process, at) && !hadCandidate(process, from),
+  );
+  // A process's own counts from before the window may include an outage, which must not look normal. So `before` is
+  // empty, and the work is compared only with the app's baseline.
+  const samples = judgedWork.map(({ process: { instance, group }, work, isBehind }): Sample => ({
     instance,
     group,
     isHolder: true,
+    isPending: isBehind,
     before: noCounters,
     work,
   }));
-  const until = Math.max(context.window.startedAt, ...newWork.map(({ at }) => at));
-  return { samples, until, goodWork: toGoodWork(newWork, context), lastReports };
+  const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
+  const goodWork = judgedWork.flatMap((item) => toGoodWork(item, changes));
+  return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
 }
 
-function findNewWork(
+const hadCandidate = (process: AppProcess, at: number): boolean => Boolean(loadAt(process, at)?.candidates.length);
+
+type ReportedWork = Omit<NewWork, 'values' | 'isBehind'>;
+
+function findReportedWork(
   { window, processes, now }: AppContext,
   previousReports: LastReports,
-): { newWork: readonly NewWork[]; lastReports: LastReports } {
+): { reported: readonly ReportedWork[]; lastReports: LastReports } {
   // New work can predate the previous step (`observedUntil`) by two report intervals: one that the report covers, and
   // one for its age.
   const maxWorkAgeMs = now - window.observedUntil + 2 * reportMs;
   const lastReports = new Map<string, WindowReport>();
-  const newWork: NewWork[] = [];
+  const reported: ReportedWork[] = [];
   for (const process of processes) {
     const { instance, client, report } = process;
     // The totals start again with each window. `client` identifies a process within its instance.
@@ -90,42 +134,18 @@ function findNewWork(
     // The first report that a leader gets from a process can cover many minutes, which would dilute a new failure. The
     // age of its oldest work is the age of the report plus the time that the report covers.
     const hasOldWork = !previous && now - report.at + totals.seconds * 1_000 > maxWorkAgeMs;
-    // Work with a rollout's candidate is no evidence about the published values. The rollout judges it.
-    if (hasOldWork || isInRollout(process, report.at)) continue;
-    newWork.push({ process, at: report.at, work: subtract(totals, previousTotals) });
+    if (hasOldWork) continue;
+    // A process starts right after its agent's load, but may have been timed by another node.
+    const from = Math.max(previous?.at ?? window.startedAt, process.startedAt + loadToleranceMs);
+    reported.push({ process, from, at: report.at, work: subtract(totals, previousTotals) });
   }
-  return { newWork, lastReports };
+  return { reported, lastReports };
 }
 
-/** Labels the work of each process with its pending configs (`unreadKeys`), for whose changes it does not count. */
-function toGoodWork(newWork: readonly NewWork[], { window, processes }: AppContext): readonly GoodWork[] {
-  const connected = processes.filter(({ isConnected }) => isConnected);
-  const pending = pendingByInstance(connected);
-  // A process that takes restart turns is treated as the agent that starts the other processes of its instance.
-  const instancesWithAgent = new Set(connected.filter(({ takesTurns }) => takesTurns).map(({ instance }) => instance));
-  return newWork.flatMap(({ process, at, work }) => {
-    const count = countRequestsAndJobs(work);
-    if (count <= 0) return [];
-    // A process also takes on the pending configs of its instance: a cron job with the new value does not prove that
-    // the service works with it. A worker in a pool, such as gunicorn's, is the service itself. So only its own pending
-    // configs apply, unless it has inherited its values from an agent.
-    const isIndependentWorker = Boolean(process.pool) && !instancesWithAgent.has(process.instance);
-    const pendingInInstance = isIndependentWorker ? [] : (pending.get(process.instance) ?? []);
-    return [{ at, count, unreadKeys: pendingWindowKeysOf(process, pendingInInstance, window) }];
-  });
-}
-
-/** Returns the window's changed configs that are pending in the process or its instance, or undefined if none is. */
-function pendingWindowKeysOf(
-  { report, unreadKeys = [] }: WatchedProcess,
-  pendingInInstance: readonly string[],
-  window: HealthWindow,
-): readonly string[] | undefined {
-  const unread = new Set([...(report?.unreadKeys ?? []), ...unreadKeys, ...pendingInInstance]);
-  if (unread.size === 0) return undefined;
-  const changed = window.keys.map(({ key }) => key).filter((key) => unread.has(key));
-  // The keys are sorted because `recordWork` groups the work by this list.
-  return changed.length > 0 ? changed.sort() : undefined;
+/** Work across a switch of values counts only for the older ones. */
+function toGoodWork({ process, from, at, work }: NewWork, changes: readonly NotedChange[]): readonly GoodWork[] {
+  const count = countRequestsAndJobs(work);
+  return count > 0 ? [{ from, at, count, ...findMissingChanges(valuesOf(process, from), changes) }] : [];
 }
 
 /** Returns the samples of a group of instances, such as a zone, or all samples if no group is named. */

@@ -3,15 +3,15 @@
 // 1. It measures the work since the previous step.
 // 2. It ends the failures from which the app has recovered.
 // 3. It turns conclusive symptoms into new failures, with their suspects. Other symptoms are only suspicions.
-// 4. It records the work as good, if the app shows no sign of a failure.
+// 4. It records the work as good, if the app shows no sign of a failure, and advances the last good values.
 //
 // A symptom is evidence of a failure: an error that a process reports, processes that have ended, or failed work. A
 // failure's suspects are the changes that may have caused it. Times are in milliseconds since the epoch.
 import { isSuspicious } from '../../judging/failures.rules';
 import { findOutlier } from '../../judging/outlier.rules';
+import type { AppView } from '../../judging/trial.rules';
 import type { AppContext, Symptom } from './app-context.rules';
-import { toAppView, updatePoolStarts } from './app-view.rules';
-import type { PoolStarts } from './app-view.rules';
+import { toAppView } from './app-view.rules';
 import { withBaseline } from './baseline.rules';
 import { recordWork } from './counted-work.rules';
 import { findEndedProcesses } from './ended-processes.rules';
@@ -21,20 +21,24 @@ import {
   findPriorFailures,
   inheritedSuspicionOf,
   isDeteriorating,
+  isSuspectedNow,
   stepTracks,
 } from './failed-work.rules';
-import type { Track } from './failed-work.rules';
+import type { Track, TrackStep } from './failed-work.rules';
 import { affectsWholeApp, hasEndedProcesses } from './failure-kinds.rules';
-import { withoutStoppedForRestart } from './pending.rules';
+import { advanceLastGood } from './last-good.rules';
+import type { PoolStarts } from './pool-starts.rules';
 import { stepStreaks, withRecoveries } from './recovery.rules';
 import type { Streaks } from './recovery.rules';
 import { findReportedFailures } from './reported-failures.rules';
-import { groupRestarted } from './restarts.rules';
+import { hasChange } from './running-values.rules';
 import { takeSamples } from './samples.rules';
 import type { LastReports } from './samples.rules';
 import { covers, findSuspects, indexesOf, isSameKind, toFailure } from './suspects.rules';
 import { isOngoing, watchMs } from './window.rules';
-import type { WatchedApp } from './window.rules';
+import type { Failure, LastGood, WatchedApp } from './window.rules';
+import { noLatestWork, stepLatestWork, toGate } from './working.rules';
+import type { LatestWork } from './working.rules';
 
 /** What the leader remembers about an app from one step to the next. It is not stored in the log. */
 export interface AppLedger {
@@ -49,8 +53,9 @@ export interface AppLedger {
   readonly streaks: Streaks;
   /** When the first worker of each supervisor, such as gunicorn, started. */
   readonly poolStarts: PoolStarts;
-  /** The log index of the newest change that the app uses. */
-  readonly lastReadIndex?: number | undefined;
+  /** The log indexes of the untested changes that some process runs. */
+  readonly runningIndexes: readonly number[];
+  readonly latestWork: LatestWork;
 }
 
 export const newAppLedger: AppLedger = {
@@ -58,51 +63,81 @@ export const newAppLedger: AppLedger = {
   tracks: [],
   streaks: new Map(),
   poolStarts: new Map(),
+  runningIndexes: [],
+  latestWork: noLatestWork,
 };
+
+export interface JudgedApp {
+  readonly app: WatchedApp;
+  readonly lastGood: LastGood;
+  readonly ledger: AppLedger;
+}
 
 const maxFailures = 10;
 
-export function judgeApp(input: AppContext, previous: AppLedger): { app: WatchedApp; ledger: AppLedger } {
-  const poolStarts = updatePoolStarts(previous.poolStarts, input.processes);
-  // The processes that have restarted with a change form a group, so that the others do not dilute their failures.
-  const context = { ...input, app: withBaseline(input), processes: groupRestarted(input, poolStarts) };
-  // The view is the input of the rules in ../../judging. It omits the processes that were merely stopped to restart.
-  const view = toAppView({ ...context, processes: withoutStoppedForRestart(context) }, poolStarts);
-  const lastReadIndex = context.readChanges.at(-1)?.index ?? previous.lastReadIndex;
+/** `previous.poolStarts` must already cover the context's processes. */
+export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
+  const context = { ...input, app: withBaseline(input) };
+  // The view is the input of the rules in ../../judging.
+  const view = toAppView(context, previous.poolStarts);
+  const work = takeSamples(context, previous.lastReports);
+  const runningIndexes = indexesOf(
+    context.untested.filter((change) => work.running.some((it) => hasChange(it, change))),
+  );
   const step = {
-    ...takeSamples(context, previous.lastReports),
+    ...work,
     priorFailures: findPriorFailures(context),
-    hasNewChange: lastReadIndex !== previous.lastReadIndex,
+    hasNewChange: runningIndexes.some((index) => !previous.runningIndexes.includes(index)),
   };
-  const tracks = stepTracks(previous.tracks, context, view, step);
-  const streaks = stepStreaks(previous.streaks, context.app, view, step);
-  const ledger = { lastReports: step.lastReports, tracks, streaks, poolStarts, lastReadIndex };
+  const latestWork = stepLatestWork(previous.latestWork, step.newWork, context);
+  const allTracks = stepTracks(previous.tracks, context, view, step);
+  // The good work of the other instances proves no recovery while one still fails.
+  const hasFailingInstance = [...latestWork.failingInstances.keys()].some((name) => name !== context.app.outlier);
+  const streaks: Streaks = hasFailingInstance ? new Map() : stepStreaks(previous.streaks, context.app, view, step);
 
   const recovered = withRecoveries(context, view, streaks);
   const hasRecovered = recovered !== context.app;
   // The tracks of a failure that is over are dropped, so that they do not raise it again. Symptoms wait for the next
   // step, because `view` still has the crashes from before the recovery.
-  if (hasRecovered) return { app: recovered, ledger: { ...ledger, tracks: tracks.filter(isDeteriorating) } };
+  const tracks = hasRecovered ? allTracks.filter(isDeteriorating) : allTracks;
+  const judged = hasRecovered ? recovered : judgeSymptoms(context, view, tracks, step);
 
+  const failures = judged.failures.map((failure) => withRecoveryStart(failure, streaks));
+  const next = { ...context, app: { ...judged, failures, workedAt: latestWork.workedAt } };
+  const isSuspected =
+    tracks.some((track) => isSuspectedNow(track, view)) || inheritedSuspicionOf(context) !== undefined;
+  const showsSigns = hasFailingInstance || judged.suspectedSince !== undefined || failures.some(isOngoing);
+  return {
+    app: { ...next.app, gate: toGate(next, latestWork, isSuspected) },
+    lastGood: advanceLastGood(next, showsSigns),
+    ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork },
+  };
+}
+
+const withRecoveryStart = (failure: Failure, streaks: Streaks): Failure =>
+  isOngoing(failure) ? { ...failure, recoveringSince: streaks.get(failure.signal)?.since } : failure;
+
+/** Returns the app with its new failures and suspicions or, if it has none, with the good work of this step. */
+function judgeSymptoms(context: AppContext, view: AppView, tracks: readonly Track[], step: TrackStep): WatchedApp {
   const symptoms = [
     ...findReportedFailures(context),
     ...findEndedProcesses(context, view),
     ...findFailedWork(tracks, context, view, step),
   ];
-  const app = symptoms.filter(({ isConclusive }) => isConclusive).reduce(addFailure, context.app);
+  const app = symptoms
+    .filter(({ isConclusive }) => isConclusive)
+    .reduce((known, symptom) => addFailure({ ...context, app: known }, symptom), context.app);
   const suspicions = symptoms.filter((symptom) => !isPartOfOngoingFailure(symptom, app));
+
   const isFailing = app.failures.filter(isOngoing).some(affectsWholeApp);
   const worksWell = !isFailing && !tracks.some(isDeteriorating);
   const suspicious = tracks.map(({ scorecard }) => scorecard).filter((it) => isSuspicious(it, view));
   return {
-    app: {
-      ...app,
-      ...summarizeSuspicions(suspicions, context),
-      // An outlier is one instance that fails for its own reasons, such as a broken machine.
-      outlier: findOutlier(view, suspicious),
-      work: worksWell ? recordWork({ ...context, app }, step) : app.work,
-    },
-    ledger,
+    ...app,
+    ...summarizeSuspicions(suspicions, context),
+    // An outlier is one instance that fails for its own reasons, such as a broken machine.
+    outlier: findOutlier(view, suspicious),
+    work: worksWell ? recordWork({ ...context, app }, step) : app.work,
   };
 }
 
@@ -141,9 +176,10 @@ function isPartOfOngoingFailure(symptom: Symptom, app: WatchedApp): boolean {
 }
 
 /** A full list makes room by forgetting the oldest failure that is over. */
-function addFailure(app: WatchedApp, symptom: Symptom): WatchedApp {
+function addFailure(context: AppContext, symptom: Symptom): WatchedApp {
+  const { app } = context;
   if (isPartOfOngoingFailure(symptom, app)) return app;
-  const failures = [...app.failures, toFailure(symptom, app)];
+  const failures = [...app.failures, toFailure(symptom, context)];
   if (failures.length <= maxFailures) return { ...app, failures };
   const oldest = failures.find((failure) => !isOngoing(failure));
   if (!oldest) return app;

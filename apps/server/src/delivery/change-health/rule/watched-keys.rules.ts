@@ -26,7 +26,8 @@ export function toKeyUse(processes: readonly WatchedProcess[], signsSince: numbe
   const reported = processes
     .filter((process) => doesWork(knownCountersOf(process)))
     .flatMap(({ report }) => report?.startupKeys ?? []);
-  return { signsSince, pendingKeys, startupKeys: new Set(reported) };
+  const fromAgents = processes.flatMap(({ isAgent, loads, report }) => (isAgent && loads ? (report?.used ?? []) : []));
+  return { signsSince, pendingKeys, startupKeys: new Set([...reported, ...fromAgents]) };
 }
 
 /**

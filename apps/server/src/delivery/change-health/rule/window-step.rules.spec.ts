@@ -162,31 +162,19 @@ describe('failed work', () => {
   });
 
   it.each([
-    [84, 0, 'unknown'],
-    [40, 0, 'worse'],
-    [84, 30, 'worse'],
+    [70, 0, false],
+    [40, 0, true],
+    [70, 30, false],
   ])(
-    'calls a change with %d s of good work, if the next one is %d s before the onset, %s',
-    (goodSeconds, delay, state) => {
-      const harmless = publishWithErrors(0, goodSeconds);
+    'after %d s of good work, and %d s more with the next change, suspects the first: %s',
+    (seconds, delay, isSuspect) => {
+      const harmless = publishWithErrors(0, seconds);
       const bad = publishWithErrors(0, delay);
       project.errorShare = 1;
       project.run(60);
-      expect(statesOf(harmless, bad)).toEqual([state, 'worse']);
-      const lists =
-        state === 'worse' ? { suspects: [bad, harmless], lessLikely: [] } : { suspects: [bad], lessLikely: [harmless] };
-      expect([project.healthOf(bad), project.healthOf(harmless)]).toMatchObject([lists, lists]);
+      expect(project.healthOf(bad)).toMatchObject({ suspects: isSuspect ? [bad, harmless] : [bad], lessLikely: [] });
     },
   );
-
-  it('clears an older change if the first work after a restart and its warm-up fails', () => {
-    const harmless = publishWithErrors(0, 120);
-    for (const process of project.processes) process.isIdle = true;
-    const bad = publishWithErrors(1, 40);
-    for (const process of project.processes) process.isIdle = false;
-    project.run(60);
-    expect(project.healthOf(bad)).toMatchObject({ suspects: [bad], lessLikely: [harmless] });
-  });
 
   it.each<[string, Partial<ScriptedProcess>]>([
     ['a JVM', { handlesSigterm: true }],
@@ -272,18 +260,19 @@ describe('failed work', () => {
 
   it('finds a bad change right after a recovery and a roll-over', () => {
     publishWithErrors(1, 1_900);
-    publishWithErrors(0, 25);
+    publishWithErrors(0, 90);
     expect(project.windows.size).toBe(2);
     expect(statesOf(publishWithErrors(0.4, 100))).toEqual(['worse']);
   });
 
-  it('waits for the verdict on a failure that begins in the last minute', () => {
+  it('announces a failure that begins in the last minute, with the change as a less likely cause', () => {
     const index = publishWithErrors(0, 570);
     project.errorShare = 1;
     project.run(60);
     expect(project.healthOf(index)).toMatchObject({ state: 'watching', healthyMs: 0 });
     project.run(100);
-    expect(statesOf(index)).toEqual(['worse']);
+    expect(project.healthOf(index)).toMatchObject({ state: 'unknown', suspects: [], lessLikely: [index] });
+    expect(project.transitions).toMatchObject([{ kind: 'worsened' }]);
   });
 
   it.each([
@@ -324,7 +313,7 @@ describe('reported failures', () => {
 
   it('blames a change for services that turn unhealthy only if they are a fifth of the app', () => {
     for (let n = 0; n < 8; n++) project.start(`extra-${n}`);
-    const change = publishWithErrors(0, 60);
+    const change = publishWithErrors(0, 30);
     const states = project.processes.slice(0, 2).flatMap((process) => {
       process.failures = [{ key: 'checkout', kind: 'crash', at: project.now }];
       project.run(10);
@@ -370,7 +359,9 @@ describe('reported failures', () => {
     project.start('c');
     const bad = project.publish();
     project.run(5);
-    project.failedRestarts = [{ app: 'web', instance: 'a', key: 'checkout', kind: 'crash', at: project.now }];
+    project.failedRestarts = [
+      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
+    ];
     let agent = project.processes[0]!;
     for (let crash = 0; crash < 10; crash++) {
       project.end(agent, { hasLeft: false });
@@ -458,13 +449,13 @@ describe('the watch', () => {
   });
 
   it('does not count the time that a new leader has missed as healthy', () => {
-    const index = publishWithErrors(0, 121);
+    const index = publishWithErrors(0, 61);
     project.ledger = undefined;
     project.hasGap = true;
     project.run(30);
     project.hasGap = false;
     project.run(31);
-    expect(project.healthOf(index)?.healthyMs).toBe(150_000);
+    expect(project.healthOf(index)?.healthyMs).toBe(61_000 + 25_000);
   });
 
   it('names an app that uses the change but shows no work', () => {

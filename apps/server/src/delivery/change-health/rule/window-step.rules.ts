@@ -5,17 +5,24 @@
 // The leader calls `stepWindow` every five seconds. It keeps the current state in memory, in a ledger, and writes the
 // window to the log only when it opens or closes, when a verdict changes, and at a checkpoint every two minutes.
 import { groupBy } from '../../../common/group-by';
+import { joinAgents } from '../../judging/agents.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOverBaselines, openApp } from './baseline.rules';
 import { clockToleranceMs, earliestOf, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+import { addUntested, carryOverLastGood, lastGoodOf } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
-import { selectUntried, withRestarts, withTriedRestarts } from './restarts.rules';
+import { updatePoolStarts } from './pool-starts.rules';
+import type { PoolStarts } from './pool-starts.rules';
+import { followRestarts, withRestarts } from './restarts.rules';
+import { toAppProcesses } from './running-values.rules';
+import { indexesOf } from './suspects.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
 import { stepKey, toKeyUse } from './watched-keys.rules';
 import {
   closeWindow,
+  isOngoing,
   maxApps,
   maxOpeningDelayMs,
   maxOvertimeMs,
@@ -24,7 +31,7 @@ import {
   watchMs,
   worseAppsOf,
 } from './window.rules';
-import type { HealthWindow, NotedChange, Period, Restart, Transition, WatchedKey } from './window.rules';
+import type { HealthWindow, LastGood, NotedChange, Period, Restart, Transition, WatchedKey } from './window.rules';
 
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */
@@ -42,8 +49,6 @@ export interface StepInput {
   readonly ledger: WindowLedger | undefined;
   /** The project's recent changes, oldest first. Some may precede the window. */
   readonly changes: readonly NotedChange[];
-  /** The recent starts of apps with pending changes. */
-  readonly restarts: readonly Restart[];
   /** The index of the last log entry. It identifies a window that begins without a change. */
   readonly appliedIndex: number;
   readonly evidence: WindowEvidence;
@@ -61,6 +66,8 @@ const rollOverMs = 1_800_000;
 /** A window that waits for a recovery closes or rolls over after a day at the latest. */
 const maxOpenMs = 86_400_000;
 const checkpointMs = 120_000;
+/** Applies if an app's last good values have changed. It bounds the writes if changes are frequent. */
+const lastGoodCheckpointMs = 15_000;
 /**
  * A shorter time without a step is not recorded as a gap. A new leader knows only the last checkpoint, which can be
  * `checkpointMs` old without any interruption. `maxOpeningDelayMs` is the time that may go unobserved on top of that.
@@ -73,8 +80,10 @@ export const isStepDue = ({ window }: WindowLedger, now: number): boolean => now
 
 const withoutWrites = (ledger: WindowLedger | undefined): StepResult => ({ ledger, writes: [], transitions: [] });
 
-export function stepWindow(input: StepInput): StepResult {
-  const { window: logged, changes, restarts, evidence } = input;
+export function stepWindow(observed: StepInput): StepResult {
+  const evidence = { ...observed.evidence, processes: joinAgents(observed.evidence.processes) };
+  const input = { ...observed, evidence };
+  const { window: logged, changes } = input;
   const { now } = evidence;
   const isOpen = logged?.closedAt === null;
   if (!isOpen) return openIfFollowed(input);
@@ -86,7 +95,7 @@ export function stepWindow(input: StepInput): StepResult {
   if (!ledger) return withoutWrites(openLedger(observeUntil(logged, now)));
   if (!isStepDue(ledger, now)) return withoutWrites(ledger);
 
-  const next = stepLedger({ ...ledger, window: withRestarts(ledger.window, restarts) }, changes, evidence);
+  const next = stepLedger(ledger, changes, evidence);
   const { window } = next;
   const transitions = transitionsOf(logged, window);
   switch (decideEnd(next)) {
@@ -98,20 +107,34 @@ export function stepWindow(input: StepInput): StepResult {
     }
     case 'continue': {
       const hasNewVerdict = fingerprintVerdicts(window) !== fingerprintVerdicts(logged);
-      const isCheckpointDue = now - logged.observedUntil >= checkpointMs;
+      const intervalMs = hasNewLastGood(window, logged) ? lastGoodCheckpointMs : checkpointMs;
+      const isCheckpointDue = now - logged.observedUntil >= intervalMs;
       return { ledger: next, writes: hasNewVerdict || isCheckpointDue ? [window] : [], transitions };
     }
   }
 }
 
 /** Summarizes the facts that a new leader could not find again. The window is written as soon as one changes. */
-function fingerprintVerdicts({ apps, keys, restarts = [] }: HealthWindow): string {
-  const failureTimes = apps.flatMap(({ failures }) => failures.flatMap((it) => [it.onsetAt, it.recoveredAt]));
+function fingerprintVerdicts({ apps, keys, restarts = [], lastGood = [] }: HealthWindow): string {
+  const failureStates = apps.flatMap(({ failures }) =>
+    failures.map(({ onsetAt, recoveringSince, recoveredAt }) => [onsetAt, recoveringSince !== undefined, recoveredAt]),
+  );
   const replacedKeys = keys
     .filter(({ replacedDuringSigns, replacedUntried }) => replacedDuringSigns ?? replacedUntried)
     .map(({ key }) => key);
-  const restartStates = restarts.map(({ isTried }) => (isTried ? 'tried' : 'untried'));
-  return [...failureTimes, ...replacedKeys.sort(), ...restartStates].join();
+  const gates = apps.flatMap(({ gate }) => gate ?? []);
+  const waitingApps = lastGood.filter(({ untested }) => untested.some(({ isPending }) => isPending));
+  return JSON.stringify([failureStates, replacedKeys.sort(), gates, restarts.length, waitingApps.length]);
+}
+
+/** Restore reads the last good values from the log during a failure. A new leader needs them once they have settled. */
+function hasNewLastGood({ apps, lastGood = [] }: HealthWindow, logged: HealthWindow): boolean {
+  const isFailing = apps.some(({ failures }) => failures.some(isOngoing));
+  return lastGood.some(({ app, index, untested }) => {
+    const known = lastGoodOf(logged, app);
+    const haveChanged = known.index !== index || indexesOf(known.untested).join() !== indexesOf(untested).join();
+    return haveChanged && (isFailing || untested.every(({ isPending }) => isPending));
+  });
 }
 
 const openLedger = (window: HealthWindow): WindowLedger => ({
@@ -138,14 +161,16 @@ function placeholderFor(restarts: readonly Restart[], index: number): NotedChang
   return { index, at: Math.min(...restarts.map(({ at }) => at)) - clockToleranceMs, keys: [] };
 }
 
-/** Opens a window if a process has received a recent change, or an app has restarted with an untried one. */
-function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evidence }: StepInput): StepResult {
+/** Opens a window if a process has received a recent change, or an app has restarted with a pending one. */
+function openIfFollowed({ window: previous, changes, appliedIndex, evidence }: StepInput): StepResult {
   const { processes, now } = evidence;
+  const lastGood = previous && carryOverLastGood(previous);
+  const restarts = (lastGood ?? []).flatMap((entry) => followApp(entry, changes, evidence, new Map()).restarts);
   const followed = changes
     .filter(({ index }) => !previous || index > previous.lastChange.index)
     .filter(({ at }) => now - at <= maxOpeningDelayMs)
     .filter((change) => processes.some((process) => hasReceived(process, change)));
-  const first = followed[0] ?? placeholderFor(selectUntried(restarts, previous), appliedIndex);
+  const first = followed[0] ?? placeholderFor(restarts, appliedIndex);
   if (!first) return withoutWrites(undefined);
   const empty: HealthWindow = {
     id: first.index,
@@ -159,6 +184,7 @@ function openIfFollowed({ window: previous, changes, restarts, appliedIndex, evi
     apps: previous ? carryOverBaselines(previous, first.at) : [],
     gaps: [],
     restartMarks: previous?.restartMarks,
+    lastGood,
   };
   const window = withFollowers(withRestarts(empty, restarts), followed, processes);
   return { ledger: openLedger(window), writes: [window], transitions: [] };
@@ -184,9 +210,10 @@ function withFollowers(
   changes: readonly NotedChange[],
   processes: readonly WatchedProcess[],
 ): HealthWindow {
-  const { restarts = [] } = window;
+  const { restarts = [], lastGood = [] } = window;
+  const earlier = [...lastGood.flatMap(({ untested }) => untested), ...restarts.map(({ change }) => change)];
   // Clients are asked about only the most recently changed keys, up to a limit (see noted-changes.ts).
-  const offered = offeredKeysOf([...restarts.map(({ change }) => change), ...changes]);
+  const offered = offeredKeysOf([...earlier, ...changes]);
   const processesByApp = groupBy(processes, ({ app }) => app);
   const newApps = [...processesByApp]
     .filter(([name]) => !window.apps.some(({ app }) => app === name))
@@ -226,7 +253,7 @@ function findUsedKeys(
   return new Set([...reported, ...restartedFor]);
 }
 
-/** Returns the changes of the configs that the app at this position of the window uses. */
+/** Returns the changes of the configs that the app at this position of the window uses, each with only those configs. */
 function selectReadChanges(
   changes: readonly NotedChange[],
   window: HealthWindow,
@@ -237,7 +264,27 @@ function selectReadChanges(
   // Clients are asked about only some keys of a large change (`exceedsOffer`). An app that loads the whole project
   // (`keys === null`) may use the others.
   const followsAll = processes.some(({ keys }) => keys === null);
-  return changes.filter(({ keys }) => keys.some((key) => usedKeys.has(key)) || (followsAll && exceedsOffer(keys)));
+  return changes.flatMap((change) => {
+    if (followsAll && exceedsOffer(change.keys)) return change;
+    const keys = change.keys.filter((key) => usedKeys.has(key));
+    if (keys.length === 0) return [];
+    return keys.length === change.keys.length ? change : { ...change, keys };
+  });
+}
+
+/** Returns an app's processes with their values, and what their starts mean for its untested changes. */
+function followApp(
+  { app, untested }: LastGood,
+  changes: readonly NotedChange[],
+  evidence: WindowEvidence,
+  knownPoolStarts: PoolStarts,
+) {
+  const own = evidence.processes.filter((process) => process.app === app);
+  const poolStarts = updatePoolStarts(knownPoolStarts, own);
+  const processes = toAppProcesses(own, [...untested, ...changes], poolStarts);
+  const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app) ?? [];
+  const followed = followRestarts(untested, { app, processes, failedRestarts, now: evidence.now });
+  return { ...followed, processes, failedRestarts, poolStarts };
 }
 
 /** Judges each app of the window, and then updates what is known about each changed config. */
@@ -246,25 +293,42 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
   const { now } = evidence;
   // This drops the project's recent changes that precede the window, and adds the window's last one if it is missing.
   const changes = windowChangesOf(ledger.window, recent);
-  const window = withFollowers(ledger.window, changes, evidence.processes);
+  const followed = withFollowers(ledger.window, changes, evidence.processes);
   const processesByApp = groupBy(evidence.processes, ({ app }) => app);
-  const judged = window.apps.map((app, position) => {
+
+  const inputs = followed.apps.map((app, position) => {
     const processes = processesByApp.get(app.app) ?? [];
-    const readChanges = selectReadChanges(changes, window, position, processes);
-    const restarts = window.restarts?.filter((restart) => restart.app === app.app && !restart.isTried) ?? [];
-    const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app.app) ?? [];
-    const context = { window, app, processes, changes, readChanges, restarts, failedRestarts, watchedSince, now };
-    const result = judgeApp(context, ledger.apps.get(app.app) ?? newAppLedger);
+    const previous = ledger.apps.get(app.app) ?? newAppLedger;
+    const readChanges = selectReadChanges(changes, followed, position, processes);
+    const lastGood = lastGoodOf(followed, app.app);
+    const newChanges = readChanges.filter(({ index }) => index > lastGood.index);
+    const untested = addUntested(lastGood.untested, newChanges);
+    const state = followApp({ ...lastGood, untested }, changes, { ...evidence, processes }, previous.poolStarts);
+    return { ...state, app, readChanges, previous };
+  });
+  const window = withRestarts(
+    followed,
+    inputs.flatMap(({ restarts }) => restarts),
+  );
+
+  const judged = inputs.map(({ previous, poolStarts, ...input }) => {
+    const { app, processes } = input;
+    const restarts = window.restarts?.filter((it) => it.app === app.app && now - it.lastAt < watchMs) ?? [];
+    const result = judgeApp({ ...input, window, changes, restarts, watchedSince, now }, { ...previous, poolStarts });
     // When the app began to show signs of a failure. An undo can end a suspicion between two steps, so the previous
     // step's suspicion counts too.
     const signsSince = earliestOf([app.suspectedSince, signsSinceOf(result.app, result.ledger)]);
     return { ...result, use: toKeyUse(processes, signsSince) };
   });
+
   const uses = judged.map(({ use }) => use);
   const changesWithEarlier = withEarlierChanges(changes, window);
   const keys = window.keys.map((watched) => stepKey(watched, uses, changesWithEarlier, now));
+  // An app that has no process now may still restart with a pending change.
+  const absent = window.lastGood?.filter((entry) => !window.apps.some(({ app }) => app === entry.app)) ?? [];
+  const lastGood = [...absent, ...judged.map((result) => result.lastGood)].slice(-maxApps);
   return {
-    window: withTriedRestarts({ ...observeUntil(window, now), keys, apps: judged.map(({ app }) => app) }),
+    window: { ...observeUntil(window, now), keys, apps: judged.map(({ app }) => app), lastGood },
     watchedSince,
     apps: new Map(judged.map((result) => [result.app.app, result.ledger])),
   };
@@ -295,7 +359,7 @@ function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
 }
 
 function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
-  const { observedUntil: now, startedAt, lastChange, apps, restarts = [] } = window;
+  const { observedUntil: now, startedAt, lastChange, apps, restarts = [], lastGood = [] } = window;
   const awaitsRecovery = worseAppsOf(window).length > 0 && now - startedAt < maxOpenMs;
   const isLeaderNew = now - watchedSince < newLeaderWatchMs;
   // The window must stay open to see a recovery, and until a new leader has had the time to find failures again.
@@ -308,7 +372,9 @@ function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-o
     const awaitsVerdict = suspectedSince !== undefined && suspectedSince <= closesAt;
     return awaitsVerdict && now < closesAt + maxOvertimeMs ? 'continue' : 'close';
   }
-  // A suspicion delays the roll-over, because the successor would not count the crashes that it rests on.
-  const delayMs = suspectedSince === undefined ? 0 : maxOvertimeMs;
+  // A suspicion delays the roll-over, because the successor would not count the crashes that it rests on. So does
+  // a change that is being tested, whose work would be lost.
+  const isTesting = lastGood.some(({ untested }) => untested.some(({ isPending }) => !isPending));
+  const delayMs = suspectedSince !== undefined || isTesting ? maxOvertimeMs : 0;
   return now >= startedAt + rollOverMs + delayMs ? 'roll-over' : 'continue';
 }

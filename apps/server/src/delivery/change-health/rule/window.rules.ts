@@ -15,9 +15,9 @@
 //   however slight.
 // - A config is pending in a process that read it only at startup, if its value has changed since. Reports list such
 //   configs as `unreadKeys`. A restart is a start by which an app first uses a change of such a config, and begins a
-//   new watch of it. The change is tried once the restarted processes have worked well with it.
+//   new watch of it.
+// - An app's last good values are the published ones without its untested changes. See last-good.rules.ts.
 import type { Count } from '../../instances/counters.rules';
-import { minSampleSize } from '../../judging/baseline.rules';
 import { countedPeriods, reportIntervalOf } from '../../judging/report-periods.rules';
 import type { AppFacts } from '../../judging/trial.rules';
 
@@ -35,6 +35,8 @@ export const reportMs = reportIntervalOf({ stageMs: watchMs });
  * of the one right before the newest change.
  */
 export const counterPeriods = { ...countedPeriods, recentMs: 20_000 } as const;
+/** Good work keeps an app green for this long, and failed work keeps it suspected. */
+export const recentWorkMs = 3 * reportMs;
 /** A longer time without work ends a `WorkPeriod`. */
 export const maxPauseMs = 60_000;
 /** Per window. */
@@ -49,27 +51,25 @@ export interface NotedChange {
   readonly keys: readonly string[];
   /** Set if `at` is the time of a restart that first used the change. */
   readonly isRestart?: true;
+  /** Set if a rollout has published it after testing it. */
+  readonly isTested?: true | undefined;
 }
 
 /** The starts by which one app began to use a change that had been pending in it. */
 export interface Restart {
   readonly app: string;
-  /** Its `at` is the time of the publication, and its `keys` are only the configs that were pending. */
+  /** Its `at` is the time of the publication, and its `keys` are only the configs that the app uses. */
   readonly change: NotedChange;
   /** The times of the first and the last of those starts. */
   readonly at: number;
   readonly lastAt: number;
-  /** Set if the app restarts in turns. The last instances can then start long after the first. */
-  readonly isInTurns?: true | undefined;
-  /** Set once the restarted processes have worked well for long enough. The change is then no longer a suspect. */
-  readonly isTried?: true | undefined;
 }
 
 /** The record of a restart that outlives its window. */
-export interface RestartMark extends Pick<Restart, 'app' | 'isTried'> {
+export interface RestartMark extends Pick<Restart, 'app'> {
   /** The log index of the change. */
   readonly index: number;
-  /** The window in which the change's latest restart in this app began to be watched. */
+  /** The window in which the change's restart in this app began to be watched. */
   readonly windowId: number;
 }
 
@@ -104,14 +104,19 @@ export interface Period {
   readonly to: number;
 }
 
+/** The changes that a process lacks: those of the configs `unreadKeys` after the log `index`. Empty if it lacks none. */
+export interface MissingChanges {
+  readonly unreadKeys?: readonly string[] | undefined;
+  /** Windows of release 0.9.0 and earlier have none, which means that all changes of these configs are missing. */
+  readonly index?: number | undefined;
+}
+
 /**
  * A period in which an app handled `count` requests or jobs without a long pause. Refusals (redirects and client
  * errors) do not count.
  */
-export interface WorkPeriod extends Period {
+export interface WorkPeriod extends Period, MissingChanges {
   readonly count: number;
-  /** The changed configs that were pending in the processes that did this work. */
-  readonly unreadKeys?: readonly string[] | undefined;
 }
 
 export interface Failure {
@@ -128,9 +133,9 @@ export interface Failure {
   /** Set if the lost processes may have been stopped by an ordinary SIGTERM, and not crashed. */
   readonly mayBeSigterm?: true | undefined;
   readonly onsetAt: number;
-  /** The indexes of up to ten changes, the most likely first. Empty if no change explains the failure. */
+  /** The indexes of up to ten untested changes that the failing processes ran, the newest first. It can be empty. */
   readonly suspects: readonly number[];
-  /** Older changes that would be suspects, had the app not worked well after them. */
+  /** Without suspects, the changes that reached the app in the ten minutes before the onset. */
   readonly lessLikely?: readonly number[] | undefined;
   /** The suspects that a restart first used. */
   readonly afterRestart?: readonly number[] | undefined;
@@ -165,6 +170,8 @@ export interface WatchedApp extends EarlierBehavior {
   readonly clearedAt?: number | undefined;
   /** The same for a recovery from losses or exits. */
   readonly lossesClearedAt?: number | undefined;
+  /** When its newest running values last did good work. Undefined while one of its instances fails. */
+  readonly workedAt?: number | undefined;
   /** Set if the app restarts in turns. */
   readonly gate?: Gate | undefined;
 }
@@ -243,10 +250,8 @@ export const failingAppsOf = (window: HealthWindow): readonly string[] =>
 
 /** Returns the apps that have just done good work, and show no sign of a failure. */
 export function workingAppsOf(window: HealthWindow, now: number): readonly string[] {
-  const isWorking = ({ work, failures, suspectedSince }: WatchedApp): boolean => {
-    const hasJustWorked = work.some(({ to, count }) => now - to <= maxPauseMs && count >= minSampleSize);
-    return hasJustWorked && suspectedSince === undefined && !failures.some(isOngoing);
-  };
+  const isWorking = ({ workedAt = -Infinity, failures, suspectedSince }: WatchedApp): boolean =>
+    now - workedAt <= recentWorkMs && suspectedSince === undefined && !failures.some(isOngoing);
   return appsIfOpen(window)
     .filter(isWorking)
     .map(({ app }) => app);

@@ -92,7 +92,9 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     this.instances.onReport((report) => {
       if (report.isLeaving) this.#recordGoodbye(report);
     });
-    this.events.on(rolloutChanged, ({ payload }) => this.#refreshWithConsumers(payload.projectId));
+    this.events.on(rolloutChanged, ({ payload }) =>
+      this.#refreshWithConsumers(payload.projectId, payload.finished !== undefined),
+    );
     // A consumer leaves a rollout when it loses a link, which either deletes or detaches its copy.
     this.events.on(configDeleted, ({ payload: { config } }) => {
       if (isCopy(config)) this.#refresh(config.projectId);
@@ -229,9 +231,22 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     else if (participation.holding.state === 'holding') participation.holding = { state: 'released', at: this.now };
   }
 
-  #refreshWithConsumers(ownerId: string): void {
+  #refreshWithConsumers(ownerId: string, hasFinished: boolean): void {
     const consumerIds = findPastConsumerIds(this.consensus.state, new Set([ownerId]));
-    for (const projectId of [ownerId, ...consumerIds]) this.#refresh(projectId);
+    for (const projectId of [ownerId, ...consumerIds]) {
+      const { now } = this;
+      this.#refresh(projectId);
+      if (hasFinished) this.#forgetReleases(projectId, now);
+    }
+  }
+
+  /** The candidates of a finished rollout are the published values, so later failures count against those. */
+  #forgetReleases(projectId: string, since: number): void {
+    for (const [follower] of this.#streamsIn(projectId)) {
+      const participation = this.#participations.get(follower);
+      if (participation?.holding.state === 'released' && participation.holding.at >= since)
+        participation.holding = { state: 'never-held' };
+    }
   }
 
   /** Updates the roles in a project, and wakes its streams if their candidates may have changed. */
