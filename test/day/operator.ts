@@ -80,6 +80,11 @@ export class Operator {
 
   private move(): Action | undefined {
     if (this.now < this.nextMoveAt) return undefined;
+    // Most people wait for the end of a failure. Without this, few changes would arrive in an app that is well.
+    if (this.situation.hasTrouble(this.now) && this.random.happens(0.5)) {
+      this.nextMoveAt = this.now + this.drawMs(45, 120);
+      return undefined;
+    }
     let draw = this.random.below(this.moves.reduce((sum, [weight]) => sum + weight, 0));
     const action = this.moves.find(([weight]) => (draw -= weight) < 0)![1]();
     if (action) this.nextMoveAt = this.now + this.drawGapMs();
@@ -128,6 +133,7 @@ export class Operator {
     const { freeKeys, publishedCulprit, hasRollout } = this.situation;
     // A live app never runs its start with a value before that value has done good work.
     if (effect === 'breaks-start' && this.plan.setup === 'live-sdk') return undefined;
+    if (effect !== 'harmless' && publishedCulprit && this.random.happens(0.7)) return undefined;
     if (!this.canWrite || (isStaged && hasRollout)) return undefined;
     // The day cannot halt a rollout, so one that locks the culprit's config would prevent every remedy.
     const key = this.random.pick(freeKeys.filter((free) => !isStaged || free !== publishedCulprit?.key));

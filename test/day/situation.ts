@@ -80,6 +80,10 @@ export class Situation {
     return now < this.troubleEndsAt[trouble];
   }
 
+  hasTrouble(now: number): boolean {
+    return this.hasBadValues || this.has('incident', now) || this.has('sicken', now);
+  }
+
   observe({ truth, statements }: Observation): void {
     for (const event of truth.instanceEvents) this.follow(event);
     for (const { index, edits } of truth.publications) {

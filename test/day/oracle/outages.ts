@@ -5,6 +5,8 @@ import type { Period, Timeline } from './timeline';
 
 /** The product has this long to confirm that a failure has ended. */
 export const recoveryMs = 45_000;
+/** The manual calls an app "failing before" a change if it failed within this time. */
+const justBeforeMs = 20_000;
 
 /** Returns the periods in which these requests follow each other without a pause. */
 export function toSteadyPeriods(requests: readonly ServedRequest[]): readonly Period[] {
@@ -36,10 +38,14 @@ export function findHarm(day: Timeline, edit: EditName): Period | undefined {
   return crashes[0] && { from: crashes[0].to, to: crashes.at(-1)!.to };
 }
 
-/** An app that is failing anyway, or has only just stopped, shows no difference that a change could be blamed for. */
+/**
+ * An app that is failing anyway shows no difference that a change could be blamed for. Nor does one whose failure has
+ * only just ended, or whose recovery the product still has time to confirm.
+ */
 export function wasAlreadyFailing(day: Timeline, at: number): boolean {
   const leaderChangeMs = day.deadline(at, 0) - at;
-  return day.hasTrouble(at - recoveryMs - leaderChangeMs, at);
+  const isUnconfirmed = within(day.statements, at - 5_000, at).some(hasAlarm);
+  return day.hasTrouble(at - (isUnconfirmed ? recoveryMs + leaderChangeMs : justBeforeMs), at);
 }
 
 export const isWorse = ({ changes }: Statements): boolean => changes.some(({ state }) => state === 'worse');
