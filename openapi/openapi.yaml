@@ -15013,7 +15013,7 @@ components:
             - failing
             - unknown
           example: recovered
-          description: Stops changing two minutes after the halt.
+          description: Stops changing two minutes after the halt, or ten if the instances restart in turns.
         seconds:
           type: integer
           nullable: true

@@ -97,7 +97,7 @@ export class RecoveryDto {
   @ApiProperty({
     enum: recoveryStates,
     example: 'recovered',
-    description: 'Stops changing two minutes after the halt.',
+    description: 'Stops changing two minutes after the halt, or ten if the instances restart in turns.',
   })
   readonly state: string;
 

@@ -19,7 +19,7 @@ import {
   withLastSamplesOnly,
 } from '../evidence/recording.rules';
 import type { Recording } from '../evidence/recording.rules';
-import { expectsReports, isInRecoveryWindow, recoveryMs } from '../evidence/recovery-window.rules';
+import { expectsReports, isInRecoveryWindow, maxRecoveryMs } from '../evidence/recovery-window.rules';
 import { finalize, noEvidence, serializeSummary, summarize } from '../evidence/summary.rules';
 import type { EvidenceSummary } from '../evidence/summary.rules';
 import type { Evidence } from '../rule/evidence.rules';
@@ -53,7 +53,7 @@ const clockSkewMs = 2_000;
  * Records the evidence that users see for a rollout: the counts with and without the change, and the recovery. Its
  * input is surveys. A survey, whose type is `Evidence`, has the latest health reports from all nodes.
  * 1. While the rollout is active, `record` adds each survey to an open attempt in the leader's memory.
- * 2. After a halt, the attempt stays open for up to `recoveryMs` (the recovery window), to record whether the former
+ * 2. After a halt, the attempt stays open for some minutes (the recovery window), to record whether the former
  *    holders work again.
  * 3. When the attempt is over, it is closed, which writes its summary to the log.
  *
@@ -149,7 +149,7 @@ export class EvidenceRecorder implements LeaderTask, OnModuleInit {
 
   #evictClosedAttempts(now: number): void {
     for (const [attempt, { closedAt }] of this.#closedAttempts) {
-      if (now - closedAt > recoveryMs) this.#closedAttempts.delete(attempt);
+      if (now - closedAt > maxRecoveryMs) this.#closedAttempts.delete(attempt);
     }
   }
 

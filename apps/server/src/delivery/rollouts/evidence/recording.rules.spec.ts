@@ -1,10 +1,12 @@
+import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { Counters } from '../../instances/counters.rules';
-import type { ObservedProcess, Role } from '../../judging/process.rules';
+import type { Load, ObservedProcess, Role } from '../../judging/process.rules';
 import { openLedger, stepLedger } from '../rule/ledger.rules';
 import type { AppProgress, Progress } from '../rule/progress.rules';
 import { assessApps } from './assessment.rules';
 import { openRecording, recordRecovery, recordStep, withLastSamplesOnly } from './recording.rules';
 import type { Recording } from './recording.rules';
+import { isInRecoveryWindow } from './recovery-window.rules';
 import { describeRecovery } from './recovery.rules';
 import { countSpared } from './spared.rules';
 import { finalize, serializeSummary, summarize } from './summary.rules';
@@ -226,6 +228,54 @@ describe('the recovery', () => {
     ['a missing instance', [[aProcess('b', 'control', responses(99, 0))]], { state: 'unknown', gone: ['web/a'] }],
   ])('reports %s', (_case, surveys, expected) => {
     expect(recover(surveys).recovery).toMatchObject(expected);
+  });
+
+  describe('of an instance under an agent', () => {
+    const published: Load = { index: 7, candidates: [], at: 0 };
+    const halted: Load = { ...published, candidates: [{ key: 'web', rollout: 'id', attempt: 5 }] };
+    function agent(load?: Load): ObservedProcess {
+      const { report, ...process } = aProcess('a', 'control', responses(0, 0));
+      const loads = load && [load];
+      return {
+        ...process,
+        client: 'agent',
+        isAgent: true,
+        loads,
+        report: report && { ...report, counters: undefined },
+      };
+    }
+    const ended = (survey: Survey): Survey =>
+      survey.map((process) => ({ ...process, client: 'old', isConnected: false }));
+
+    it.each<[string, string, Survey[]]>([
+      ['recovered', 'the service works with the published values', [[agent(published), ...former(20, 0)]]],
+      ['recovered', 'the agent reports no loads', [[agent(), ...former(20, 0)]]],
+      [
+        'recovered',
+        'its workers have done the work together',
+        [[agent(published), ...ended(former(4, 0)), ...former(4, 0)]],
+      ],
+      ['unknown', 'the service still runs the candidate', [[agent(halted), ...former(20, 0)]]],
+      ['unknown', 'its values are unknown', [[agent({ ...published, index: 0 }), ...former(20, 0)]]],
+      ['unknown', 'the work may be from before the load', [[agent({ ...published, at: 8_000 }), ...former(20, 0)]]],
+      [
+        'unknown',
+        'it has not worked since the load',
+        [halted, published].map((load) => [agent(load), ...former(20, 0)]),
+      ],
+      ['unknown', 'the service is down again', [[agent(published), ...ended(former(20, 0))]]],
+    ])('is %s if %s', (state, _case, surveys) => {
+      expect(recover(surveys).recovery?.state).toBe(state);
+    });
+  });
+
+  it.each([
+    [120, undefined],
+    [600, true],
+  ] as const)('is watched for %i seconds if `takesTurns` is %s', (seconds, takesTurns) => {
+    const apps = JSON.stringify([{ ...web, takesTurns }]);
+    const row = { state: 'halted', stateChangedAt: new Date(0).toISOString(), apps } as Rollout;
+    expect([seconds - 1, seconds].map((at) => isInRecoveryWindow(row, at * 1_000))).toEqual([true, false]);
   });
 
   it('names a pending instance, even if it had started long before the pick', () => {

@@ -1,21 +1,30 @@
 // Decides who reports after a rollout has halted, and for how long. The former holders, which had the change, report
-// for two minutes to show whether they work again. They do so in the role of controls, which have no candidate values.
+// for some minutes to show whether they work again. They do so in the role of controls, which have no candidate values.
 // Editing, withdrawing or restarting the rollout ends this early, because each removes or replaces the halted rollout.
 // `now` is in epoch milliseconds on the cluster's clock (`consensus.now`), as is the time of the halt.
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import type { InstanceName } from '../../judging/process.rules';
 import type { RoleLookup } from '../rule/cuts.rules';
+import { appsOf } from '../rule/progress.rules';
 import type { Progress } from '../rule/progress.rules';
 
 export const recoveryMs = 120_000;
+/** Instances that restart in turns return to the published values one after another, which takes longer. */
+export const maxRecoveryMs = 600_000;
 /** Reporting begins this long after a halt, so that its traffic does not delay the halt on its way to the holders. */
 const reportingDelayMs = 500;
 
 const timeSinceHaltMs = ({ stateChangedAt }: Rollout, now: number): number => now - Date.parse(stateChangedAt);
 
-export const isInRecoveryWindow = (rollout: Rollout, now: number): boolean =>
-  rollout.state === 'halted' && timeSinceHaltMs(rollout, now) < recoveryMs;
+const windowMsOf = (rollout: Rollout): number =>
+  appsOf(rollout).some(({ takesTurns }) => takesTurns) ? maxRecoveryMs : recoveryMs;
+
+export function isInRecoveryWindow(rollout: Rollout, now: number): boolean {
+  const elapsedMs = timeSinceHaltMs(rollout, now);
+  // Halted rollouts accumulate, so the apps of an old one are not parsed.
+  return rollout.state === 'halted' && elapsedMs < maxRecoveryMs && elapsedMs < windowMsOf(rollout);
+}
 
 /** Returns whether instances are asked to report: until the rollout halts or finishes, and during a recovery. */
 export const expectsReports = (rollout: Rollout, now: number): boolean =>
@@ -25,8 +34,10 @@ export const expectsReports = (rollout: Rollout, now: number): boolean =>
 export function nextRecoveryChangeMs(rollouts: readonly Rollout[], now: number): number | undefined {
   const delays = rollouts
     .filter((rollout) => isInRecoveryWindow(rollout, now))
-    .map((rollout) => timeSinceHaltMs(rollout, now))
-    .map((elapsedMs) => (elapsedMs < reportingDelayMs ? reportingDelayMs - elapsedMs : recoveryMs - elapsedMs));
+    .map((rollout) => {
+      const elapsedMs = timeSinceHaltMs(rollout, now);
+      return (elapsedMs < reportingDelayMs ? reportingDelayMs : windowMsOf(rollout)) - elapsedMs;
+    });
   return delays.length > 0 ? Math.min(...delays) : undefined;
 }
 

@@ -2,14 +2,15 @@
 // calls `watchRecovery` with each new set of reports. Only good work counts, such as successful responses or jobs. An
 // instance that is merely connected, or gets no traffic, proves no recovery.
 //
-// A streak is the good work of a process since the halt or its last relapse. See ../../judging/streak.rules.ts. A
+// A streak is the good work of an instance since the halt or its last relapse. See ../../judging/streak.rules.ts. A
 // signal is one measure of work, such as responses. Times are in milliseconds since the epoch.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { noCounters } from '../../instances/counters.rules';
 import { instanceKeyOf } from '../../instances/instance';
-import { isPending, isSilent, nameOf, processKeyOf } from '../../judging/process.rules';
+import { isPending, isSilent, nameOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
+import { reportIntervalOf } from '../../judging/report-periods.rules';
 import type { Work } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';
 import type { Streak } from '../../judging/streak.rules';
@@ -18,13 +19,13 @@ import type { Evidence } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
 import { isHarmed, toSignalAtFailure } from './findings.rules';
 import type { Row } from './findings.rules';
-import { totalOfProcess } from './tally.rules';
+import { addCounters, totalOfProcess } from './tally.rules';
 import type { Tally } from './tally.rules';
 
 export const recoveryStates = ['watching', 'recovered', 'failing', 'unknown'] as const;
 
 export interface Recovery {
-  /** `unknown` if no instance was affected, or if the two minutes of watching ended without proof. */
+  /** `unknown` if no instance was affected, or if the time for watching ended without proof. */
   readonly state: (typeof recoveryStates)[number];
   /** The time from the halt until all worked again. Null unless they have recovered. */
   readonly seconds: number | null;
@@ -35,7 +36,7 @@ export interface Recovery {
 }
 
 /**
- * For each process: whether it has done enough good work to prove a recovery, and how many reports have failed in
+ * For each instance: whether it has done enough good work to prove a recovery, and how many reports have failed in
  * total. A relapse cancels the proof.
  */
 type Streaks = Readonly<Record<string, Streak>>;
@@ -72,32 +73,31 @@ const minUptimeAfterCrashMs = 30_000;
 export const hasRejectedOrCrashed = ({ hasRejected, lostAt }: PickedInstance): boolean =>
   hasRejected === true || lostAt !== undefined;
 
-/** An instance that had the change, with its connected processes. */
+/** An instance that had the change. */
 interface FormerHolder {
   readonly app: AppProgress;
   readonly name: string;
   readonly hasCrashed: boolean;
+  /** Includes the processes that have ended since the halt. */
   readonly processes: readonly ObservedProcess[];
+  readonly connected: readonly ObservedProcess[];
 }
 
 export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observations: Observations): RecoveryWatch {
-  const connected = observations.processes.filter(({ isConnected, hasLeft }) => isConnected && !hasLeft);
-  const processesByInstance = groupBy(connected, instanceKeyOf);
+  const processesByInstance = groupBy(observations.processes, instanceKeyOf);
   const holders = rollout.apps
     .filter((app) => mayBeAffected(app, observations.rows))
     .flatMap((app) => formerHoldersOf(app, processesByInstance));
-  const streaks = extendStreaks(watch.streaks, holders, observations);
+  const streaks = extendStreaks(watch.streaks, holders, rollout, observations);
 
   const results: Record<InstanceResult, string[]> = { recovered: [], failing: [], gone: [], unproven: [] };
   for (const holder of holders) results[classifyInstance(holder, streaks, rollout, observations)].push(holder.name);
 
   // The duration is used only if all have recovered, in which case every streak has a `firstGoodAt`.
   const haltedAt = rollout.stateChangedAt;
-  const recoveryTimes = holders
-    .flatMap(({ processes }) => processes)
-    .map((process) => streakOf(streaks, process).firstGoodAt ?? observations.now);
+  const recoveryTimes = holders.map((holder) => streakOf(streaks, holder).firstGoodAt ?? observations.now);
   const recovery = toRecovery(results, Math.max(...recoveryTimes) - haltedAt);
-  const needRestart = holders.filter(keepsCandidate).map(({ name }) => name);
+  const needRestart = holders.filter(needsRestart).map(({ name }) => name);
   return {
     streaks,
     recovery: { ...recovery, ...(needRestart.length > 0 && { needRestart: needRestart.slice(0, maxNames) }) },
@@ -108,7 +108,16 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
  * Returns whether a process still runs with the halted value. Even a process that is older than the rollout can, for
  * example if a lazy Spring bean first read the config during it.
  */
-const keepsCandidate = ({ processes }: FormerHolder): boolean => processes.some(isPending);
+const needsRestart = ({ connected }: FormerHolder): boolean => connected.some(isPending);
+
+/** Returns whether the latest work of an instance may be from before its agent had replaced the halted value. */
+function awaitsLoad({ connected }: FormerHolder, rollout: Progress, now: number): boolean {
+  const load = connected.find(({ isAgent }) => isAgent)?.loads?.at(-1);
+  if (!load) return false;
+  const mayHaveCandidate = load.index === 0 || load.candidates.some((it) => it.rollout === rollout.rolloutId);
+  const isSwitching = load.stoppedAt !== undefined || now - load.at < reportIntervalOf(rollout);
+  return mayHaveCandidate || isSwitching;
+}
 
 /**
  * An app that never read the change has nothing to recover from. A holder can fail without reporting a read, though.
@@ -129,54 +138,53 @@ function formerHoldersOf(
 ): readonly FormerHolder[] {
   return app.picked.map(({ instance, lostAt }) => {
     const id = { app: app.app, instance };
-    return {
-      app,
-      name: nameOf(id),
-      hasCrashed: lostAt !== undefined,
-      processes: processesByInstance.get(instanceKeyOf(id)) ?? [],
-    };
+    const processes = processesByInstance.get(instanceKeyOf(id)) ?? [];
+    const connected = processes.filter(({ isConnected, hasLeft }) => isConnected && !hasLeft);
+    return { app, name: nameOf(id), hasCrashed: lostAt !== undefined, processes, connected };
   });
 }
 
-const streakOf = (streaks: Streaks, process: ObservedProcess): Streak => streaks[processKeyOf(process)] ?? newStreak;
+const streakOf = (streaks: Streaks, { name }: FormerHolder): Streak => streaks[name] ?? newStreak;
 
-/** A process that is reconnecting keeps its streak. */
+/** The processes of an instance share a streak, because an agent counts nothing, and a worker may be short-lived. */
 function extendStreaks(
   previous: Streaks,
   holders: readonly FormerHolder[],
+  rollout: Progress,
   { tally, rows, now }: Observations,
 ): Streaks {
   const streaks = { ...previous };
-  for (const { app, processes } of holders) {
+  // An instance that is reconnecting keeps its streak.
+  for (const holder of holders.filter(({ connected }) => connected.length > 0)) {
+    const { app, name, processes } = holder;
     const signals = rows.filter((row) => row.app === app.app).map((row) => toSignalAtFailure(row, app));
-    const context = { app, signals, now };
-    for (const process of processes) {
-      const workSinceHalt = totalOfProcess(tally, 'after', process) ?? noCounters;
-      streaks[processKeyOf(process)] = extendStreak(streakOf(previous, process), workSinceHalt, context);
-    }
+    const totals = processes.flatMap((process) => totalOfProcess(tally, 'after', process) ?? []);
+    const workSinceHalt = totals.reduce(addCounters, noCounters);
+    const streak = extendStreak(streakOf(previous, holder), workSinceHalt, { app, signals, now });
+    // Good work with the halted value proves nothing about the published one.
+    const mayHaveCandidate = needsRestart(holder) || awaitsLoad(holder, rollout, now);
+    streaks[name] = mayHaveCandidate
+      ? { ...newStreak, start: workSinceHalt, failedReports: streak.failedReports }
+      : streak;
   }
   return streaks;
 }
 
-/** An instance can have several processes, and the worst one decides. */
 function classifyInstance(
   holder: FormerHolder,
   streaks: Streaks,
   rollout: Progress,
   { now, gap }: Observations,
 ): InstanceResult {
-  const { processes, hasCrashed } = holder;
+  const { connected, hasCrashed } = holder;
   const mayMissReports = gap !== null;
-  if (processes.length === 0) return mayMissReports ? 'unproven' : 'gone';
-  const results = processes.map((process) =>
-    isSilent(process, now) ? 'failing' : resultOf(streakOf(streaks, process)),
-  );
-  if (results.includes('failing')) return 'failing';
-  const hasStayedUp = processes.some(
-    ({ startedAt }) => now - startedAt >= scaleToStage(minUptimeAfterCrashMs, rollout),
-  );
-  const mayCrashAgain = hasCrashed && !hasStayedUp;
-  return results.includes('unproven') || mayCrashAgain || keepsCandidate(holder) ? 'unproven' : 'recovered';
+  if (connected.length === 0) return mayMissReports ? 'unproven' : 'gone';
+  if (connected.some((process) => isSilent(process, now))) return 'failing';
+  const result = resultOf(streakOf(streaks, holder));
+  // An agent stays connected while its service is down, so only a process that counts work shows that the service is up.
+  const minUptimeMs = hasCrashed ? scaleToStage(minUptimeAfterCrashMs, rollout) : 0;
+  const isUp = connected.some((process) => reportOf(process)?.counters && now - process.startedAt >= minUptimeMs);
+  return result === 'recovered' && !isUp ? 'unproven' : result;
 }
 
 function resultOf({ isProven, failedReports }: Streak): InstanceResult {
@@ -233,7 +241,7 @@ export function describeRecovery(
     case 'failing':
       return `${describeTrouble('failing', failing)} If other instances fail too, look for another cause.${missing}`;
     case 'watching':
-      return `Waiting up to two minutes for the instances that had the change to handle requests or jobs.${missing}`;
+      return `Waiting for the instances that had the change to handle requests or jobs.${missing}`;
     case 'unknown':
       return `Not all instances that had the change have handled requests or jobs successfully since. ${restartAdvice}${missing}`;
   }

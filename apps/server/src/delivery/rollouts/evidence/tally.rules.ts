@@ -46,7 +46,7 @@ const openApp = (app: string): AppTally => ({
   after: noCounters,
 });
 
-function addCounters(a: Counters, b: Counters): Counters {
+export function addCounters(a: Counters, b: Counters): Counters {
   const entries = signalsIn([a, b]).map((signal) => {
     const { all, bad } = sumWork(signal, [a, b]);
     return [signal, { all, bad }] as const;

@@ -55,6 +55,8 @@ export interface AppProgress extends AppFacts {
   readonly pendingHolders?: readonly string[] | undefined;
   /** The holders that stopped while they were pending, and are not healthy again. Undefined if there are none. */
   readonly restartingHolders?: readonly string[] | undefined;
+  /** Set once a holder that restarts in turns has been seen. */
+  readonly takesTurns?: true | undefined;
   /** Whether holders that use the change have done enough successful work. Releases before 0.8.0 did not record it. */
   readonly hasWorked?: boolean;
   /**

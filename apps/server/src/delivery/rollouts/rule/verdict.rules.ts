@@ -185,6 +185,8 @@ function updateProgress(
     isRead: view.app.isRead || view.processes.some(hasReadChange),
     pendingHolders: pendingHolders.length > 0 ? pendingHolders : undefined,
     restartingHolders: restartingHolders.length > 0 ? restartingHolders : undefined,
+    takesTurns:
+      view.app.takesTurns ?? view.processes.find(({ role, takesTurns }) => role === 'holder' && takesTurns)?.takesTurns,
     // The one instance that fails for its own reasons, if any.
     outlier: findOutlier(view, suspicious),
     failingSince,
