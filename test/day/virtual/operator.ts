@@ -8,6 +8,7 @@ import type { VirtualProcess } from './system/scheduler';
 
 const retryDelayMs = 1_000;
 const maxAttempts = 120;
+const emergency = 'There is no time for stages.';
 
 /** The product has rejected a request. */
 export class Refusal extends Error {}
@@ -23,15 +24,17 @@ export class Operator {
   constructor(
     readonly process: VirtualProcess,
     private readonly cluster: VirtualCluster,
+    private readonly plan: Plan,
   ) {}
 
-  async createProject({ requiresStages }: Plan): Promise<{ readonly id: string; readonly apiKey: string }> {
+  async createProject(): Promise<{ readonly id: string; readonly apiKey: string }> {
     const project = await this.#call<{ id: string; apiKey: string }>('POST', '/v1/projects', { name: 'shop' });
     this.#projectId = project.id;
     const { id: schemaId } = await this.#call<{ id: string }>('POST', '/v1/schemas', { name: 'any', content: {} });
     for (const key of configKeys)
       await this.#call('POST', `/v1/projects/${project.id}/configs`, { key, schemaId, content: {} });
-    if (requiresStages) await this.#call('PUT', `/v1/projects/${project.id}/safeguards`, { stages: requiredStages });
+    if (this.plan.requiresStages)
+      await this.#call('PUT', `/v1/projects/${project.id}/safeguards`, { stages: requiredStages });
     return project;
   }
 
@@ -40,29 +43,46 @@ export class Operator {
     const current = await this.#call<{ version: number; content: ConfigValue }>('GET', path);
     const keptFields = Object.entries(current.content).filter(([name]) => !removes.includes(name));
     const write = { content: { ...Object.fromEntries(keptFields), [edit]: effect }, expectedVersion: current.version };
-    if (!stages) return { index: (await this.#call<{ modIndex: number }>('PUT', path, write)).modIndex };
     const items = [{ projectId: this.#projectId, key, operation: 'update', ...write }];
-    return this.#rollOut({ title: `Add ${edit}`, items, stages });
+    const changeset = { title: `Add ${edit}`, items };
+    if (stages) return this.#rollOut({ ...changeset, stages });
+    if (this.plan.requiresStages) return this.#apply({ ...changeset, emergency });
+    return { index: (await this.#call<{ modIndex: number }>('PUT', path, write)).modIndex };
   }
 
   async undo(index: number): Promise<Outcome> {
-    const proposal = await this.#call<Proposal>('POST', `/v1/activity/${index}/undo`, {});
-    return this.#submit(proposal, { title: `Undo ${index}`, reverts: index });
+    const { items } = await this.#propose(`/v1/activity/${index}/undo`, {});
+    return this.#apply({
+      title: `Undo ${index}`,
+      reverts: index,
+      items,
+      ...(this.plan.requiresStages && { emergency }),
+    });
   }
 
   /** `suspects` are the changes that the banner names, the most likely one first. */
   async restore(suspects: readonly number[]): Promise<Outcome> {
     const [mostLikely] = suspects;
     if (mostLikely === undefined) throw new Refusal('The banner offers nothing.');
-    return this.undo(mostLikely);
+    const proposal = await this.#propose(`/v1/activity/${mostLikely}/undo`, {});
+    return this.#submit(proposal, { title: `Undo ${mostLikely}`, reverts: mostLikely });
+  }
+
+  async #propose(path: string, input: object): Promise<Proposal> {
+    const proposal = await this.#call<Proposal>('POST', path, input);
+    if (proposal.items.length === 0) throw new Refusal('The proposal changes nothing.');
+    return proposal;
+  }
+
+  async #apply(changeset: object): Promise<Outcome> {
+    return { index: (await this.#call<{ index: number }>('POST', '/v1/changesets', changeset)).index };
   }
 
   /** As in the console, a write that the safeguards reject becomes a rollout with the default stages. */
   async #submit({ items, preview }: Proposal, fields: object): Promise<Outcome> {
-    if (items.length === 0) throw new Refusal('The proposal changes nothing.');
     const body = { ...fields, items };
     const needsStages = preview.some(({ errors }) => errors.some(({ keyword }) => keyword === 'stages-required'));
-    if (!needsStages) return { index: (await this.#call<{ index: number }>('POST', '/v1/changesets', body)).index };
+    if (!needsStages) return this.#apply(body);
     const path = `/v1/projects/${this.#projectId}/safeguards`;
     const { defaultStages } = await this.#call<{ defaultStages: readonly Stage[] }>('GET', path);
     return this.#rollOut({ ...body, stages: defaultStages });

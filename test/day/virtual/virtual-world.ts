@@ -1,9 +1,9 @@
-// The product on a virtual clock: three nodes, the Node client and `cg agent` run their own code in one real process.
+// The product on a virtual clock: the nodes, the Node client and `cg agent` run their own code in one real process.
 // With DAY_TRACE=1, the logs of all virtual processes go to stderr.
 import { createErasableFirstAdmin } from '../../../apps/server/src/access/users/commands/create-first-admin.command';
 import { ConsensusService } from '../../../apps/server/src/storage/consensus/consensus.service';
 import { Random } from '../../sim/random';
-import type { Action, Observation, OpenWorld, Outcome, Plan, Statements, World } from '../world';
+import type { Action, Observation, OpenWorld, Outcome, Statements, World } from '../world';
 import { interceptAgentSystem } from './app/agent-program';
 import { interceptClientRequests } from './app/client-transport';
 import { Fleet } from './app/fleet';
@@ -21,6 +21,8 @@ import { Scheduler } from './system/scheduler';
 const idleMs = 120_000;
 /** The day begins when the instances have served for this long. */
 const servingMs = 90_000;
+/** The share of days with three nodes. The others have one, which takes less CPU time. */
+const clusterShare = 0.25;
 
 /** It replaces timers and other globals until it is closed, so only one world can be open at a time. */
 export const openVirtualWorld: OpenWorld = async (plan) => {
@@ -29,17 +31,26 @@ export const openVirtualWorld: OpenWorld = async (plan) => {
   if (process.env['DAY_TRACE'])
     scheduler.trace = ({ name }, message) =>
       process.stderr.write(`${((scheduler.now - dayStartsAt) / 1_000).toFixed(3)} ${name}: ${message}\n`);
-  const cluster = new VirtualCluster(scheduler);
+  const cluster = new VirtualCluster(scheduler, scheduler.random.happens(clusterShare) ? 3 : 1);
   const replacements = new Replacements();
   const intercept = createIntercept(scheduler, replacements);
   interceptRuntime(scheduler, intercept);
   interceptClientRequests(cluster, intercept);
   interceptAgentSystem(intercept);
   try {
-    const operator = new Operator(scheduler.spawn('operator'), cluster);
-    const project = await install(plan, cluster, operator);
+    const operator = new Operator(scheduler.spawn('operator'), cluster, plan);
+    const project = await install(cluster, operator);
     const { apiKey } = project;
-    const environment = { scheduler, plan, apiKey, dayStartsAt, requests: [], instanceEvents: [], incidentEndsAt: 0 };
+    const environment = {
+      scheduler,
+      plan,
+      apiKey,
+      nodeUrls: cluster.urls,
+      dayStartsAt,
+      requests: [],
+      instanceEvents: [],
+      incidentEndsAt: 0,
+    };
     const world = new VirtualWorld(environment, cluster, operator, project.id, replacements);
     await world.begin();
     return world;
@@ -49,7 +60,7 @@ export const openVirtualWorld: OpenWorld = async (plan) => {
   }
 };
 
-async function install(plan: Plan, cluster: VirtualCluster, operator: Operator) {
+async function install(cluster: VirtualCluster, operator: Operator) {
   const { scheduler } = operator.process;
   await scheduler.run(operator.process, () => operator.process.sleep(1_000));
   const node = cluster.runningNodes[0]!;
@@ -57,7 +68,7 @@ async function install(plan: Plan, cluster: VirtualCluster, operator: Operator) 
   await scheduler.run(node.process, () =>
     node.container.get(ConsensusService).executeAsSystem(createErasableFirstAdmin, admin),
   );
-  return scheduler.run(operator.process, () => operator.createProject(plan));
+  return scheduler.run(operator.process, () => operator.createProject());
 }
 
 class VirtualWorld implements World {

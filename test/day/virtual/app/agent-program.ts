@@ -8,7 +8,6 @@ import { AgentLog } from '../../../../apps/cli/src/agent/agent-log';
 import { parseSettings } from '../../../../apps/cli/src/agent/settings/parse-settings';
 import { ProcessTree } from '../../../../apps/cli/src/processes/process-tree';
 import { appName, configKeys } from '../../world';
-import { nodeUrls } from '../cluster/virtual-cluster';
 import type { Intercept } from '../system/node-runtime';
 import type { VirtualProcess } from '../system/scheduler';
 import { ChildService } from './child-service';
@@ -89,7 +88,7 @@ export class AgentProgram implements Program {
   }
 
   get #flags() {
-    const { instance, plan } = this.host;
+    const { instance, plan, nodeUrls } = this.host;
     return {
       url: nodeUrls.join(),
       apiKeyFile: 'api-key',

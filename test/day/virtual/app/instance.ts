@@ -20,6 +20,7 @@ export interface Environment {
   readonly scheduler: Scheduler;
   readonly plan: Plan;
   readonly apiKey: string;
+  readonly nodeUrls: readonly string[];
   /** The scheduler's time at which the day begins. */
   readonly dayStartsAt: number;
   readonly requests: ServedRequest[];
@@ -59,6 +60,10 @@ export class Instance implements Host {
 
   get apiKey(): string {
     return this.environment.apiKey;
+  }
+
+  get nodeUrls(): readonly string[] {
+    return this.environment.nodeUrls;
   }
 
   get isRunning(): boolean {

@@ -1,7 +1,6 @@
 // The parts that the services of all set-ups share.
 import { appName, configKeys } from '../../world';
 import type { ConfigValue, Edits, Effect, InstanceEvent, Plan } from '../../world';
-import { nodeUrls } from '../cluster/virtual-cluster';
 import type { Scheduler, VirtualProcess } from '../system/scheduler';
 
 /** The values that a service runs with. */
@@ -29,6 +28,7 @@ export interface Host {
   readonly plan: Plan;
   readonly instance: string;
   readonly apiKey: string;
+  readonly nodeUrls: readonly string[];
   record(step: Step<InstanceEvent>): void;
   /** Called when a service has begun to listen, and with undefined when it stops. */
   setListener(listener: Listener | undefined): void;
@@ -55,12 +55,14 @@ export type StartProgram = (host: Host) => Program;
 /** The time from SIGTERM until a service exits. */
 export const drawShutdownMs = ({ scheduler }: Host): number => scheduler.random.between(50, 1_500);
 
-export const connectOptionsOf = ({ instance, apiKey }: Host, process: VirtualProcess) => ({
+export const connectOptionsOf = ({ instance, apiKey, nodeUrls }: Host, process: VirtualProcess) => ({
   urls: nodeUrls,
   apiKey,
   app: appName,
   instance,
   keys: configKeys,
+  // It has no cache, so it must outwait a node that restarts.
+  waitMs: 60_000,
   group: null,
   overrides: null,
   proxy: null,

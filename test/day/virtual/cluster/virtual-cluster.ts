@@ -3,18 +3,20 @@ import type { Scheduler, VirtualProcess } from '../system/scheduler';
 import { VirtualLog } from './virtual-log';
 import { VirtualNode } from './virtual-node';
 
-const nodeIds = ['node-1', 'node-2', 'node-3'];
-
-/** No real request is sent. The reserved domain ensures that a stray one would reach nothing. */
-export const nodeUrls = nodeIds.map((nodeId) => `http://${nodeId}.invalid`);
-
 export class VirtualCluster {
   readonly log: VirtualLog;
+  /** No real request is sent. The reserved domain ensures that a stray one would reach nothing. */
+  readonly urls: readonly string[];
   readonly #nodes = new Map<string, VirtualNode>();
   readonly #machines = new Map<string, StateMachine>();
   readonly #supervisor: VirtualProcess;
 
-  constructor(private readonly scheduler: Scheduler) {
+  constructor(
+    private readonly scheduler: Scheduler,
+    nodeCount: number,
+  ) {
+    const nodeIds = Array.from({ length: nodeCount }, (_, n) => `node-${n + 1}`);
+    this.urls = nodeIds.map((nodeId) => `http://${nodeId}.invalid`);
     this.log = new VirtualLog(scheduler, nodeIds);
     this.#supervisor = scheduler.spawn('cluster');
     for (const nodeId of nodeIds) this.#start(nodeId);
@@ -29,15 +31,16 @@ export class VirtualCluster {
     return this.#nodes.get(hostname.slice(0, hostname.indexOf('.')));
   }
 
-  /** Kills the leader, which its supervisor starts again. Returns false if the others would have no majority. */
+  /** Kills the leader, which its supervisor starts again. Returns false if a node is still down. */
   killLeader(): boolean {
-    const { leaderId } = this.log;
+    const { leaderId, nodeIds } = this.log;
     if (leaderId === null || this.runningNodes.length < nodeIds.length) return false;
     const { random } = this.scheduler;
     this.#nodes.get(leaderId)?.process.exit();
     this.log.loseLeader();
-    this.#electAfter(random.between(1_000, 3_000));
-    this.#supervisor.after(random.between(6_000, 15_000), () => this.#start(leaderId));
+    const downMs = random.between(6_000, 15_000);
+    this.#supervisor.after(downMs, () => this.#start(leaderId));
+    this.#electAfter(nodeIds.length === 1 ? downMs + 1 : random.between(1_000, 3_000));
     return true;
   }
 
