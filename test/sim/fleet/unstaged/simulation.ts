@@ -19,7 +19,7 @@ export interface UnstagedResult {
   readonly scenario: UnstagedScenario;
   /** The final health of the change at `changedAt`. */
   readonly health: ChangeHealth | undefined;
-  /** The first alarm. For a bad change, only one counts that names it and the damaged app. */
+  /** The first alarm. For a bad change, only one counts that names the damaged app, and the change at least as less likely. */
   readonly alarm: Transition | undefined;
   /** The time from the effect of the change to the end of the run. */
   readonly elapsedMs: number;
@@ -36,7 +36,7 @@ export function simulateUnstaged(scenario: UnstagedScenario): UnstagedResult {
   const reporters = new Reporters(fleet);
   const gapAt = gapsOf(scenario);
   const isAlarm = ({ app, failure }: Transition): boolean =>
-    !damage || (app === 'app-0' && failure.suspects.includes(changedAt));
+    !damage || (app === 'app-0' && [...failure.suspects, ...(failure.lessLikely ?? [])].includes(changedAt));
   const opensAt = changeTimes[0]! + openingDelayMs;
   const changes: NotedChange[] = [];
   let window: HealthWindow | undefined;

@@ -19,9 +19,9 @@ import type { AppProcess } from './running-values.rules';
 import { reportMs, watchMs } from './window.rules';
 import type { HealthWindow, NotedChange } from './window.rules';
 
-/** An agent reports a clean shutdown even if its service has crashed. */
-export const hasLeftCleanly = ({ hasLeft, failures }: WatchedProcess): boolean =>
-  hasLeft && !failures.some(({ kind }) => kind === 'crash');
+/** A service that its agent stops may send no goodbye. An agent sends one even if its service has crashed. */
+export const hasLeftCleanly = ({ hasLeft, wasStopped, failures }: WatchedProcess): boolean =>
+  wasStopped ?? (hasLeft && !failures.some(({ kind }) => kind === 'crash'));
 
 /** Returns the last sign of life. A reporter must send reports, whereas other processes need only be connected. */
 function heardAtOf({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {

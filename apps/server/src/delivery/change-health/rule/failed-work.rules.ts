@@ -276,6 +276,9 @@ function backdate(track: Track, { priorFailures }: TrackStep): Track {
 export const isDeteriorating = ({ scorecard, run }: Track): boolean =>
   run !== undefined && scorecard.episode?.isWorsening === true;
 
+export const ongoingOnsetOf = ({ run }: Track, now: number): number | undefined =>
+  run && !hasEnded(run, now) ? run.onsetAt : undefined;
+
 /** Returns whether a signal has a suspicious debt that rose recently. That holds the app's restarts. */
 export const isSuspectedNow = ({ scorecard, run }: Track, view: AppView): boolean =>
   run !== undefined && view.now - run.lastBadAt < recentWorkMs && isSuspicious(scorecard, view);

@@ -67,8 +67,11 @@ function limitUntested(changes: readonly UntestedChange[]): readonly UntestedCha
   return kept;
 }
 
-/** Returns the last good values after a step. `context.app` already has the work and the failures of that step. */
-export function advanceLastGood(context: AppContext, isFailing: boolean): LastGood {
+/**
+ * Returns the last good values after a step. `context.app` already has the work and the failures of that step.
+ * `signsSince` is when the app began to show the signs of a failure that it still shows. No later work is good.
+ */
+export function advanceLastGood(context: AppContext, signsSince: number | undefined): LastGood {
   const { window, app, changes, untested, now } = context;
   // A suspect can be missing from the list, if the app crashed before it reported that it uses the change.
   const unlisted = changes.filter(
@@ -76,8 +79,8 @@ export function advanceLastGood(context: AppContext, isFailing: boolean): LastGo
   );
   const isUntested = (change: UntestedChange): boolean => {
     if (isSuspectIn(app, change)) return true;
-    if (hasDoneGoodWork(change, context) || wasTestedByRollout(change, context)) return false;
-    return isFailing || !hasOutlastedWait(change, context);
+    if (hasDoneGoodWork(change, app, signsSince ?? now)) return false;
+    return signsSince !== undefined || !hasOutlastedWait(change, context);
   };
   // A younger change is examined again in the next step, because the app may not have reported its use yet.
   const examined = changes.findLast(({ at }) => now - at >= minTestMs);
@@ -88,13 +91,16 @@ export function advanceLastGood(context: AppContext, isFailing: boolean): LastGo
   };
 }
 
-function hasDoneGoodWork(change: UntestedChange, { app }: AppContext): boolean {
-  const { count, healthyMs } = sumCountedWork(app.work, change, { from: change.at, to: Infinity });
+function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: number): boolean {
+  const { count, healthyMs } = sumCountedWork(work, change, { from: change.at, to: until });
   return count >= minSampleSize && healthyMs >= minTestMs;
 }
 
 /** A rollout also tests the earlier changes of its configs. It says nothing about an app that has yet to restart. */
-function wasTestedByRollout(change: UntestedChange, { readChanges, processes, now }: AppContext): boolean {
+export function wasTestedByRollout(
+  change: UntestedChange,
+  { readChanges, processes, now }: Pick<AppContext, 'readChanges' | 'processes' | 'now'>,
+): boolean {
   const coversChange = ({ index, keys, isTested }: NotedChange): boolean =>
     isTested === true && index >= change.index && change.keys.every((key) => keys.includes(key));
   return (

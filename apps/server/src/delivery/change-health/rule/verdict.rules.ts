@@ -22,6 +22,7 @@ import {
   inheritedSuspicionOf,
   isDeteriorating,
   isSuspectedNow,
+  ongoingOnsetOf,
   stepTracks,
 } from './failed-work.rules';
 import type { Track, TrackStep } from './failed-work.rules';
@@ -106,10 +107,14 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
   const next = { ...context, app: { ...judged, failures, workedAt: latestWork.workedAt } };
   const isSuspected =
     tracks.some((track) => isSuspectedNow(track, view)) || inheritedSuspicionOf(context) !== undefined;
-  const showsSigns = hasFailingInstance || judged.suspectedSince !== undefined || failures.some(isOngoing);
+  const signsSince = earliestOf([
+    judged.suspectedSince,
+    ...failures.filter((it) => isOngoing(it) && affectsWholeApp(it)).map(({ onsetAt }) => onsetAt),
+    ...tracks.map((track) => ongoingOnsetOf(track, context.now)),
+  ]);
   return {
     app: { ...next.app, gate: toGate(next, latestWork, isSuspected) },
-    lastGood: advanceLastGood(next, showsSigns),
+    lastGood: advanceLastGood(next, signsSince),
     ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork },
   };
 }

@@ -10,7 +10,7 @@ import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOverBaselines, openApp } from './baseline.rules';
 import { clockToleranceMs, earliestOf, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import { addUntested, carryOverLastGood, lastGoodOf } from './last-good.rules';
+import { addUntested, carryOverLastGood, lastGoodOf, wasTestedByRollout } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { updatePoolStarts } from './pool-starts.rules';
 import type { PoolStarts } from './pool-starts.rules';
@@ -314,7 +314,9 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
   const judged = inputs.map(({ previous, poolStarts, ...input }) => {
     const { app, processes } = input;
     const restarts = window.restarts?.filter((it) => it.app === app.app && now - it.lastAt < watchMs) ?? [];
-    const result = judgeApp({ ...input, window, changes, restarts, watchedSince, now }, { ...previous, poolStarts });
+    const untested = input.untested.filter((change) => !wasTestedByRollout(change, { ...input, now }));
+    const context = { ...input, window, changes, untested, restarts, watchedSince, now };
+    const result = judgeApp(context, { ...previous, poolStarts });
     // When the app began to show signs of a failure. An undo can end a suspicion between two steps, so the previous
     // step's suspicion counts too.
     const signsSince = earliestOf([app.suspectedSince, signsSinceOf(result.app, result.ledger)]);

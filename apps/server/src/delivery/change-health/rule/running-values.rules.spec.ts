@@ -1,0 +1,138 @@
+import { WatchedProject } from '../../../../../../test/support/change-health/watched-project';
+import type { ScriptedProcess } from '../../../../../../test/support/change-health/watched-project';
+import { findLastGoodIndexes } from './last-good.rules';
+import { workingAppsOf } from './window.rules';
+
+interface Instance {
+  readonly agent: ScriptedProcess;
+  service: ScriptedProcess;
+}
+
+let project: WatchedProject;
+let instances: [Instance, Instance, ...Instance[]];
+
+/** Eight agents give "checkout" to a service that only counts its requests. */
+beforeEach(() => {
+  project = new WatchedProject();
+  project.endAll({ hasLeft: true });
+  project.run(700);
+  const loads = [{ index: 1, candidates: [], at: project.now }];
+  instances = Array.from('abcdefgh', (name) => ({
+    agent: project.start(name, { isAgent: true, takesTurns: true, isIdle: true, keys: ['checkout'], loads }),
+    service: project.start(name),
+  })) as typeof instances;
+  project.publish('banner');
+  project.run(700);
+});
+
+/** The old service says no goodbye. */
+function restart(instance: Instance, index: number, errors = 0): void {
+  const { agent, service } = instance;
+  const stopped = (agent.loads ?? []).map((load) => ({ stoppedAt: project.now, ...load }));
+  project.end(service, { hasLeft: false });
+  agent.loads = [...stopped, { index, candidates: [], at: project.now + 1 }];
+  project.run(2);
+  instance.service = project.start(agent.instance, { shares: { errors } });
+}
+
+function publish(seconds: number, key = 'checkout'): number {
+  const index = project.publish(key);
+  project.run(seconds);
+  return index;
+}
+
+const isGreen = (): boolean => workingAppsOf(project.ledger!.window, project.now).length > 0;
+const gateOf = () => project.window.apps[0]?.gate;
+
+describe('a change that agents apply', () => {
+  it('gets no credit for the work of services that have not restarted', () => {
+    const index = publish(120);
+    expect(project.healthOf(index)?.healthyMs).toBe(0);
+    expect(gateOf()?.provenIndex).toBeLessThan(index);
+  });
+
+  it('is proven by ten seconds of good work in the first instance', () => {
+    const index = publish(10);
+    restart(instances[0], index);
+    project.run(5);
+    expect(gateOf()?.provenIndex).toBeLessThan(index);
+    project.run(15);
+    expect(gateOf()).toEqual({ provenIndex: index });
+  });
+
+  it('is worse within 30 s if the first instance fails, although the others have worked for minutes', () => {
+    const index = publish(200);
+    restart(instances[0], index, 1);
+    project.run(12);
+    expect(isGreen()).toBe(false);
+    expect(gateOf()).toMatchObject({ isSuspected: true, failingInstances: ['a'] });
+    project.run(18);
+    expect(project.transitions).toMatchObject([{ failure: { suspects: [index] } }]);
+  });
+
+  it('is the only suspect after one that has worked, and the only one that Restore undoes', () => {
+    const harmless = publish(5);
+    restart(instances[0], harmless);
+    project.run(75);
+    const bad = publish(5);
+    restart(instances[1], bad, 1);
+    project.run(30);
+    expect(project.healthOf(bad)).toMatchObject({ state: 'worse', suspects: [bad], lessLikely: [] });
+    expect([...findLastGoodIndexes(project.window, 'web')]).toEqual([['checkout', bad - 1]]);
+  });
+
+  it('is no suspect if the instances without it fail too', () => {
+    const index = publish(5);
+    restart(instances[0], index, 1);
+    project.errorShare = 1;
+    project.run(30);
+    expect(project.transitions).toMatchObject([{ failure: { suspects: [], lessLikely: [index] } }]);
+  });
+
+  it('is no suspect of a live change while it waits for its restart, and Restore keeps it', () => {
+    publish(20);
+    const bad = project.publish('limits');
+    project.errorShare = 1;
+    project.run(30);
+    expect(project.healthOf(bad)?.suspects).toEqual([bad]);
+    expect([...findLastGoodIndexes(project.window, 'web').keys()]).toEqual(['limits']);
+  });
+
+  it('has not recovered until the failing instance works again', () => {
+    const bad = publish(5);
+    restart(instances[0], bad, 1);
+    project.run(30);
+    const undo = project.publish();
+    for (const { agent } of instances.slice(1)) agent.loads = agent.loads?.map((load) => ({ ...load, index: undo }));
+    project.run(60);
+    expect(project.healthOf(bad)?.state).toBe('worse');
+    restart(instances[0], undo);
+    project.run(25);
+    expect([project.healthOf(bad)?.state, isGreen()]).toEqual(['recovered', true]);
+  });
+
+  it('raises no alarm if every service fails for its first 15 s', () => {
+    const index = publish(5);
+    for (const instance of instances) {
+      restart(instance, index, 1);
+      project.run(15);
+      instance.service.shares = undefined;
+      project.run(20);
+    }
+    expect(project.transitions).toEqual([]);
+  });
+
+  it('earns nothing from an agent that does not report its values', () => {
+    for (const { agent } of instances) agent.loads = undefined;
+    const index = publish(620);
+    expect([project.healthOf(index)?.state, project.transitions]).toEqual(['unknown', []]);
+  });
+});
+
+it('suspects no change that a rollout has tested', () => {
+  project.noted.note({ index: 1_000, at: project.now, keys: ['limits'], isTested: true });
+  project.run(10);
+  project.errorShare = 1;
+  project.run(30);
+  expect(project.transitions).toMatchObject([{ failure: { suspects: [], lessLikely: [1_000] } }]);
+});
