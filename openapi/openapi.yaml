@@ -15707,7 +15707,7 @@ components:
             - waiting
             - stopped
           example: granted
-          description: Ask again unless it is `granted`. With `stopped`, an earlier restart has failed.
+          description: Ask again unless it is `granted`. With `stopped`, an earlier restart, or the work after it, has failed.
         drain:
           type: boolean
           description: "With a turn: whether to stop taking traffic for a while before the restart."
@@ -22102,9 +22102,9 @@ components:
       type: object
       properties:
         instance:
-          type: string
+          type: object
           example: web-3
-          description: Untrusted text.
+          description: Only `worse` can lack it. Untrusted text.
         kind:
           type: string
           enum:
@@ -22114,8 +22114,9 @@ components:
             - start
             - gone
             - loop
+            - worse
           example: exit
-          description: "With `gone`, the instance has not come back, and with `loop` it came back twice without the change. Restart any instance to continue. The other kinds are failures that it reported: undo or fix the change."
+          description: With `gone`, the instance has not come back, and with `loop` it came back twice without the change. Restart any instance to continue. With `worse`, the app's requests or jobs are failing. The other kinds are failures that the instance reported. For these and for `worse`, undo or fix the change.
         exitCode:
           type: integer
           example: 1
@@ -22124,7 +22125,6 @@ components:
           type: string
           format: date-time
       required:
-        - instance
         - kind
         - at
     AppRestartsDto:
@@ -22162,7 +22162,7 @@ components:
             format: int64
           example:
             - 42
-          description: The log indexes of the published changes that the current turns try, newest first. After a stop, only those of the turn that stopped.
+          description: The log indexes of the published changes that the current turns try, newest first. After a stop, only those that the restarts stopped for.
         doneCount:
           type: integer
           example: 3

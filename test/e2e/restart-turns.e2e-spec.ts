@@ -15,7 +15,7 @@ async function readRestarts(): Promise<readonly AppRestartsDto[]> {
   return (await world.asAdmin('get', fixture.path('instances?key=menu')).expect(200)).body.restarts;
 }
 
-it('restarts one instance first, then a quarter at a time, and half at a time after an undo', async () => {
+it('restarts one instance until it has worked, then a quarter at a time, and half at a time after an undo', async () => {
   const index = await suite.publish('harmless');
   await app.ask(index);
   const [first] = await app.takeGrants(1);
@@ -25,15 +25,19 @@ it('restarts one instance first, then a quarter at a time, and half at a time af
   ]);
 
   await app.finish(first, index);
+  expect(await readRestarts()).toMatchObject([{ text: 'Restarting: 1 of 8 done, checking that the new values work' }]);
+  await suite.run(20, 'good');
   const pair = await app.takeGrants(2);
   expect(await readRestarts()).toMatchObject([{ waitingCount: 5, text: 'Restarting: 1 of 8 done' }]);
   for (const grant of pair) await app.finish(grant, index);
   for (let count = 3; count < 8; count++) await app.finish((await app.takeGrants(1))[0], index);
   expect(await readRestarts()).toEqual([]);
 
-  await app.ask(await suite.undo(index));
+  const undo = await suite.undo(index);
+  await app.ask(undo);
+  await app.finish((await app.takeGrants(1))[0], undo);
   expect(await app.takeGrants(4)).toMatchObject(Array.from({ length: 4 }, () => ({ drain: false })));
-  expect(await readRestarts()).toMatchObject([{ waitingCount: 4, text: 'Restarting: 0 of 8 done' }]);
+  expect(await readRestarts()).toMatchObject([{ waitingCount: 3, text: 'Restarting: 1 of 8 done' }]);
 });
 
 it('stops at the first failure, until the config that caused it changes', async () => {

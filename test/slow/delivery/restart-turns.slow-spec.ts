@@ -67,6 +67,7 @@ it('stops without blaming the change if a holder is lost, and continues after an
 
   const restarted = await suite.connect({ instance: 'web-9', takesTurns: true });
   await restarted.reportRestart('healthy', { index });
+  await suite.run(30, 'good');
   await app.takeGrants(2);
 });
 
@@ -77,6 +78,7 @@ it('watches a change until ten minutes after its last turn', async () => {
     const [grant] = await app.takeGrants(1);
     await suite.run(160, 'good', 20);
     await app.finish(grant, index);
+    if (count === 0) await suite.run(30, 'good');
   }
   const [{ instance }] = await app.takeGrants(1);
   await instance.reportRestart('failed', { index, failure: { kind: 'unhealthy' } });
@@ -93,7 +95,9 @@ it('restarts half of a failing app at a time for a new change, but not for the c
   app.stopAsking();
   await app.finish(first, bad);
 
-  await app.ask(await suite.publish('fixed'));
+  const fix = await suite.publish('fixed');
+  await app.ask(fix);
+  await app.finish((await app.takeGrants(1))[0], fix);
   expect(await app.takeGrants(4)).toMatchObject(Array.from({ length: 4 }, () => ({ drain: false })));
 });
 
@@ -122,6 +126,7 @@ it('hurries the return from a halted candidate, but not together with a change t
   const [first, second] = app.instances;
   const drop = { index, dropsCandidate: true };
   expect(await first!.askForTurn({ ...drop, keys: ['menu', 'untried'] })).toMatchObject({ drain: true });
+  await first!.reportRestart('skipped', { index });
   expect(await second!.askForTurn(drop)).toMatchObject({ drain: false });
 });
 
@@ -134,6 +139,7 @@ describe('cg wait', () => {
     const index = await suite.publish('bad on the second machine');
     await app.ask(index, { maxUnavailable: '1' });
     await app.finish((await app.takeGrants(1))[0], index);
+    await suite.run(30, 'good');
     const [{ instance }] = await app.takeGrants(1);
     const child = shell.start(['wait', 'menu']);
     const result = waitForExit(child);
@@ -145,6 +151,19 @@ describe('cg wait', () => {
     await instance.post('applied', { index: index - 1, leaving: true });
     const message = `web: Restarts stopped after 2 of 8: .* 6 instances have not restarted.\\s+To undo this change, run: cg undo ${index}`;
     expect(await result).toMatchObject({ code: 1, err: like(new RegExp(message)) });
+  });
+
+  it('fails with the restore when the work of the first restarted instance fails', async () => {
+    const index = await suite.publish('fails every job');
+    await app.ask(index);
+    const [first] = await app.takeGrants(1);
+    await app.finish(first, index);
+    await suite.run(40, (instance) => (instance === first.instance ? 'bad' : 'good'));
+
+    const stop = `Restarts stopped after 1 of 8: requests or jobs are failing on ${first.instance.identity.instance}`;
+    const message = new RegExp(`${stop}.*\\s+To restore the last good values, run: cg restore --last-good`);
+    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 1, err: like(message) });
+    expect(app.grants).toEqual([]);
   });
 
   it('fails if an instance has failed on the value, and waits while one needs a restart', async () => {

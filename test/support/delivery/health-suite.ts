@@ -10,6 +10,8 @@ import { HealthReporter } from './health-reporter';
 import type { ReporterOptions } from './health-reporter';
 import { WatchFixture } from './watch-fixture';
 
+type Work = 'good' | 'bad';
+
 /** Registers the hooks for a node with stopped clocks, and for a new project with the config `menu` in each test. */
 export class HealthSuite {
   world: World;
@@ -81,11 +83,13 @@ export class HealthSuite {
   }
 
   /** Advances the clock, while the instances with a place report and the leader judges. */
-  async run(seconds: number, result: 'good' | 'bad', stepSeconds = 5): Promise<void> {
+  async run(seconds: number, result: Work | ((reporter: HealthReporter) => Work), stepSeconds = 5): Promise<void> {
+    const resultOf = typeof result === 'string' ? () => result : result;
     for (let elapsed = 0; elapsed < seconds; elapsed += stepSeconds) {
       await this.withLeaderPaused(async () => {
         skipSeconds(stepSeconds);
-        for (const reporter of this.#reporters) if (reporter.window) await reporter.work(stepSeconds, result);
+        for (const reporter of this.#reporters)
+          if (reporter.window) await reporter.work(stepSeconds, resultOf(reporter));
       });
     }
     await this.#judge();

@@ -1,6 +1,12 @@
 // The nodes as the instances of one app see them: a log with the server's rules for turns, behind a network.
 import type { TurnAsk, TurnReply, TurnResult } from '../../../../apps/cli/src/agent/turns/turn-messages';
-import { decide, findChanges } from '../../../../apps/server/src/delivery/turns/rule/grant.rules';
+import type { AppWork } from '../../../../apps/server/src/delivery/turns/rule/gate.rules';
+import {
+  classifyChanges,
+  decide,
+  findChanges,
+  needsDrain,
+} from '../../../../apps/server/src/delivery/turns/rule/grant.rules';
 import { HolderWatch } from '../../../../apps/server/src/delivery/turns/rule/holder-watch';
 import { countInstances } from '../../../../apps/server/src/delivery/turns/rule/progress.rules';
 import type { ListedInstance } from '../../../../apps/server/src/delivery/turns/rule/progress.rules';
@@ -8,6 +14,7 @@ import { recordGoodbye, recordResult } from '../../../../apps/server/src/deliver
 import { noTurns, withoutReleased } from '../../../../apps/server/src/delivery/turns/rule/turn.rules';
 import type {
   AppTurns,
+  Change,
   Client,
   ClientName,
   CurrentValues,
@@ -33,6 +40,8 @@ interface Waiter {
 export const rolloutId = 'rollout';
 const maxWaitMs = 25_000;
 const watchIntervalMs = 2_000;
+/** No work is reported, so each trial takes its longest time. The random day covers failing work. */
+const work: AppWork = { provenIndex: 0 };
 
 export class Cluster implements CurrentValues {
   index = 2;
@@ -144,12 +153,15 @@ export class Cluster implements CurrentValues {
     const instanceCount = countInstances(this.listInstances());
     for (const { client, ask, reply } of this.#waiters) {
       const asked = findChanges(ask.keys, ask, this);
-      const isRecovery = ask.dropsCandidate || asked.changes.every(({ key }) => this.configs.get(key)?.isUndo);
+      const originOf = ({ key }: Change) => ({
+        madeAt: 0,
+        isUndo: ask.dropsCandidate || this.configs.get(key)?.isUndo === true,
+      });
       const { exits, maxUnavailable } = this.scenario;
-      const fields = { ...asked, exits, maxUnavailable, isRecovery };
-      const { status, app } = decide(this.turns, { ...client, ...fields }, instanceCount, this.clock.now());
+      const fullAsk = { ...client, ...asked, ...classifyChanges(asked, originOf, work), exits, maxUnavailable };
+      const { status, app } = decide(this.turns, fullAsk, { instanceCount, work, now: this.clock.now() });
       this.#turns = app;
-      if (status === 'granted') reply({ status, drain: !isRecovery });
+      if (status === 'granted') reply({ status, drain: needsDrain(fullAsk, work) });
     }
   }
 
@@ -166,6 +178,8 @@ export class Cluster implements CurrentValues {
 
   #watchHolders(): void {
     this.clock.after(watchIntervalMs, () => this.#watchHolders());
+    // A trial may have run out.
+    this.#grant();
     if (!this.#hasLeader || this.#turns.turns.length === 0) return;
     this.#write(this.#watch.step(this.turns, this.listInstances(), this.clock.now()));
   }

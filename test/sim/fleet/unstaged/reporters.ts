@@ -62,7 +62,11 @@ export class Reporters {
     this.#selectedAt = now;
     if (applicants.every(({ placedAt }) => placedAt !== null)) return;
     for (const { follower } of applicants) this.#placedAt.delete(follower.client);
-    for (const { follower, placedAt } of selectReporters(applicants, window.startedAt, limits))
+    for (const { follower, placedAt } of selectReporters(
+      applicants,
+      { windowStartedAt: window.startedAt, firstRestarts: new Set() },
+      limits,
+    ))
       this.#placedAt.set(follower.client, placedAt ?? follower.lastSeenAt);
   }
 

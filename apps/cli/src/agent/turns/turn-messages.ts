@@ -46,7 +46,7 @@ export type TurnOutcome =
 export type TurnResult = TurnValues & TurnOutcome & { readonly serviceUptimeMs: number };
 
 /**
- * The reply to an ask: `granted`, `waiting` (ask again), `stopped` (a failed restart blocks the turns), or `error` if
+ * The reply to an ask: `granted`, `waiting` (ask again), `stopped` (a failure blocks the turns), or `error` if
  * no node gave a response.
  */
 export type TurnReply = TurnResponse | { readonly status: 'error'; readonly reason: string };

@@ -254,7 +254,7 @@ export class TurnTaker {
   #onReply(reply: TurnReply): void {
     if (reply.status === 'error') return this.#onAskFailed(reply.reason);
     this.#resetDropDelay();
-    const warning = 'Restarts have stopped, because an earlier one has not succeeded. The service keeps its values.';
+    const warning = 'Restarts have stopped, because an instance has failed. The service keeps its values.';
     this.deps.log.warnIfNew('turns', reply.status === 'stopped' ? [warning] : []);
     if (reply.status === 'granted') this.#grant({ drains: reply.drain });
   }

@@ -9,9 +9,10 @@ interface UndoProps {
   readonly restarts: readonly PendingRestart[];
 }
 
-/** Offers an editor the undo of the change with which a restart has failed. */
+/** Offers an editor the undo of the change with which a restart has failed. A worse app has its own banner. */
 export function UndoStoppedRestarts({ projectId, restarts }: UndoProps) {
-  const [index] = turnsOf(restarts).flatMap(({ stop, changes }) => (stop && stop.kind !== 'gone' ? changes : []));
+  const failed = turnsOf(restarts).filter(({ stop }) => stop && stop.kind !== 'gone' && stop.kind !== 'worse');
+  const [index] = failed.flatMap(({ changes }) => changes);
   const enabled = index !== undefined;
   const { data: [change] = [] } = useQuery({ ...changeHealthQuery({ projectId, ...(enabled && { index }) }), enabled });
   const { data: access } = useQuery({ ...projectPermissionsQuery(projectId), enabled });

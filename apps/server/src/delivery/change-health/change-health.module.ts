@@ -12,6 +12,7 @@ import { WatchedProcesses } from './observation/watched-processes';
 import { WindowOffers } from './observation/window-offers';
 import { WindowSurvey } from './observation/window-survey';
 import { WindowConductor } from './observation/window-conductor';
+import { AppWorkProvider } from './api/app-work-provider';
 import { ChangeHealthReader } from './api/change-health-reader';
 import { CounterReportsController } from './api/counter-reports.controller';
 import { WorseAppsProvider } from './api/worse-apps-provider';
@@ -20,6 +21,7 @@ import { WorseAppsProvider } from './api/worse-apps-provider';
   imports: [InstancesModule, ProjectsModule, ReadModule, RolloutsModule, TurnsModule, UndoPlansModule],
   controllers: [CounterReportsController],
   providers: [
+    AppWorkProvider,
     ChangeHealthReader,
     LoggedWindows,
     RecentChanges,

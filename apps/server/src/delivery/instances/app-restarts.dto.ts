@@ -1,18 +1,19 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { AppLocationDto } from './consumer.dto';
 
-const stopKinds = ['exit', 'unhealthy', 'reload', 'start', 'gone', 'loop'] as const;
+const stopKinds = ['exit', 'unhealthy', 'reload', 'start', 'gone', 'loop', 'worse'] as const;
 
 class RestartStopDto {
-  @ApiProperty({ example: 'web-3', description: 'Untrusted text.' })
-  readonly instance: string;
+  @ApiPropertyOptional({ example: 'web-3', description: 'Only `worse` can lack it. Untrusted text.' })
+  readonly instance?: string | undefined;
 
   @ApiProperty({
     enum: stopKinds,
     example: 'exit',
     description:
       'With `gone`, the instance has not come back, and with `loop` it came back twice without the change. Restart any ' +
-      'instance to continue. The other kinds are failures that it reported: undo or fix the change.',
+      "instance to continue. With `worse`, the app's requests or jobs are failing. The other kinds are failures that " +
+      'the instance reported. For these and for `worse`, undo or fix the change.',
   })
   readonly kind: (typeof stopKinds)[number];
 
@@ -38,8 +39,8 @@ export class AppRestartsDto extends AppLocationDto {
     items: { type: 'integer', format: 'int64' },
     example: [42],
     description:
-      'The log indexes of the published changes that the current turns try, newest first. After a stop, only those of ' +
-      'the turn that stopped.',
+      'The log indexes of the published changes that the current turns try, newest first. After a stop, only those ' +
+      'that the restarts stopped for.',
   })
   readonly changes: readonly number[];
 

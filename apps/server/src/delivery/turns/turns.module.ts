@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { InstancesModule } from '../instances/instances.module';
 import { ReadModule } from '../read/read.module';
+import { AppWorks } from './api/app-works';
 import { Recoveries } from './api/recoveries';
 import { TurnConductor } from './api/turn-conductor';
 import { TurnTakers } from './api/turn-takers';
@@ -11,7 +12,7 @@ import { TurnsService } from './api/turns.service';
 @Module({
   imports: [InstancesModule, ProjectsModule, ReadModule],
   controllers: [TurnsController],
-  providers: [Recoveries, TurnConductor, TurnsService, TurnTakers],
-  exports: [Recoveries],
+  providers: [AppWorks, Recoveries, TurnConductor, TurnsService, TurnTakers],
+  exports: [AppWorks],
 })
 export class TurnsModule {}

@@ -13,8 +13,6 @@ import { healthOf } from '../rule/health.rules';
 import { failingAppsOf, isFailingNow } from '../rule/window.rules';
 import type { Failure, HealthWindow } from '../rule/window.rules';
 import { healthWindows } from '../log/health.table';
-import { Recoveries } from '../../turns/api/recoveries';
-import { findOutageOnset } from '../rule/turns.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import { toOwnerWindow, windowOf } from '../log/stored-window.rules';
 import { RecentChanges } from '../observation/recent-changes';
@@ -72,17 +70,12 @@ export class ChangeHealthReader implements OnModuleInit {
     private readonly changes: RecentChanges,
     private readonly survey: WindowSurvey,
     private readonly conductor: WindowConductor,
-    private readonly recoveries: Recoveries,
   ) {}
 
   onModuleInit(): void {
     this.instances.provideFailingApps((projectId) => {
       const window = this.windows.openIn(projectId);
       return [...(window ? failingAppsOf(window) : []), ...this.#findHarmedConsumerApps(projectId)];
-    });
-    this.recoveries.provideOutages(({ projectId, app }) => {
-      const watched = this.windows.openIn(projectId)?.apps.find((other) => other.app === app);
-      return watched && findOutageOnset(watched);
     });
     this.instances.provideWorkingApps((projectIds) => this.conductor.fetchWorkingApps(projectIds));
     this.instances.provideUncountedApps(async (projectIds) => {

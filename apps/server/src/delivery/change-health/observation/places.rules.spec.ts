@@ -1,3 +1,4 @@
+import { instanceKeyOf } from '../../instances/instance';
 import { placeLimitsOf, selectReporters } from './places.rules';
 import type { Applicant } from './places.rules';
 
@@ -12,8 +13,8 @@ const aStream = (follower: Partial<Applicant['follower']>, fields: Partial<Appli
 });
 const aFleet = (count: number, appCount: number, fields: Partial<Applicant> = {}): readonly Applicant[] =>
   Array.from({ length: count }, (_, n) => aStream({ app: `app-${n % appCount}`, instance: `pod-${n}` }, fields));
-const select = (streams: readonly Applicant[]): readonly Applicant[] =>
-  selectReporters(streams, windowStartedAt, placeLimitsOf(1, 0));
+const select = (streams: readonly Applicant[], firstRestarts: readonly string[] = []): readonly Applicant[] =>
+  selectReporters(streams, { windowStartedAt, firstRestarts: new Set(firstRestarts) }, placeLimitsOf(1, 0));
 
 it('divides the places among the nodes, after those of rollouts', () => {
   expect(placeLimitsOf(1, 0)).toEqual({ perApp: 20, perWindow: 200, total: 2_000 });
@@ -41,6 +42,12 @@ it('keeps reporters, and gives a free place to a new process first', () => {
   const reporters = aFleet(19, 1, { placedAt: 1 });
   const successor = aStream({ app: 'app-0', instance: 'new' }, { openedAt: windowStartedAt + 1 });
   expect(select([aStream({ app: 'app-0' }), successor, ...reporters])).toEqual([...reporters, successor]);
+});
+
+it('gives the first instance that restarts the place of a reporter, even while it is still pending', () => {
+  const first = aStream({ app: 'app-0', instance: 'first' }, { isPending: true });
+  const selected = select([...aFleet(30, 1, { placedAt: 1 }), first], [instanceKeyOf(first.follower)]);
+  expect([selected.includes(first), selected.length]).toEqual([true, 20]);
 });
 
 it('counts the workers of an instance as one instance', () => {

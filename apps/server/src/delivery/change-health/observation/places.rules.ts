@@ -7,6 +7,7 @@
 import { groupBy } from '../../../common/group-by';
 import type { ApiKeyGrant } from '../../../access/projects/api-key-grant';
 import { interleave } from '../../../common/interleave';
+import { instanceKeyOf } from '../../instances/instance';
 import type { Follower } from '../../instances/process-registry';
 
 const maxInstancesPerApp = 20;
@@ -34,6 +35,12 @@ export interface Applicant {
   readonly isPending?: boolean;
 }
 
+export interface Circumstances {
+  readonly windowStartedAt: number;
+  /** The instances that are the first to restart in a turn with new values, by `instanceKeyOf`. */
+  readonly firstRestarts: ReadonlySet<string>;
+}
+
 /**
  * Returns this node's share of the places. `rolloutReporters` is the number of instances that report to rollouts, in
  * the whole cluster. They count against the total, but always leave room for one window, because a single API key could
@@ -54,25 +61,27 @@ export function placeLimitsOf(nodeCount: number, rolloutReporters: number): Plac
  */
 export function selectReporters<Stream extends Applicant>(
   streams: readonly Stream[],
-  windowStartedAt: number,
+  circumstances: Circumstances,
   limits: PlaceLimits,
 ): readonly Stream[] {
-  const byApp = groupBy(orderByPriority(streams, windowStartedAt), ({ follower }) => follower.app);
+  const byApp = groupBy(orderByPriority(streams, circumstances), ({ follower }) => follower.app);
   const selectedByApp = Array.from(byApp.values(), (own) => selectInApp(own, limits.perApp));
   const byApiKey = groupBy(interleave(selectedByApp), ({ grant }) => grant.name);
   return interleave(byApiKey.values()).slice(0, limits.perWindow);
 }
 
 /**
- * The highest priority first. Reporters keep their places. Next come new processes, which would show a crash loop. A
- * process that waits for a restart has not tried the change, so it yields to all others.
+ * The highest priority first. The other restarts of an app wait for the work of its first one. Apart from that,
+ * reporters keep their places. Next come new processes, which would show a crash loop. A process that waits for a
+ * restart has not tried the change, so it yields to all others.
  */
-const priorities = ['reporting', 'new', 'old', 'pending-reporting', 'pending'] as const;
+const priorities = ['first-restart', 'reporting', 'new', 'old', 'pending-reporting', 'pending'] as const;
 
 function priorityOf(
-  { placedAt, openedAt, isPending }: Applicant,
-  windowStartedAt: number,
+  { follower, placedAt, openedAt, isPending }: Applicant,
+  { windowStartedAt, firstRestarts }: Circumstances,
 ): (typeof priorities)[number] {
+  if (firstRestarts.size > 0 && firstRestarts.has(instanceKeyOf(follower))) return 'first-restart';
   const isReporting = placedAt !== null;
   if (isPending) return isReporting ? 'pending-reporting' : 'pending';
   if (isReporting) return 'reporting';
@@ -82,10 +91,10 @@ function priorityOf(
 /** Within a priority, the oldest stream comes first, because it has the most earlier work to compare with. */
 function orderByPriority<Stream extends Applicant>(
   streams: readonly Stream[],
-  windowStartedAt: number,
+  circumstances: Circumstances,
 ): readonly Stream[] {
-  const rankOf = (stream: Applicant): number => priorities.indexOf(priorityOf(stream, windowStartedAt));
-  return streams.toSorted((a, b) => rankOf(a) - rankOf(b) || a.openedAt - b.openedAt);
+  const ranked = streams.map((stream) => ({ stream, rank: priorities.indexOf(priorityOf(stream, circumstances)) }));
+  return ranked.sort((a, b) => a.rank - b.rank || a.stream.openedAt - b.stream.openedAt).map(({ stream }) => stream);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { mergeProcessViews, sampleProcesses } from './process-views.rules';
+import { findInstancesWithoutAgent, mergeProcessViews, sampleProcesses, selectProcesses } from './process-views.rules';
 import type { ProcessView } from './process-views.rules';
 
 const aView = (fields: Partial<ProcessView>): ProcessView => ({
@@ -47,6 +47,12 @@ it('keeps reporters, ended processes and failures in the sample of a large app',
   const sample = sampleProcesses([...Array.from({ length: 100 }, () => aView({ startedAt: 5 })), ...notable]);
   expect(sample).toHaveLength(22);
   expect(sample).toEqual(expect.arrayContaining(notable));
+});
+
+it('finds the agent of a reporter that the sample of another node has left out', () => {
+  const agents = Array.from({ length: 50 }, (_, n) => aView({ instance: `pod-${n}`, client: 'agent', isAgent: true }));
+  const sample = [...sampleProcesses(agents), aView({ instance: 'pod-49', placedAt: 1 })];
+  expect(selectProcesses(agents, [], findInstancesWithoutAgent(sample))).toEqual([agents[49]]);
 });
 
 it('keeps a pending instance in the sample while many new processes start', () => {

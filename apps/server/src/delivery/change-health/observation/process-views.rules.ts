@@ -8,6 +8,8 @@
 // ../rule/evidence.rules.ts describes the other fields of a view.
 import { groupBy } from '../../../common/group-by';
 import { interleave } from '../../../common/interleave';
+import { instanceKeyOf } from '../../instances/instance';
+import { processKeyOf } from '../../judging/process.rules';
 import { mergeViews, shift } from '../../rollouts/conductor/rollout-survey';
 import { mergeWatched } from '../rule/evidence.rules';
 import type { WatchedProcess } from '../rule/evidence.rules';
@@ -47,6 +49,28 @@ function findPendingInstance(newestFirst: readonly ProcessView[]): readonly Proc
   const pending = pendingByInstance(newestFirst);
   const oldest = newestFirst.findLast(({ instance }) => pending.has(instance));
   return newestFirst.filter(({ instance }) => instance === oldest?.instance).slice(-maxOptionalPerApp);
+}
+
+export const countAgents = (views: readonly ProcessView[]): number => views.filter(({ isAgent }) => isAgent).length;
+
+/** Returns the keys of the instances whose agent, if they have one, is not among the processes. */
+export function findInstancesWithoutAgent(processes: readonly WatchedProcess[]): readonly string[] {
+  const agents = processes.filter(({ isAgent, isConnected }) => isAgent && isConnected);
+  const withAgent = new Set(agents.map(instanceKeyOf));
+  return [...new Set(processes.map(instanceKeyOf))].filter((key) => !withAgent.has(key));
+}
+
+/** Returns the views that the leader asks for after a sample: some processes, and the agents of some instances. */
+export function selectProcesses(
+  views: readonly ProcessView[],
+  processKeys: readonly string[],
+  instanceKeys: readonly string[],
+): readonly ProcessView[] {
+  const processes = new Set(processKeys);
+  const instances = new Set(instanceKeys);
+  return views.filter(
+    (view) => processes.has(processKeyOf(view)) || (view.isAgent && instances.has(instanceKeyOf(view))),
+  );
 }
 
 /** Converts a node's times to the leader's clock. `offsetMs` is the leader's time minus that node's. */

@@ -15,11 +15,15 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import { instanceKeyOf } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
 import type { HealthEventDto } from '../../read/watch/watch-events.dto';
 import { appsOf } from '../../rollouts/rule/progress.rules';
+import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
+import { turnsRecorded } from '../../turns/log/turns.events';
+import { findFirstInstances } from '../../turns/rule/gate.rules';
 import { windowChangesOf, maxOfferedKeyBytes, maxOfferedKeys, offeredKeysOf } from '../rule/noted-changes';
 import { counterPeriods, reportMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
@@ -90,6 +94,10 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     this.events.on(windowRecorded, () => {
       this.#earlyRefresh ??= setImmediate(() => this.#refresh());
     });
+    this.events.on(turnsRecorded, ({ payload }) => {
+      const audience = this.#audiences.get(payload.projectId);
+      if (audience) audience.selected = undefined;
+    });
     this.#timer = setInterval(() => this.#refresh(), refreshIntervalMs).unref();
   }
 
@@ -108,9 +116,13 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     return Math.max(0, Math.round(this.consensus.now + this.#leaderClockOffsetMs - at));
   }
 
-  #selectReporters(streams: readonly HealthStream[], { startedAt }: Offer): readonly HealthStream[] {
+  #selectReporters(projectId: string, streams: readonly HealthStream[], { startedAt }: Offer): readonly HealthStream[] {
     // Subtracting the window's age converts its start to the clock of the streams.
-    return selectReporters(streams, this.registry.now - this.#ageOf(startedAt), this.#limits);
+    const windowStartedAt = this.registry.now - this.#ageOf(startedAt);
+    const firstRestarts = [...loadProjectTurns(this.consensus.state, projectId)].flatMap(([app, turns]) =>
+      findFirstInstances(turns).map((instance) => instanceKeyOf({ app, instance })),
+    );
+    return selectReporters(streams, { windowStartedAt, firstRestarts: new Set(firstRestarts) }, this.#limits);
   }
 
   /** Returns the function to call when the stream closes. */
@@ -152,7 +164,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     const others = [...this.#reporters.keys()].filter(({ grant }) => grant.projectId === stream.grant.projectId);
     if (others.length >= this.#limits.perWindow) return false;
     // The selection grows only if the stream also fits into its app's limit, without displacing a reporter.
-    return this.#selectReporters([...others, stream], offer).length > others.length;
+    return this.#selectReporters(stream.grant.projectId, [...others, stream], offer).length > others.length;
   }
 
   #refresh(): void {
@@ -190,7 +202,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     if (!offer) return [];
     if (!audience.selected || hasMoreKeys) {
       const followers = [...audience.streams.keys()].filter(({ follower }) => follows(follower, offer.keys));
-      audience.selected = this.#selectReporters(followers, offer);
+      audience.selected = this.#selectReporters(projectId, followers, offer);
     }
     return audience.selected;
   }

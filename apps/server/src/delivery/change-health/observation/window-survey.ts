@@ -17,7 +17,14 @@ import { LoggedWindows } from '../log/logged-windows';
 import { clockToleranceMs } from '../rule/evidence.rules';
 import type { WindowEvidence } from '../rule/evidence.rules';
 import { findFailedRestarts } from '../rule/turns.rules';
-import { mergeProcessViews, sampleProcesses, shiftView } from './process-views.rules';
+import {
+  countAgents,
+  findInstancesWithoutAgent,
+  mergeProcessViews,
+  sampleProcesses,
+  selectProcesses,
+  shiftView,
+} from './process-views.rules';
 import { RecentChanges } from './recent-changes';
 import { WatchedProcesses } from './watched-processes';
 import { WindowOffers } from './window-offers';
@@ -41,6 +48,8 @@ interface ProcessesQuery extends Pick<Scope, 'projectId' | 'keys'> {
    * small.
    */
   readonly processKeys?: readonly string[];
+  /** With `processKeys`, also asks for the agents of these instances. */
+  readonly agentsOf?: readonly string[];
 }
 
 /** `uncertain` means that a follower may exist on a node that is unreachable or has only just started. */
@@ -95,14 +104,17 @@ export class WindowSurvey implements OnModuleInit {
     const processes = mergeProcessViews(subset.views);
     const hasGap = subset.hasGap || this.#hasJustTakenOver(projectId);
     const failedRestarts = findFailedRestarts(loadProjectTurns(this.consensus.state, projectId));
-    const missing = processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
-    if (subset.isComplete || missing.length === 0) return { now, processes, failedRestarts, hasGap };
-
     // A process that seems to have ended may have moved to a node whose subset left it out.
+    const missing = subset.isComplete ? [] : processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
+    // Only its agent knows which values a service runs, and the two can be connected to different nodes.
+    const agentsOf = subset.hasAllAgents ? [] : findInstancesWithoutAgent(processes);
+    if (missing.length + agentsOf.length === 0) return { now, processes, failedRestarts, hasGap };
+
     const rest = await this.#askForProcesses({
       ...query,
       now: this.consensus.now,
       processKeys: missing.map(processKeyOf),
+      agentsOf,
     });
     const merged = mergeProcessViews([...subset.views, ...rest.views]);
     return { now, processes: merged, failedRestarts, hasGap: hasGap || rest.hasGap };
@@ -128,6 +140,7 @@ export class WindowSurvey implements OnModuleInit {
       // `clock` is the responding node's `registry.now`, so the shift converts its times to the leader's clock.
       views: nodes.flatMap(({ clock, views }) => views.map((view) => shiftView(view, query.now - clock))),
       isComplete: nodes.every(({ isComplete }) => isComplete),
+      hasAllAgents: nodes.every(({ omitsAgents }) => !omitsAgents),
       hasGap: unreachable.length > 0 || starting.length > 0,
     };
   }
@@ -142,14 +155,15 @@ export class WindowSurvey implements OnModuleInit {
     });
   }
 
-  #localProcesses({ projectId, keys, now: leaderNow, processKeys }: ProcessesQuery) {
+  #localProcesses({ projectId, keys, now: leaderNow, processKeys, agentsOf = [] }: ProcessesQuery) {
     const clock = this.registry.now;
     // As a side effect, the query tells this node the leader's time. `WindowOffers` needs it to tell clients how long
     // ago a change was.
     this.offers.setLeaderClock(leaderNow);
     const all = this.processes.list(projectId, keys);
-    const requested = new Set(processKeys);
-    const views = processKeys ? all.filter((view) => requested.has(processKeyOf(view))) : sampleProcesses(all);
-    return { ...this.rolloutSurvey.statusFor(projectId), clock, views, isComplete: views.length === all.length };
+    const views = processKeys ? selectProcesses(all, processKeys, agentsOf) : sampleProcesses(all);
+    const isComplete = views.length === all.length;
+    const omitsAgents = countAgents(views) < countAgents(all);
+    return { ...this.rolloutSurvey.statusFor(projectId), clock, views, isComplete, omitsAgents };
   }
 }

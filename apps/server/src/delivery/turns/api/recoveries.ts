@@ -7,10 +7,7 @@ import { History } from '../../../storage/consensus/history';
 import { configs } from '../../../content/configs/tables/configs.table';
 import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
-import type { AppName } from '../log/stored-turns.rules';
 import type { Change } from '../rule/turn.rules';
-
-type FindOutageOnset = (name: AppName) => number | undefined;
 
 const restoreCommand = commandName(restoreLastGood.type, restoreLastGood.version);
 const historyTimeoutMs = 2_000;
@@ -37,17 +34,11 @@ const undoSql = `SELECT
 @Injectable()
 export class Recoveries {
   readonly #undos = new Map<string, Promise<boolean>>();
-  #findOutageOnset: FindOutageOnset = () => undefined;
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
   ) {}
-
-  /** Lets the feature that judges apps, which depends on this one, report since when an app's work has been failing. */
-  provideOutages(findOutageOnset: FindOutageOnset): void {
-    this.#findOutageOnset = findOutageOnset;
-  }
 
   /** Returns the log indexes of the changes that are undos. */
   async findUndos(projectId: string, changes: readonly Change[]): Promise<ReadonlySet<number>> {
@@ -64,16 +55,14 @@ export class Recoveries {
     return rollout === undefined && rows.some((row) => row.attempt > index && keysOf(row).includes(key));
   }
 
-  /** A change from before the outage may be its cause, and must not spread faster because of it. */
-  mayEndOutage(name: AppName, { key, rollout }: Change): boolean {
-    const onsetAt = this.#findOutageOnset(name);
-    if (onsetAt === undefined) return false;
+  /** Returns when the change was made, in milliseconds since the epoch, or 0 for a deletion, which has no stored time. */
+  findMadeAt(projectId: string, { key, rollout }: Change): number {
     const { state } = this.consensus;
     const madeAt =
       rollout === undefined
-        ? state.of(configs).get(name.projectId, key)?.updatedAt
+        ? state.of(configs).get(projectId, key)?.updatedAt
         : activeRolloutOf(state, rollout)?.startedAt;
-    return madeAt !== undefined && Date.parse(madeAt) > onsetAt;
+    return madeAt ? Date.parse(madeAt) : 0;
   }
 
   /** All instances of an app ask about the same change. Without the history, it counts as an ordinary one. */

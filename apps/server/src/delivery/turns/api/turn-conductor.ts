@@ -12,6 +12,7 @@ import { describeRestarts } from '../rule/progress.rules';
 import type { ListedInstance } from '../rule/progress.rules';
 import { announceStops, HolderWatch } from '../rule/holder-watch';
 import type { AppTurns } from '../rule/turn.rules';
+import { AppWorks } from './app-works';
 import { TurnTakers } from './turn-takers';
 
 const passIntervalMs = 2_000;
@@ -31,6 +32,7 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
     private readonly consensus: ConsensusService,
     private readonly tasks: LeaderTasks,
     private readonly takers: TurnTakers,
+    private readonly works: AppWorks,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -73,7 +75,9 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
     const watched = this.#holders.step(logged, connected, now);
     const { app: next, isNews } = announceStops(watched, now);
     if (next === logged) return;
-    const stop = isNews ? JSON.stringify(describeRestarts(name.app, next, connected)) : null;
+    const stop = isNews
+      ? JSON.stringify(describeRestarts(name.app, next, connected, { work: this.works.of(name), now }))
+      : null;
     await this.consensus.executeAsSystem(recordTurns, { ...toPayload(state, name, next), stop });
   }
 }

@@ -4,17 +4,19 @@ import { maxTurnsPerProject, recordTurns } from '../log/record-turns.command';
 import { currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
+import { isFailing, isOnTrial } from '../rule/gate.rules';
+import type { AppWork } from '../rule/gate.rules';
 import { decide } from '../rule/grant.rules';
-import type { Ask, Decision } from '../rule/grant.rules';
+import type { Ask, Conditions, Decision } from '../rule/grant.rules';
 import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 
 /** An instance that waits for a turn on this node. */
 export interface Waiter {
   readonly instance: string;
-  /** Equal for waiters that get the same decision, unless one of them holds a turn. */
+  /** Equal for waiters that get the same decision, unless one of them holds a turn or is failing. */
   readonly kind: string;
   /** Returns its ask, given the current values. */
-  toAsk(): Ask;
+  toAsk(work: AppWork): Ask;
   /** A granted turn is always in the log. Other decisions can be followed by more. */
   onDecision(status: Decision['status'], ask: Ask): void;
 }
@@ -32,9 +34,13 @@ export interface QueueDependencies {
   readonly consensus: Pick<ConsensusService, 'state' | 'now' | 'executeAsSystem'>;
   /** Returns the number of the app's instances that take turns. */
   countInstances(): Promise<number>;
+  findWork(): AppWork;
   onError(error: unknown): void;
   onIdle(): void;
 }
+
+/** No event marks the end of a trial that runs out of time. */
+const trialCheckIntervalMs = 500;
 
 /**
  * The asks and results of one app on this node. Each step writes all that have arrived in one command, and only if they
@@ -46,9 +52,10 @@ export class TurnQueue {
   #results: readonly QueuedResult[] = [];
   #isStepDue = false;
   #isRunning = false;
+  #trialTimer: NodeJS.Timeout | undefined;
 
   constructor(
-    private readonly name: AppName,
+    readonly name: AppName,
     private readonly dependencies: QueueDependencies,
   ) {}
 
@@ -80,6 +87,7 @@ export class TurnQueue {
     this.#isRunning = true;
     while (this.#isStepDue) {
       await setImmediate();
+      clearTimeout(this.#trialTimer);
       this.#isStepDue = false;
       const results = this.#results;
       this.#results = [];
@@ -92,6 +100,10 @@ export class TurnQueue {
     if (this.#waiters.size === 0) this.dependencies.onIdle();
   }
 
+  #wakeSoon(): void {
+    this.#trialTimer = setTimeout(() => this.wake(), trialCheckIntervalMs).unref();
+  }
+
   async #step(results: readonly QueuedResult[]): Promise<void> {
     const { consensus } = this.dependencies;
     const instanceCount = this.#waiters.size > 0 ? await this.dependencies.countInstances() : 0;
@@ -99,7 +111,9 @@ export class TurnQueue {
     const logged = loadTurns(state, this.name);
     const values = currentValuesOf(state, this.name.projectId);
     const afterResults = results.reduce((app, { record }) => record(app, values, now), logged);
-    const { next, decisions } = this.#decideAll(afterResults, instanceCount);
+    const work = this.dependencies.findWork();
+    const { next, decisions } = this.#decideAll(afterResults, { instanceCount, work, now });
+    if (this.#waiters.size > 0 && isOnTrial(next.round, work, now)) this.#wakeSoon();
     if (next !== logged) {
       const { result } = await consensus.executeAsSystem(recordTurns, toPayload(state, this.name, next));
       // Another node has written first, and this one has now applied that.
@@ -114,8 +128,8 @@ export class TurnQueue {
     this.#isStepDue = true;
   }
 
-  #decideAll(app: AppTurns, instanceCount: number) {
-    const { state, now } = this.dependencies.consensus;
+  #decideAll(app: AppTurns, conditions: Conditions) {
+    const { state } = this.dependencies.consensus;
     const holders = new Set(app.turns.map(({ instance }) => instance));
     const projectTurnCount = [...state.of(restartTurns).list('byProject', [this.name.projectId])].length;
     const maxTurns = app.turns.length + maxTurnsPerProject - projectTurnCount;
@@ -124,17 +138,18 @@ export class TurnQueue {
     let next = app;
     for (const waiter of this.#waiters) {
       const isHolder = holders.has(waiter.instance);
-      const refusal = refusals.get(waiter.kind);
+      const kind = `${isFailing(conditions.work, waiter.instance)} ${waiter.kind}`;
+      const refusal = refusals.get(kind);
       if (!isHolder && next.turns.length >= maxTurns) continue;
       if (!isHolder && refusal) {
         decisions.push({ waiter, ...refusal });
         continue;
       }
-      const ask = waiter.toAsk();
-      const { status, app: decided } = decide(next, ask, instanceCount, now);
+      const ask = waiter.toAsk(conditions.work);
+      const { status, app: decided } = decide(next, ask, conditions);
       next = decided;
       decisions.push({ waiter, status, ask });
-      if (!isHolder && status !== 'granted') refusals.set(waiter.kind, { status, ask });
+      if (!isHolder && status !== 'granted') refusals.set(kind, { status, ask });
     }
     return { next, decisions };
   }

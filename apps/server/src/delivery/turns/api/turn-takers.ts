@@ -8,6 +8,7 @@ import { loadProjectTurns } from '../log/stored-turns.rules';
 import { describeRestarts, selectTakingTurns } from '../rule/progress.rules';
 import type { ListedInstance } from '../rule/progress.rules';
 import { noTurns } from '../rule/turn.rules';
+import { AppWorks } from './app-works';
 
 export type TakersByApp = ReadonlyMap<string, readonly ListedInstance[]>;
 
@@ -20,6 +21,7 @@ export class TurnTakers implements OnModuleInit {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly instances: InstancesService,
+    private readonly works: AppWorks,
   ) {}
 
   onModuleInit(): void {
@@ -34,9 +36,13 @@ export class TurnTakers implements OnModuleInit {
   #describe(projectId: string, instances: readonly ListedInstance[], keys?: readonly string[]): AppRestartsDto[] {
     const takers = groupTakers(instances);
     const turns = loadProjectTurns(this.consensus.state, projectId);
+    const describe = (app: string): AppRestartsDto | undefined => {
+      const conditions = { work: this.works.of({ projectId, app }), now: this.consensus.now };
+      return describeRestarts(app, turns.get(app) ?? noTurns, takers.get(app) ?? [], conditions);
+    };
     return [...new Set([...turns.keys(), ...takers.keys()])]
       .sort()
-      .flatMap((app) => describeRestarts(app, turns.get(app) ?? noTurns, takers.get(app) ?? []) ?? [])
+      .flatMap((app) => describe(app) ?? [])
       .filter((restarts) => keys?.some((key) => restarts.keys.includes(key)) ?? true);
   }
 }

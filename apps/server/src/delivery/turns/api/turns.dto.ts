@@ -92,7 +92,8 @@ export class TurnDto {
   @ApiProperty({
     enum: ['granted', 'waiting', 'stopped'],
     example: 'granted',
-    description: 'Ask again unless it is `granted`. With `stopped`, an earlier restart has failed.',
+    description:
+      'Ask again unless it is `granted`. With `stopped`, an earlier restart, or the work after it, has failed.',
   })
   readonly status: 'granted' | 'waiting' | 'stopped';
 

@@ -11,12 +11,13 @@ import { Watchers } from '../../read/watch/watchers';
 import { currentValuesOf, loadTurns } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { turnsRecorded } from '../log/turns.events';
-import { findChanges } from '../rule/grant.rules';
-import type { Ask, AskedChanges } from '../rule/grant.rules';
+import { classifyChanges, findChanges, needsDrain } from '../rule/grant.rules';
+import type { AskedChanges, ChangeOrigin } from '../rule/grant.rules';
 import { countInstances } from '../rule/progress.rules';
 import { recordGoodbye, recordResult } from '../rule/result.rules';
 import type { Result } from '../rule/result.rules';
 import type { Change } from '../rule/turn.rules';
+import { AppWorks } from './app-works';
 import { Recoveries } from './recoveries';
 import { TurnQueue } from './turn-queue';
 import type { Waiter } from './turn-queue';
@@ -41,11 +42,15 @@ export class TurnsService implements OnModuleInit {
     private readonly instances: InstancesService,
     private readonly takers: TurnTakers,
     private readonly recoveries: Recoveries,
+    private readonly works: AppWorks,
     private readonly logger: PinoLogger,
   ) {}
 
   onModuleInit(): void {
     this.events.on(turnsRecorded, ({ payload }) => this.#queues.get(queueKeyOf(payload))?.wake());
+    this.works.onChange((projectId) => {
+      for (const queue of this.#queues.values()) if (queue.name.projectId === projectId) queue.wake();
+    });
     this.instances.onReport((report) => {
       if (report.isLeaving) this.#recordGoodbye(report);
     });
@@ -61,10 +66,10 @@ export class TurnsService implements OnModuleInit {
     const cleanups: (() => void)[] = [];
     return new Promise<TurnDto>((resolve, fail) => {
       let response: TurnDto = { status: 'waiting' };
-      const onDecision: Waiter['onDecision'] = (status, { isRecovery, isOutdated }) => {
-        if (status === 'granted') resolve({ status, drain: !isRecovery });
+      const onDecision: Waiter['onDecision'] = (status, ask) => {
+        if (status === 'granted') resolve({ status, drain: needsDrain(ask, this.works.of(name)) });
         // A client that blocks on its ask, as the Spring starter does, can send its new values only after a response.
-        else if (isOutdated) resolve({ status });
+        else if (ask.isOutdated) resolve({ status });
         else response = { status };
       };
       // A change releases a stopped turn without a command, and the heartbeat retries a step that has failed.
@@ -93,8 +98,8 @@ export class TurnsService implements OnModuleInit {
     queue.addResult((app) => recordGoodbye(app, report)).catch(() => undefined);
   }
 
-  async #prepareAsk(dto: TurnAskDto, { projectId, permitted }: ApiKeyGrant): Promise<() => Ask> {
-    const { app, instance, client = '', command, maxUnavailable, exits = false, dropsCandidate = false } = dto;
+  async #prepareAsk(dto: TurnAskDto, { projectId, permitted }: ApiKeyGrant): Promise<Waiter['toAsk']> {
+    const { instance, client = '', command, maxUnavailable, exits = false, dropsCandidate = false } = dto;
     const keys = dto.keys.filter((key) => permitted?.has(key) ?? true);
     const values = { index: dto.index, candidates: dto.candidates ?? [] };
     const findCurrentChanges = (): AskedChanges => {
@@ -102,15 +107,13 @@ export class TurnsService implements OnModuleInit {
       return keys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
     };
     const undos = await this.recoveries.findUndos(projectId, findCurrentChanges().changes);
-    const recovers = (change: Change): boolean =>
-      undos.has(change.index) ||
-      (dropsCandidate && this.recoveries.precedesCandidate(projectId, change)) ||
-      this.recoveries.mayEndOutage({ projectId, app }, change);
-    return () => {
+    const originOf = (change: Change): ChangeOrigin => ({
+      madeAt: this.recoveries.findMadeAt(projectId, change),
+      isUndo: undos.has(change.index) || (dropsCandidate && this.recoveries.precedesCandidate(projectId, change)),
+    });
+    return (work) => {
       const asked = findCurrentChanges();
-      const { changes, hasForeignChanges } = asked;
-      const isRecovery = !hasForeignChanges && changes.length > 0 && changes.every(recovers);
-      return { instance, client, command, ...asked, exits, maxUnavailable, isRecovery };
+      return { instance, client, command, ...asked, ...classifyChanges(asked, originOf, work), exits, maxUnavailable };
     };
   }
 
@@ -121,6 +124,7 @@ export class TurnsService implements OnModuleInit {
       new TurnQueue(name, {
         consensus: this.consensus,
         countInstances: this.#createCounter(name),
+        findWork: () => this.works.of(name),
         onError: (error) => {
           if (!(error instanceof Rejected)) this.logger.warn({ err: error }, 'failed to record restart turns');
         },

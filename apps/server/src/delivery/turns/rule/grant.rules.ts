@@ -1,40 +1,47 @@
-// Decides whether an instance that asks to restart gets a turn, must wait for one, or is blocked by a failed restart.
-// One instance tries new values alone. Once it is healthy with them, they are proven, and up to `maxUnavailable`
-// instances restart at a time.
+// Decides whether an instance that asks to restart gets a turn, must wait for one, or is blocked by a failure.
+// One instance tries new values alone. Once it is healthy with them, and its work permits it (see gate.rules.ts), up to
+// `maxUnavailable` instances restart at a time.
 //
 // Here, a holder is the instance that has a turn, and a client is one of its processes. A turn is stopped if its
 // restart has failed. A round is the restarts for one change. turn.rules.ts defines these terms and the types.
+import { findHold, hasStartedWith, isFailing, recordOutage, withoutEndedOutage } from './gate.rules';
+import type { AppWork, GateAsk } from './gate.rules';
 import {
   hasReportedFailure,
   haveSameChanges,
   includesChange,
-  isSameChange,
   isSameClient,
   replaceTurn,
   withoutTurn,
 } from './turn.rules';
 import type { AppTurns, Change, Client, CurrentValues, Turn, Values } from './turn.rules';
 
-export interface AskedChanges {
-  readonly changes: readonly Change[];
+export interface AskedChanges extends Pick<GateAsk, 'changes' | 'hasForeignChanges'> {
   /** Set if the instance has yet to receive the latest value of one of these configs, such as an undo. */
   readonly isOutdated: boolean;
-  /** Set if it also restarts for configs of another project, whose values this project cannot prove. */
-  readonly hasForeignChanges: boolean;
 }
 
 /** An instance's request for a turn. */
-export interface Ask extends Client, AskedChanges {
+export interface Ask extends Client, AskedChanges, GateAsk {
   /** Set if the process exits in order to restart, and leaves the start to an orchestrator. */
   readonly exits: boolean;
   /** A count such as `2`, or a percentage such as `25%`. */
   readonly maxUnavailable: string;
-  /** Whether the restart follows a halt or an undo, or may end an outage. */
+  /** Whether every change is an undo, or was made during an outage, which it may end. */
   readonly isRecovery: boolean;
 }
 
+/** The state of the app when a node decides. */
+export interface Conditions {
+  /** The number of its instances that take turns. */
+  readonly instanceCount: number;
+  readonly work: AppWork;
+  /** In milliseconds since the epoch. */
+  readonly now: number;
+}
+
 export interface Decision {
-  /** `stopped` means that a stopped turn blocks the restart. */
+  /** `stopped` means that a stopped turn or an outage blocks the restart. */
   readonly status: 'granted' | 'waiting' | 'stopped';
   /** The same object if nothing has changed. */
   readonly app: AppTurns;
@@ -56,11 +63,32 @@ export function findChanges(keys: readonly string[], values: Values, current: Cu
   };
 }
 
-/** Returns whether another instance has already restarted successfully with all the values. */
-function isProven({ round }: AppTurns, { changes, hasForeignChanges }: Ask): boolean {
-  const hasWorked = (change: Change): boolean => round.proven.some((proven) => isSameChange(proven, change));
-  return !hasForeignChanges && changes.length > 0 && changes.every(hasWorked);
+/** What is known about a change besides its identity. */
+export interface ChangeOrigin {
+  readonly madeAt: number;
+  /** Whether it is an undo or a restore, or the value that a withdrawn candidate had replaced. */
+  readonly isUndo: boolean;
 }
+
+/** A change from before an outage may be its cause, and must not spread faster because of it. */
+export function classifyChanges(
+  { changes, hasForeignChanges }: AskedChanges,
+  originOf: (change: Change) => ChangeOrigin,
+  { trouble }: AppWork,
+): Pick<Ask, 'changedAt' | 'isUndo' | 'isRecovery'> {
+  const origins = changes.map(originOf);
+  const areAllKnown = !hasForeignChanges && origins.length > 0;
+  const onsetAt = trouble && trouble.state !== 'suspected' ? trouble.since : Infinity;
+  return {
+    changedAt: Math.max(0, ...origins.map(({ madeAt }) => madeAt)),
+    isUndo: areAllKnown && origins.every(({ isUndo }) => isUndo),
+    isRecovery: areAllKnown && origins.every(({ isUndo, madeAt }) => isUndo || madeAt > onsetAt),
+  };
+}
+
+/** Returns whether another instance has already restarted successfully with all the values. */
+const isProven = ({ round }: AppTurns, { changes, hasForeignChanges }: Ask): boolean =>
+  !hasForeignChanges && changes.length > 0 && hasStartedWith(round, changes);
 
 /** A percentage is rounded down, to at least one. */
 export function toInstanceCount(maxUnavailable: string, instanceCount: number): number {
@@ -69,11 +97,15 @@ export function toInstanceCount(maxUnavailable: string, instanceCount: number): 
 }
 
 function maxTurnsOf(app: AppTurns, ask: Ask, instanceCount: number): number {
+  if (!isProven(app, ask)) return 1;
   const limit = toInstanceCount(ask.maxUnavailable, instanceCount);
-  // A recovery is urgent, so it needs no proven values, and restarts at least half of the instances at a time.
-  if (ask.isRecovery) return Math.max(limit, toInstanceCount('50%', instanceCount));
-  return isProven(app, ask) ? limit : 1;
+  // A recovery is urgent, so it restarts at least half of the instances at a time.
+  return ask.isRecovery ? Math.max(limit, toInstanceCount('50%', instanceCount)) : limit;
 }
+
+/** A recovery skips the drain, unless it is a new value for an instance that may be serving well. */
+export const needsDrain = (ask: Ask, work: AppWork): boolean =>
+  !ask.isUndo && !(ask.isRecovery && isFailing(work, ask.instance));
 
 /**
  * A stopped turn does not block a rollout's candidate for the config that failed, unless that candidate failed itself.
@@ -108,8 +140,7 @@ function stopAsLoop(app: AppTurns, turn: Turn, now: number): AppTurns {
   return replaceTurn(app, turn, { ...turn, stop: { kind: 'loop', at: now } });
 }
 
-/** `instanceCount` is the number of the app's instances that take turns. `now` is in milliseconds since the epoch. */
-export function decide(stored: AppTurns, ask: Ask, instanceCount: number, now: number): Decision {
+export function decide(stored: AppTurns, ask: Ask, { instanceCount, work, now }: Conditions): Decision {
   // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
   if (ask.isOutdated) return { status: 'waiting', app: stored };
 
@@ -120,9 +151,11 @@ export function decide(stored: AppTurns, ask: Ask, instanceCount: number, now: n
   const isRetry = ownTurn !== undefined && !isSameClient(ownTurn, ask) && haveSameChanges(ownTurn.changes, ask.changes);
   if (isRetry && ownTurn.isRetry) return { status: 'stopped', app: stopAsLoop(stored, ownTurn, now) };
 
-  const app = withoutTurn(stored, ownTurn);
+  const app = withoutEndedOutage(withoutTurn(stored, ownTurn), work);
   const taken = app.turns.filter((turn) => !isBypassedByRollout(turn, ask));
   if (taken.some(({ stop }) => stop !== undefined)) return { status: 'stopped', app };
+  const hold = findHold(app, ask, work, now);
+  if (hold) return { status: hold, app: hold === 'stopped' ? recordOutage(app, ask, work, now) : app };
   if (taken.length >= maxTurnsOf(app, ask, instanceCount)) return { status: 'waiting', app };
 
   const { instance, client, command, changes, exits } = ask;

@@ -1,10 +1,15 @@
 // Describes for users how far the restarts of an app have come, or why they have stopped. An instance waits for a turn
 // if it has `unreadKeys`: changed configs that it reads only at startup. A turn stops if its restart fails, and then
-// blocks the others. The round counts the finished turns for the latest change. turn.rules.ts defines these terms.
+// blocks the others, as an outage does. The round counts the finished turns for the latest change. turn.rules.ts
+// defines these terms.
 import { formatCount } from '@config-guardian/values';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
 import type { InstanceDto } from '../../instances/instances.dto';
-import type { AppTurns, Stop, Turn } from './turn.rules';
+import { findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
+import type { AppWork } from './gate.rules';
+import type { Conditions } from './grant.rules';
+import { isPublished } from './turn.rules';
+import type { AppTurns, Outage, Round, Stop, Turn } from './turn.rules';
 
 export type ListedInstance = Pick<
   InstanceDto,
@@ -27,12 +32,18 @@ export const selectTakingTurns = (instances: readonly ListedInstance[]): readonl
  */
 export const countInstances = (connected: readonly ListedInstance[]): number => namesOf(connected).length;
 
+type Counts = Pick<AppRestartsDto, 'doneCount' | 'waitingCount' | 'totalCount'>;
+type Status = Pick<AppRestartsDto, 'state' | 'stop' | 'text'>;
+
 /** Returns undefined unless an instance restarts, or waits to. `connected` has the app's instances that take turns. */
 export function describeRestarts(
   app: string,
-  { turns, round }: AppTurns,
+  stored: AppTurns,
   connected: readonly ListedInstance[],
+  { work, now }: Pick<Conditions, 'work' | 'now'>,
 ): AppRestartsDto | undefined {
+  const appTurns = withoutEndedOutage(stored, work);
+  const { turns, round } = appTurns;
   const inTurn = namesOf(turns);
   const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !inTurn.includes(instance));
   const waitingCount = namesOf(waiting).length;
@@ -42,36 +53,47 @@ export function describeRestarts(
   const withoutTurnCount = countInstances(connected.filter(({ instance }) => !inTurn.includes(instance)));
   const doneCount = Math.min(round.finishedCount, withoutTurnCount - waitingCount);
   const counts = { doneCount, waitingCount, totalCount: doneCount + inTurn.length + waitingCount };
+  const waitingKeys = waiting.flatMap(({ unreadKeys = [] }) => unreadKeys);
   const stopped = turns.find(({ stop }) => stop !== undefined);
-  const changes = stopped ? stopped.changes : turns.flatMap((turn) => turn.changes);
-  // A change with a `rollout` is a candidate, which has no log index of a published version to list.
-  const published = changes.filter(({ rollout }) => rollout === undefined);
-  const keys = [...changes.map(({ key }) => key), ...waiting.flatMap(({ unreadKeys = [] }) => unreadKeys)];
-  return {
+  const outage = findStoppingOutage(appTurns, waitingKeys);
+  const changes = (stopped ?? outage)?.changes ?? turns.flatMap((turn) => turn.changes);
+  const progress = {
     app,
-    state: stopped ? 'stopped' : 'restarting',
-    keys: [...new Set(keys)].sort(),
-    changes: [...new Set(published.map(({ index }) => index))].sort((a, b) => b - a),
+    keys: [...new Set([...changes.map(({ key }) => key), ...waitingKeys])].sort(),
+    // A candidate has no log index of a published version to list.
+    changes: [...new Set(changes.filter(isPublished).map(({ index }) => index))].sort((a, b) => b - a),
     ...counts,
     instances: inTurn.slice(0, maxListedInstances),
-    ...(stopped?.stop
-      ? describeStop(stopped, stopped.stop, counts)
-      : { text: `Restarting: ${doneCount} of ${counts.totalCount} done` }),
   };
+  if (stopped?.stop) return { ...progress, ...describeFailedTurn(stopped, stopped.stop, counts) };
+  if (outage) return { ...progress, ...describeOutage(outage, counts) };
+  const hold = turns.length === 0 ? describeHold(round, work, now) : '';
+  return { ...progress, state: 'restarting', text: `Restarting: ${doneCount} of ${counts.totalCount} done${hold}` };
 }
 
-function describeStop(
-  { instance }: Turn,
-  stop: Stop,
-  { waitingCount, totalCount }: Pick<AppRestartsDto, 'waitingCount' | 'totalCount'>,
-): Pick<AppRestartsDto, 'stop' | 'text'> {
-  const { kind, exitCode, at } = stop;
-  const cause = `Restarts stopped after ${totalCount - waitingCount} of ${totalCount}: ${instance} ${describeCause(stop)}.`;
+/** Returns the end of a sentence, which says why no instance has a turn. */
+function describeHold(round: Round, work: AppWork, now: number): string {
+  if (work.trouble?.state === 'suspected') return ', paused while requests fail';
+  if (isOnTrial(round, work, now)) return ', checking that the new values work';
+  return work.trouble ? ', paused until the app has recovered' : '';
+}
+
+const describeFailedTurn = ({ instance }: Turn, stop: Stop, counts: Counts): Status => ({
+  state: 'stopped',
+  stop: { instance, kind: stop.kind, exitCode: stop.exitCode, at: new Date(stop.at).toISOString() },
+  text: describeStop(`${instance} ${describeCause(stop)}`, counts),
+});
+
+const describeOutage = ({ instance, at }: Outage, counts: Counts): Status => ({
+  state: 'stopped',
+  stop: { instance, kind: 'worse', at: new Date(at).toISOString() },
+  text: describeStop(`requests or jobs are failing${instance === undefined ? '' : ` on ${instance}`}`, counts),
+});
+
+function describeStop(cause: string, { waitingCount, totalCount }: Counts): string {
+  const stop = `Restarts stopped after ${totalCount - waitingCount} of ${totalCount}: ${cause}.`;
   const rest = `${formatCount(waitingCount, 'instance')} ${waitingCount === 1 ? 'has' : 'have'} not restarted.`;
-  return {
-    stop: { instance, kind, exitCode, at: new Date(at).toISOString() },
-    text: waitingCount > 0 ? `${cause} ${rest}` : cause,
-  };
+  return waitingCount > 0 ? `${stop} ${rest}` : stop;
 }
 
 export function describeCause({ kind, exitCode }: Stop): string {

@@ -7,9 +7,20 @@
 //
 // turn.rules.ts describes the fields of a `Turn`, and of the `Round`, which sums up the finished turns. All times are
 // on the cluster's clock, `consensus.now`. `startedAt` is derived from the uptime that the service reports.
-import { hasReportedFailure, haveSameChanges, includesChange, isSameClient } from './turn.rules';
+import { hasStartedWith } from './gate.rules';
+import { hasReportedFailure, haveSameChanges, includesChange, isPublished, isSameClient } from './turn.rules';
 import { replaceTurn, withoutTurn } from './turn.rules';
-import type { AppTurns, Client, ClientName, CurrentValues, RestartFailure, Turn, Values } from './turn.rules';
+import type {
+  AppTurns,
+  Change,
+  Client,
+  ClientName,
+  CurrentValues,
+  RestartFailure,
+  Trial,
+  Turn,
+  Values,
+} from './turn.rules';
 
 /** One start of a service, with the values that it started with. */
 export interface Start extends Client {
@@ -97,12 +108,13 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
 }
 
 /** Ends the turn, and records the values that the service started with as proven: known to give a healthy start. */
-function finish(app: AppTurns, turn: Turn, { values, client }: Start, now: number): AppTurns {
-  const { changes, finishedCount, proven, finishers } = app.round;
+function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, now: number): AppTurns {
+  const { finishedCount, proven, finishers, trial } = app.round;
   const tried = turn.changes.filter((change) => includesChange(values, change));
   const earlier = proven.filter(({ key }) => !tried.some((change) => change.key === key));
   const round = {
-    changes,
+    ...app.round,
+    trial: hasStartedWith(app.round, tried) ? trial : beginTrial(tried, instance, now),
     finishedCount: finishedCount + 1,
     lastFinishedAt: now,
     proven: [...earlier, ...tried].slice(-maxProven),
@@ -110,6 +122,12 @@ function finish(app: AppTurns, turn: Turn, { values, client }: Start, now: numbe
   };
   return { ...withoutTurn(app, turn), round };
 }
+
+const beginTrial = (changes: readonly Change[], instance: string, now: number): Trial => ({
+  index: changes.every(isPublished) ? Math.max(...changes.map(({ index }) => index)) : undefined,
+  instance,
+  at: now,
+});
 
 /** Notes a process that may have replaced the holder, but lacks its values. It gets the turn if it asks for one. */
 function noteReturnWithoutValues(app: AppTurns, turn: Turn, { client }: Start): AppTurns {

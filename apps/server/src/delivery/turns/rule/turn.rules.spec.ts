@@ -1,108 +1,7 @@
-import { decide, findChanges } from './grant.rules';
-import type { Ask, Decision } from './grant.rules';
-import { announceStops, HolderWatch } from './holder-watch';
+import { App, listed } from '../../../../../../test/support/delivery/app-in-turns';
+import { announceStops } from './holder-watch';
 import { describeRestarts } from './progress.rules';
-import type { ListedInstance } from './progress.rules';
-import { recordGoodbye, recordResult } from './result.rules';
-import type { Result } from './result.rules';
-import { noTurns, withoutReleased } from './turn.rules';
-import type { AppTurns, CurrentValues } from './turn.rules';
-import type { HeldCandidate } from '../../instances/loads.rules';
 
-interface AskOptions extends Partial<Ask> {
-  readonly keys?: readonly string[];
-  readonly index?: number;
-  readonly candidates?: readonly HeldCandidate[];
-}
-
-/** An app of eight instances with the configs `env` and `other`. A client is named like its instance by default. */
-class App implements CurrentValues {
-  now = 0;
-  index = 10;
-  readonly attempts = new Set<number>();
-  readonly #indexes = new Map([
-    ['env', 10],
-    ['other', 5],
-  ]);
-  readonly #watch = new HolderWatch();
-  #state = noTurns;
-
-  get state(): AppTurns {
-    return withoutReleased(this.#state, this);
-  }
-
-  get holders(): readonly string[] {
-    return this.state.turns.map(({ instance, stop }) => (stop ? `${instance} ${stop.kind}` : instance));
-  }
-
-  changeOf: CurrentValues['changeOf'] = (key, candidates) => {
-    const index = this.#indexes.get(key);
-    const candidate = candidates.find((held) => held.key === key && this.attempts.has(held.attempt));
-    if (candidate) return { key, index: candidate.attempt, rollout: candidate.rollout };
-    return index === undefined ? undefined : { key, index };
-  };
-
-  isCurrent: CurrentValues['isCurrent'] = ({ key, index, rollout }) =>
-    rollout === undefined ? this.#indexes.get(key) === index : this.attempts.has(index);
-
-  publish(key: string): void {
-    this.#indexes.set(key, ++this.index);
-  }
-
-  startRollout(): readonly HeldCandidate[] {
-    this.attempts.add(++this.index);
-    return [{ key: 'env', rollout: 'r', attempt: this.index }];
-  }
-
-  ask(
-    instance: string,
-    { keys = ['env'], index = this.index, candidates = [], ...fields }: AskOptions = {},
-  ): Decision['status'] {
-    const defaults = { instance, client: instance, command: 'web', exits: false, isRecovery: false };
-    const ask = { ...defaults, maxUnavailable: '25%', ...findChanges(keys, { index, candidates }, this), ...fields };
-    const { status, app } = decide(this.state, ask, 8, ++this.now);
-    this.#state = app;
-    return status;
-  }
-
-  askAll(instances: string, options?: AskOptions): readonly string[] {
-    return Array.from(instances).filter((instance) => this.ask(instance, options) === 'granted');
-  }
-
-  report(instance: string, result: Result['result'], fields: Partial<Result> = {}): void {
-    const values = { index: this.index, candidates: [] };
-    const start = { instance, client: instance, command: 'web', values, startedAt: ++this.now };
-    const report = { ...start, result, failure: { kind: 'exit' }, ...fields } as Result;
-    this.#state = recordResult(this.state, report, this, ++this.now);
-  }
-
-  leave(instance: string, client = instance): void {
-    this.#state = recordGoodbye(this.state, { instance, client });
-  }
-
-  /** Lets the leader see these instances for some time. */
-  watch(seconds: number, connected: readonly ListedInstance[]): void {
-    this.#state = this.#watch.step(this.state, connected, this.now);
-    this.now += seconds * 1_000;
-    this.#state = this.#watch.step(this.state, connected, this.now);
-  }
-
-  /** Lets `a` restart with the current values. */
-  prove(options?: AskOptions): this {
-    this.ask('a', options);
-    this.report('a', 'healthy');
-    return this;
-  }
-}
-
-const listed = (instance: string, unreadKeys?: readonly string[]): ListedInstance => ({
-  app: 'web',
-  instance,
-  appliedIndex: 9,
-  lost: false,
-  takesTurns: true,
-  ...(unreadKeys && { unreadKeys }),
-});
 const oldValues = { values: { index: 9, candidates: [] } };
 
 describe('granting turns', () => {
@@ -118,8 +17,11 @@ describe('granting turns', () => {
     expect(app.askAll('bcdefgh', { maxUnavailable })).toHaveLength(count);
   });
 
-  it('gives half of the instances a turn for a recovery, without a first proof', () => {
-    expect(new App().askAll('abcdefgh', { isRecovery: true })).toHaveLength(4);
+  it('gives half of the instances a turn for a recovery, once one has started with it', () => {
+    const app = new App();
+    expect(app.askAll('abcdefgh', { isRecovery: true })).toEqual(['a']);
+    app.report('a', 'healthy');
+    expect(app.askAll('bcdefgh', { isRecovery: true })).toHaveLength(4);
   });
 
   it('keeps the turns of instances that are down when the config changes again', () => {
@@ -225,7 +127,7 @@ describe('a failed restart', () => {
   });
 
   it('is described with the instances that wait, even if the holder has left', () => {
-    expect(describeRestarts('web', app.state, [listed('b', ['env'])])?.text).toBe(
+    expect(describeRestarts('web', app.state, [listed('b', ['env'])], app)?.text).toBe(
       'Restarts stopped after 1 of 2: a exited. 1 instance has not restarted.',
     );
   });

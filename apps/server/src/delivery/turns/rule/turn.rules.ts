@@ -4,6 +4,7 @@
 // - A turn ends, and is removed, when the service is healthy again.
 // - A turn stops if the restart fails. It then blocks the other instances, until a later change releases it.
 // - A round is the series of turns for one change.
+// - A trial is the time after the first healthy start with new values, in which the other instances wait.
 // - A candidate is a value that a rollout tries before it is published. An attempt is one run of a rollout, identified
 //   by the log index of its start.
 // - A client is one process of an instance. An agent, which runs a service as its child, keeps its client ID while it
@@ -78,6 +79,25 @@ export interface Turn extends Client {
   readonly stop?: Stop | undefined;
 }
 
+export interface Trial {
+  /** The log index of the newest of its values. Absent if one of them is a candidate. */
+  readonly index?: number | undefined;
+  /** The first instance that was healthy with them, and when. */
+  readonly instance: string;
+  readonly at: number;
+}
+
+/** Failing work that has stopped the restarts. */
+export interface Outage {
+  /** The published values that the waiting instances have asked for. */
+  readonly changes: readonly Change[];
+  /** An instance that was failing. */
+  readonly instance?: string | undefined;
+  readonly onsetAt: number;
+  /** When it last stopped the restarts. */
+  readonly at: number;
+}
+
 /** The progress of the restarts for the latest change. */
 export interface Round {
   /** The values that its first turn was granted for. */
@@ -91,6 +111,9 @@ export interface Round {
   readonly proven: readonly Change[];
   /** The IDs of the clients that have most recently ended a turn, so that a repeated report cannot end another. */
   readonly finishers: readonly string[];
+  /** The latest trial, which may have ended. See gate.rules.ts. */
+  readonly trial?: Trial | undefined;
+  readonly outage?: Outage | undefined;
 }
 
 export interface AppTurns {
@@ -111,6 +134,8 @@ export const noTurns: AppTurns = { turns: [], round: { changes: [], finishedCoun
 
 export const isSameClient = (a: ClientName, b: ClientName): boolean =>
   a.instance === b.instance && a.client === b.client;
+
+export const isPublished = ({ rollout }: Change): boolean => rollout === undefined;
 
 export const isSameChange = (a: Change, b: Change): boolean => a.key === b.key && a.index === b.index;
 
@@ -135,12 +160,21 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
 });
 
 /**
- * Removes the stopped turns whose values have been replaced since. A turn that has not stopped stays, because its
+ * Removes the stopped turns, and the outage, whose values have been replaced since. A turn that has not stopped stays, because its
  * holder is still down, and a series of changes would otherwise take all instances down.
  */
 export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns {
   const isReleased = ({ stop, changes }: Turn): boolean =>
     stop !== undefined && changes.some((change) => !current.isCurrent(change));
   const turns = app.turns.filter((turn) => !isReleased(turn));
-  return turns.length === app.turns.length ? app : { ...app, turns };
+  const round = withoutReplacedOutage(app.round, current);
+  return turns.length === app.turns.length && round === app.round ? app : { turns, round };
+}
+
+function withoutReplacedOutage(round: Round, current: CurrentValues): Round {
+  const { outage } = round;
+  if (!outage) return round;
+  const changes = outage.changes.filter((change) => current.isCurrent(change));
+  if (changes.length === outage.changes.length) return round;
+  return { ...round, outage: changes.length > 0 ? { ...outage, changes } : undefined };
 }

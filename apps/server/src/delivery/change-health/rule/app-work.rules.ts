@@ -1,0 +1,27 @@
+// Describes an app's work for its restart turns (see ../../turns/rule/gate.rules.ts), from the logged window.
+import type { AppWork, Trouble } from '../../turns/rule/gate.rules';
+import { hasEndedProcesses } from './failure-kinds.rules';
+import { isOngoing } from './window.rules';
+import type { Failure, WatchedApp } from './window.rules';
+
+/**
+ * Crashes and reported failures, which have a `key`, do not count. An instance that is down needs no turn, and one
+ * failed restart must not let the next change reach half of the instances.
+ */
+const isFailedWork = (failure: Failure): boolean => failure.key === undefined && !hasEndedProcesses(failure);
+
+function findTrouble({ failures, gate, suspectedSince = Infinity }: WatchedApp): Trouble | undefined {
+  const failingInstances = gate?.failingInstances ?? [];
+  const ongoing = failures.filter(isFailedWork).filter(isOngoing);
+  if (ongoing.length === 0)
+    return gate?.isSuspected ? { state: 'suspected', since: suspectedSince, failingInstances } : undefined;
+  const isRecovering = ongoing.every(({ recoveringSince }) => recoveringSince !== undefined);
+  const since = Math.min(...ongoing.map(({ onsetAt }) => onsetAt));
+  return { state: isRecovering ? 'recovering' : 'worse', since, failingInstances };
+}
+
+export function toAppWork(app: WatchedApp | undefined): AppWork {
+  if (!app) return {};
+  const recoveries = app.failures.filter(isFailedWork).flatMap(({ recoveredAt }) => recoveredAt ?? []);
+  return { provenIndex: app.gate?.provenIndex, trouble: findTrouble(app), recoveredAt: Math.max(0, ...recoveries) };
+}

@@ -1,0 +1,152 @@
+import { App, listed } from '../../../../../../test/support/delivery/app-in-turns';
+import { findFirstInstances } from './gate.rules';
+import type { Trouble } from './gate.rules';
+import { describeRestarts } from './progress.rules';
+
+let app: App;
+beforeEach(() => {
+  app = new App();
+  app.work = { provenIndex: 0 };
+});
+
+const describeApp = () => describeRestarts('web', app.state, [listed('a'), listed('b', ['env'])], app);
+
+function setTrouble(state: Trouble['state'], failingInstances: string): void {
+  const since = app.work.trouble?.since ?? ++app.now;
+  app.work = { provenIndex: 0, trouble: { state, since, failingInstances: Array.from(failingInstances) } };
+}
+
+describe('the trial of new values', () => {
+  it.each([
+    ['they are unproven', 0, 29, 0],
+    ['they are proven', 10, 0, 2],
+    ['reports are missing', 0, 30, 2],
+    ['change health has yet to watch the app', undefined, 9, 0],
+    ['change health does not watch the app', undefined, 10, 2],
+  ])('if %s (index %s), after %i s permits %i turns', (_name, provenIndex, seconds, count) => {
+    app.prove();
+    app.work = { provenIndex };
+    app.now += seconds * 1_000;
+    expect(app.askAll('bcd')).toHaveLength(count);
+  });
+
+  it('is described, and does not begin again with the next instance', () => {
+    app.prove();
+    expect(describeApp()?.text).toBe('Restarting: 1 of 2 done, checking that the new values work');
+    app.now += 30_000;
+    app.askAll('bc');
+    app.report('b', 'healthy');
+    expect([app.askAll('def'), findFirstInstances(app.state)]).toEqual([['d'], ['a']]);
+  });
+
+  it('holds a further edit, which may still have the untested value, but not an undo', () => {
+    app.prove();
+    app.publish('env');
+    expect([app.ask('b'), app.ask('a', { isUndo: true })]).toEqual(['waiting', 'granted']);
+  });
+
+  it('takes 30 s for a candidate, whatever is known about the published values', () => {
+    const candidates = app.startRollout();
+    app.work = { provenIndex: Infinity };
+    app.ask('a', { candidates });
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    expect(app.askAll('bcd', { candidates })).toEqual([]);
+    app.now += 30_000;
+    expect(app.askAll('bcd', { candidates })).toHaveLength(2);
+  });
+});
+
+it('pauses the restarts during a suspicion, and continues after it', () => {
+  app.prove();
+  app.now += 60_000;
+  setTrouble('suspected', 'a');
+  expect([app.ask('b'), describeApp()?.text]).toEqual([
+    'waiting',
+    'Restarting: 1 of 2 done, paused while requests fail',
+  ]);
+  app.work = { provenIndex: 0 };
+  expect(app.askAll('bcd')).toHaveLength(2);
+});
+
+describe('an app that is worse after its first restart', () => {
+  beforeEach(() => {
+    app.prove();
+    app.now += 30_000;
+    setTrouble('worse', 'a');
+    app.ask('b');
+  });
+
+  it('stops the restarts, and says why', () => {
+    expect(app.ask('b')).toBe('stopped');
+    expect(describeApp()).toMatchObject({
+      state: 'stopped',
+      changes: [10],
+      stop: { kind: 'worse', instance: 'a' },
+      text: 'Restarts stopped after 1 of 2: requests or jobs are failing on a. 1 instance has not restarted.',
+    });
+  });
+
+  it('writes the stop only once', () => {
+    const { state } = app;
+    app.askAll('bcd');
+    expect(app.state).toBe(state);
+  });
+
+  it.each([
+    ['the same config', 'env', ['env']],
+    ['another config', 'other', ['env', 'other']],
+  ])('gives a harmless edit of %s only to the failing instance', (_name, key, keys) => {
+    app.publish(key);
+    expect([app.ask('b', { keys }), app.ask('a', { keys: [key] })]).toEqual(['waiting', 'granted']);
+    app.report('a', 'healthy');
+    expect([app.ask('b', { keys }), describeApp()?.state]).toEqual(['waiting', 'restarting']);
+    app.now += 30_000;
+    expect([app.ask('b', { keys }), describeApp()?.state]).toEqual(['stopped', 'stopped']);
+  });
+
+  it('gives a fix to half of the failing instances, once one has started with it', () => {
+    setTrouble('worse', 'abcdef');
+    app.publish('env');
+    expect(app.askAll('hgabcdef')).toEqual(['a']);
+    app.report('a', 'healthy');
+    expect(app.askAll('hgbcdef')).toEqual(['b', 'c', 'd', 'e']);
+  });
+
+  it('lets one instance try newer values if none is failing, and the others after its trial', () => {
+    setTrouble('worse', '');
+    expect(app.ask('b')).toBe('stopped');
+    app.publish('env');
+    expect(app.askAll('bcd')).toEqual(['b']);
+    app.report('b', 'healthy');
+    expect(app.askAll('cd')).toEqual([]);
+    app.now += 30_000;
+    expect(app.askAll('cd')).toEqual(['c', 'd']);
+  });
+
+  it('lets any instance restart for an undo', () => {
+    app.publish('env');
+    expect(app.ask('b', { isUndo: true })).toBe('granted');
+  });
+
+  it('lets a rollout replace the failing value, but not take it along', () => {
+    const keys = ['env', 'other'];
+    const [candidate] = app.startRollout();
+    expect(app.ask('b', { keys, candidates: [{ ...candidate!, key: 'other' }] })).toBe('stopped');
+    expect(app.ask('c', { keys, candidates: [candidate!] })).toBe('granted');
+  });
+
+  it('stays stopped when change health no longer watches, until the value is replaced', () => {
+    app.work = {};
+    expect(app.ask('b')).toBe('stopped');
+    app.publish('env');
+    expect(app.askAll('bcd')).toEqual(['b']);
+  });
+
+  it('tries the values on one more instance after a recovery', () => {
+    app.work = { provenIndex: 0, recoveredAt: ++app.now };
+    expect(describeApp()?.state).toBe('restarting');
+    expect(app.askAll('bcd')).toEqual(['b']);
+    app.report('b', 'healthy');
+    expect(app.askAll('cd')).toEqual([]);
+  });
+});

@@ -1,0 +1,126 @@
+// Decides whether an app's work permits another restart. A healthy start shows only that the service starts, so new
+// values then get a trial: the other instances wait while the first one handles requests with them. Change health
+// judges those requests, and describes them as `AppWork`.
+//
+// turn.rules.ts defines turns, rounds and candidates. Times are in milliseconds since the epoch.
+import { isPublished, isSameChange } from './turn.rules';
+import type { AppTurns, Change, Outage, Round } from './turn.rules';
+
+/** Failing work. It is `suspected` until the evidence is enough for `worse`, and `recovering` once it is good again. */
+export interface Trouble {
+  readonly state: 'suspected' | 'worse' | 'recovering';
+  /** Its onset, or Infinity while that is unknown. */
+  readonly since: number;
+  /** The connected instances whose latest work mostly failed. */
+  readonly failingInstances: readonly string[];
+}
+
+export interface AppWork {
+  /** The published values up to this log index have worked. Undefined if change health does not watch the app. */
+  readonly provenIndex?: number | undefined;
+  readonly trouble?: Trouble | undefined;
+  /** When the app last recovered from failing work. */
+  readonly recoveredAt?: number | undefined;
+}
+
+/** The parts of an instance's request for a turn that concern its app's work. */
+export interface GateAsk {
+  readonly instance: string;
+  readonly changes: readonly Change[];
+  /** Set if it also restarts for configs of another project, whose values this project cannot prove. */
+  readonly hasForeignChanges: boolean;
+  /** When the newest of the changes was made. */
+  readonly changedAt: number;
+  /** Whether every change is an undo, a restore or the return from a withdrawn candidate. */
+  readonly isUndo: boolean;
+}
+
+/** A trial ends after this time even without proof, so that missing reports cannot block the restarts. */
+export const maxTrialMs = 30_000;
+/** Change health begins to watch an app within this time, if it ever does. */
+const unwatchedTrialMs = 10_000;
+
+/** Returns whether the first instance with new values has yet to show that they work. */
+export function isOnTrial({ trial }: Round, { provenIndex }: AppWork, now: number): boolean {
+  if (!trial) return false;
+  const elapsedMs = now - trial.at;
+  // A rollout has no verdict for one instance, but halts within this time if its requests fail.
+  if (trial.index === undefined) return elapsedMs < maxTrialMs;
+  if (provenIndex === undefined) return elapsedMs < unwatchedTrialMs;
+  return provenIndex < trial.index && elapsedMs < maxTrialMs;
+}
+
+/** Returns whether an instance has started healthy with all the changes. */
+export const hasStartedWith = ({ proven }: Round, changes: readonly Change[]): boolean =>
+  changes.every((change) => proven.some((other) => isSameChange(other, change)));
+
+/** Returns the instances that are the first to restart with new values, and whose work a trial therefore needs. */
+export function findFirstInstances({ turns, round }: AppTurns): readonly string[] {
+  const firstTurns = turns.filter(({ changes }) => !hasStartedWith(round, changes));
+  return [...firstTurns, ...(round.trial ? [round.trial] : [])].map(({ instance }) => instance);
+}
+
+export const isFailing = ({ trouble }: AppWork, instance: string): boolean =>
+  trouble?.failingInstances.includes(instance) ?? false;
+
+/** Returns the outage that stops the restarts for these configs, unless an instance has restarted since, as with a fix. */
+export function findStoppingOutage({ turns, round }: AppTurns, keys: readonly string[]): Outage | undefined {
+  const { outage, lastFinishedAt = 0 } = round;
+  if (!outage || turns.length > 0 || outage.at < lastFinishedAt) return undefined;
+  return outage.changes.some(({ key }) => keys.includes(key)) ? outage : undefined;
+}
+
+/** A rollout judges its candidates. It may replace the failing value, but must not spread that value along with them. */
+function isJudgedByRollout({ changes }: GateAsk, round: Round): boolean {
+  const candidates = changes.filter((change) => !isPublished(change));
+  const replacesLatestValue = candidates.some(({ key }) => round.changes.some((change) => change.key === key));
+  return replacesLatestValue || (candidates.length > 0 && candidates.length === changes.length);
+}
+
+/** Returns the status of an ask that must not get a turn now. */
+export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number): 'waiting' | 'stopped' | undefined {
+  if (ask.isUndo || isFailing(work, ask.instance)) return undefined;
+  const { round } = app;
+  const { trouble } = work;
+  const trialHold = isOnTrial(round, work, now) ? 'waiting' : undefined;
+  if (isJudgedByRollout(ask, round)) return trialHold;
+  if (!trouble) {
+    // Change health stops watching an app that does not recover, which is no reason to continue.
+    const hasFailed = (change: Change): boolean =>
+      round.outage?.changes.some((it) => isSameChange(it, change)) ?? false;
+    return ask.changes.some(hasFailed) ? 'stopped' : trialHold;
+  }
+
+  const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
+  const mayBeFix = ask.changedAt > trouble.since || ask.hasForeignChanges;
+  if (!mayBeFix) return troubleHold;
+  // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
+  if (trouble.failingInstances.length === 0) return trialHold;
+  const hasFixFailed = app.turns.length === 0 && !trialHold && hasStartedWith(round, ask.changes);
+  return hasFixFailed ? troubleHold : 'waiting';
+}
+
+/** Records that an outage has stopped the restarts for these changes. Returns the same object if that is known. */
+export function recordOutage(app: AppTurns, ask: GateAsk, { trouble }: AppWork, now: number): AppTurns {
+  const known = app.round.outage;
+  const added = ask.changes.filter(
+    (change) => isPublished(change) && !known?.changes.some((other) => isSameChange(other, change)),
+  );
+  const changes = [...(known?.changes ?? []), ...added];
+  const isCurrent = known !== undefined && known.at >= (app.round.lastFinishedAt ?? 0);
+  if (changes.length === 0 || (isCurrent && added.length === 0)) return app;
+  const instance = trouble?.failingInstances[0] ?? known?.instance;
+  const onsetAt = trouble?.since ?? known?.onsetAt ?? now;
+  return { ...app, round: { ...app.round, outage: { changes, instance, onsetAt, at: now } } };
+}
+
+/**
+ * Ends the stop once the app has recovered. The failing instance may only have been removed, so the values need a new
+ * trial on one instance.
+ */
+export function withoutEndedOutage(app: AppTurns, { trouble, recoveredAt = 0 }: AppWork): AppTurns {
+  const { outage, proven } = app.round;
+  if (!outage || trouble || recoveredAt < outage.onsetAt) return app;
+  const stillProven = proven.filter((change) => !outage.changes.some((other) => isSameChange(other, change)));
+  return { ...app, round: { ...app.round, outage: undefined, proven: stillProven } };
+}

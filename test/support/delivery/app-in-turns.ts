@@ -1,0 +1,112 @@
+// Drives the pure rules of restart turns, for their unit tests.
+import type { HeldCandidate } from '../../../apps/server/src/delivery/instances/loads.rules';
+import type { AppWork } from '../../../apps/server/src/delivery/turns/rule/gate.rules';
+import { classifyChanges, decide, findChanges } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
+import type { Ask, Decision } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
+import { HolderWatch } from '../../../apps/server/src/delivery/turns/rule/holder-watch';
+import type { ListedInstance } from '../../../apps/server/src/delivery/turns/rule/progress.rules';
+import { recordGoodbye, recordResult } from '../../../apps/server/src/delivery/turns/rule/result.rules';
+import type { Result } from '../../../apps/server/src/delivery/turns/rule/result.rules';
+import { noTurns, withoutReleased } from '../../../apps/server/src/delivery/turns/rule/turn.rules';
+import type { AppTurns, Change, CurrentValues } from '../../../apps/server/src/delivery/turns/rule/turn.rules';
+
+export interface AskOptions extends Partial<Ask> {
+  readonly keys?: readonly string[];
+  readonly index?: number;
+  readonly candidates?: readonly HeldCandidate[];
+}
+
+/** An app of eight instances with the configs `env` and `other`. A client is named like its instance by default. */
+export class App implements CurrentValues {
+  now = 0;
+  index = 10;
+  /** By default, change health is off. */
+  work: AppWork = { provenIndex: Infinity };
+  readonly #madeAt = new Map<number, number>();
+  readonly attempts = new Set<number>();
+  readonly #indexes = new Map([
+    ['env', 10],
+    ['other', 5],
+  ]);
+  readonly #watch = new HolderWatch();
+  #state = noTurns;
+
+  get state(): AppTurns {
+    return withoutReleased(this.#state, this);
+  }
+
+  get holders(): readonly string[] {
+    return this.state.turns.map(({ instance, stop }) => (stop ? `${instance} ${stop.kind}` : instance));
+  }
+
+  changeOf: CurrentValues['changeOf'] = (key, candidates) => {
+    const index = this.#indexes.get(key);
+    const candidate = candidates.find((held) => held.key === key && this.attempts.has(held.attempt));
+    if (candidate) return { key, index: candidate.attempt, rollout: candidate.rollout };
+    return index === undefined ? undefined : { key, index };
+  };
+
+  isCurrent: CurrentValues['isCurrent'] = ({ key, index, rollout }) =>
+    rollout === undefined ? this.#indexes.get(key) === index : this.attempts.has(index);
+
+  publish(key: string): void {
+    this.#indexes.set(key, ++this.index);
+    this.#madeAt.set(this.index, ++this.now);
+  }
+
+  startRollout(): readonly HeldCandidate[] {
+    this.attempts.add(++this.index);
+    return [{ key: 'env', rollout: 'r', attempt: this.index }];
+  }
+
+  ask(
+    instance: string,
+    { keys = ['env'], index = this.index, candidates = [], isUndo = false, ...fields }: AskOptions = {},
+  ): Decision['status'] {
+    const defaults = { instance, client: instance, command: 'web', exits: false, maxUnavailable: '25%' };
+    const asked = findChanges(keys, { index, candidates }, this);
+    const originOf = (change: Change) => ({ madeAt: this.#madeAt.get(change.index) ?? 0, isUndo });
+    const ask = { ...defaults, ...asked, ...classifyChanges(asked, originOf, this.work), ...fields };
+    const { status, app } = decide(this.state, ask, { instanceCount: 8, work: this.work, now: ++this.now });
+    this.#state = app;
+    return status;
+  }
+
+  askAll(instances: string, options?: AskOptions): readonly string[] {
+    return Array.from(instances).filter((instance) => this.ask(instance, options) === 'granted');
+  }
+
+  report(instance: string, result: Result['result'], fields: Partial<Result> = {}): void {
+    const values = { index: this.index, candidates: [] };
+    const start = { instance, client: instance, command: 'web', values, startedAt: ++this.now };
+    const report = { ...start, result, failure: { kind: 'exit' }, ...fields } as Result;
+    this.#state = recordResult(this.state, report, this, ++this.now);
+  }
+
+  leave(instance: string, client = instance): void {
+    this.#state = recordGoodbye(this.state, { instance, client });
+  }
+
+  /** Lets the leader see these instances for some time. */
+  watch(seconds: number, connected: readonly ListedInstance[]): void {
+    this.#state = this.#watch.step(this.state, connected, this.now);
+    this.now += seconds * 1_000;
+    this.#state = this.#watch.step(this.state, connected, this.now);
+  }
+
+  /** Lets `a` restart with the current values. */
+  prove(options?: AskOptions): this {
+    this.ask('a', options);
+    this.report('a', 'healthy');
+    return this;
+  }
+}
+
+export const listed = (instance: string, unreadKeys?: readonly string[]): ListedInstance => ({
+  app: 'web',
+  instance,
+  appliedIndex: 9,
+  lost: false,
+  takesTurns: true,
+  ...(unreadKeys && { unreadKeys }),
+});
