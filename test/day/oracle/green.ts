@@ -22,8 +22,10 @@ export function checkFalseGreen(day: Timeline): readonly Finding[] {
 }
 
 export function checkGreen(day: Timeline): readonly Finding[] {
+  // Work belongs to the values that did it, so the 60 s begin again with each change, and with its first use.
+  const newValueTimes = day.changes.flatMap((change) => [change.at, day.firstUseOf(change)]).sort((a, b) => a - b);
   return day.goodPeriods
-    .flatMap((period) => splitAtNewValues(day, period))
+    .flatMap((period) => split(period, newValueTimes))
     .flatMap(({ from, to }): Finding | [] => {
       const watched = within(day.statements, day.deadline(from, greenAfterMs), to).filter(
         ({ at, changes }) => changes.some(({ until }) => at < until) && !day.isAfterLeaderChange(at),
@@ -35,10 +37,8 @@ export function checkGreen(day: Timeline): readonly Finding[] {
     });
 }
 
-/** Work belongs to the values that did it, so the 60 s begin again with each change, and with its first use. */
-function splitAtNewValues(day: Timeline, { from, to }: Period): readonly Period[] {
-  const times = day.changes.flatMap((change) => [change.at, day.firstUseOf(change)]);
-  const starts = [from, ...times.filter((at) => from < at && at < to).sort((a, b) => a - b)];
+function split({ from, to }: Period, times: readonly number[]): readonly Period[] {
+  const starts = [from, ...times.filter((at) => from < at && at < to)];
   return starts.map((start, position) => ({ from: start, to: starts[position + 1] ?? to }));
 }
 
