@@ -27,6 +27,7 @@ jobs:
             nightly,
             model,
             drills,
+            real-days,
             formats,
             interop,
             languages,
@@ -39,6 +40,7 @@ jobs:
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }
+          - { part: real-days, node: '20.19' }
           - { part: sdks, node: '20.19' }
           - { part: generated, node: '20.19' }
           - { part: kubernetes, node: '20.19' }

@@ -15,6 +15,7 @@ import type { OpenWorld, Plan } from './world';
 const usage = `npm run day -- [--days 2000] [--first 1000000] [--setup NAME] [--minutes ${defaultMinutes}] [--trace]
   --setup    one of ${setupNames.join(', ')}. Otherwise, the seeds take them in turn
   --trace    prints the timeline of each day. The default is then one day
+npm run day -- --real --help  describes the day with real processes, and its replay
 Tune the rules on seeds below 100000, so that the default ones remain a fair test.`;
 
 const { load } = createRequire(__filename)('../sim/register.cjs') as {
@@ -22,6 +23,9 @@ const { load } = createRequire(__filename)('../sim/register.cjs') as {
 };
 const loadVirtualWorld = (mutant: Mutant | null): OpenWorld =>
   load(join(__dirname, 'virtual', 'virtual-world.ts'), mutant).openVirtualWorld;
+
+/** Only a real day needs the cluster's harness, which takes seconds to load. */
+const loadRealDay = (): typeof import('./real/real-day') => createRequire(__filename)('./real/real-day.ts');
 
 interface Options {
   readonly minutes: number;
@@ -47,6 +51,7 @@ async function checkInvariants(plans: readonly Plan[], options: Options): Promis
 }
 
 async function main(): Promise<number> {
+  if (process.argv.some((argument) => /^--(real|replay)\b/.test(argument))) return loadRealDay().runRealDay();
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
   const { values } = parseArgs({ options: { days: text, first: text, setup: text, minutes: text, trace: flag } });
   const days = Number(values.days ?? (values.trace ? 1 : 2_000));

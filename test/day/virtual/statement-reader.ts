@@ -1,24 +1,11 @@
-import type { ChangeHealthDto } from '../../../apps/server/src/delivery/change-health/api/change-health.dto';
 import { ChangeHealthReader } from '../../../apps/server/src/delivery/change-health/api/change-health-reader';
 import type { PublishedChange } from '../../../apps/server/src/delivery/change-health/api/change-health-reader';
 import { InstancesService } from '../../../apps/server/src/delivery/instances/instances.service';
 import { RolloutReader } from '../../../apps/server/src/delivery/rollouts/api/rollout-reader';
 import type { RolloutDto } from '../../../apps/server/src/delivery/rollouts/api/rollouts.dto';
+import { homeOf, toChangeStatement, toRolloutStatement } from '../statements';
 import type { ChangeStatement, RolloutStatement, Statements } from '../world';
 import type { VirtualNode } from './cluster/virtual-node';
-import { loadConsoleModule } from './console-module';
-
-interface Status {
-  readonly environment: null;
-  readonly connections: object;
-}
-
-const { healthOf } = loadConsoleModule<{
-  healthOf(statuses: readonly Status[], failingAppsOf: (status: Status) => readonly string[]): Statements['home'];
-}>('screens/home/production-health');
-const { listFailingApps } = loadConsoleModule<{
-  listFailingApps(connections: object, elsewhere: readonly never[]): readonly string[];
-}>('screens/change-health/app-status');
 
 /** A change that has no health by this age gets one only if it becomes a suspect. */
 const maxUnwatchedAgeMs = 120_000;
@@ -49,7 +36,7 @@ export class StatementReader {
   async read(node: VirtualNode): Promise<Statements> {
     const instances = node.container.get(InstancesService);
     const connections = (await instances.summarize([this.projectId])).connectionsOf(this.projectId);
-    const home = healthOf([{ environment: null, connections }], () => listFailingApps(connections, []));
+    const home = homeOf(connections);
     const [restarts] = connections.restarts?.length ? ((await instances.list(this.projectId)).restarts ?? []) : [];
     return {
       home,
@@ -72,13 +59,8 @@ export class StatementReader {
       const endsAtMs = health ? Date.parse(health.until) : Date.parse(createdAt) + maxUnwatchedAgeMs;
       const isOngoing = health?.state === 'worse' || health?.state === 'watching';
       if (endsAtMs < wallClockMs && !isOngoing) this.#unsettledIndexes.delete(index);
-      return health ? this.#toChangeStatement(index, health) : [];
+      return health ? toChangeStatement(index, health, this.dayStartsAtMs) : [];
     });
-  }
-
-  #toChangeStatement(index: number, health: ChangeHealthDto): ChangeStatement {
-    const { state, reason, until, suspects, lessLikely, message } = health;
-    return { index, state, reason, until: Date.parse(until) - this.dayStartsAtMs, suspects, lessLikely, message };
   }
 
   async #readRollouts(node: VirtualNode): Promise<readonly RolloutStatement[]> {
@@ -87,7 +69,7 @@ export class StatementReader {
       const rollout = await node.container.get(RolloutReader).get(id, node.createContext());
       const isFinal = rollout.state === 'halted' && (rollout.recovery?.final ?? true);
       if (rollout.state === 'finished' || isFinal) this.#unsettledRolloutIds.delete(id);
-      statements.push(toRolloutStatement(rollout));
+      statements.push(toRolloutStatement(rollout, exitCodes[rollout.state]));
     }
     return statements;
   }
@@ -95,19 +77,3 @@ export class StatementReader {
 
 /** These are the exit codes of `followRollout` in `cg`. */
 const exitCodes: Partial<Record<RolloutDto['state'], number>> = { finished: 0, halted: 1 };
-
-function toRolloutStatement(rollout: RolloutDto): RolloutStatement {
-  const { requestId, state, stage, reason, waitingFor, untested, recovery, apps, assessments, untried } = rollout;
-  return {
-    id: requestId,
-    state: state as RolloutStatement['state'],
-    stage,
-    reason,
-    waitingFor,
-    untested,
-    recovery,
-    exitCode: exitCodes[state],
-    instanceCount: apps.reduce((sum, { total }) => sum + total, 0),
-    notes: [...(assessments ?? []), ...untried].map(({ message }) => message),
-  };
-}

@@ -25,7 +25,7 @@ export async function buildStarter(): Promise<string> {
   return join(await install('spring-starter', steps.join('; '), join(module, 'src/main')), 'starter.jar');
 }
 
-async function installLibraries({ boot, cloud }: SpringVersion, libraries: readonly Library[]): Promise<string> {
+export async function installLibraries({ boot, cloud }: SpringVersion, libraries: readonly Library[]): Promise<string> {
   const flags = `-Dboot=${boot} -Dcloud=${cloud} -P${libraries.join()}`;
   const script = `${maven} dependency:copy-dependencies -DoutputDirectory=jars ${flags}`;
   return join(await install('spring-starter-libraries', script, join(sources, 'dependencies')), 'jars', '*');

@@ -6,7 +6,7 @@ import * as values from '@config-guardian/values';
 
 type Exports = Record<string | symbol, unknown>;
 
-const sources = join(__dirname, '..', '..', '..', 'apps', 'console', 'src');
+const sources = join(__dirname, '..', '..', 'apps', 'console', 'src');
 const loaded = new Map<string, Exports>();
 
 /**
@@ -38,5 +38,5 @@ function load(path: string): Exports {
 function importFrom(folder: string, name: string): Exports {
   if (name === '@config-guardian/values') return values;
   if (name.startsWith('.')) return load(resolve(folder, name));
-  throw new Error(`the console's function uses ${name}, which the virtual day does not load`);
+  throw new Error(`the console's function uses ${name}, which the random day does not load`);
 }
