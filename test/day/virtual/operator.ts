@@ -62,6 +62,10 @@ export class Operator {
 
   /** `suspects` are the changes that the banner names, the most likely one first. */
   async restore(suspects: readonly number[]): Promise<Outcome> {
+    const path = `/v1/projects/${this.#projectId}/restorations`;
+    const lastGood = await this.#call<Proposal & { worseApps: readonly string[] }>('POST', path, { lastGood: true });
+    if (lastGood.items.length > 0) return this.#submit(lastGood, { title: 'Restore', isRollback: true });
+    if (lastGood.worseApps.length > 0) throw new Refusal('The configs have their last good values.');
     const [mostLikely] = suspects;
     if (mostLikely === undefined) throw new Refusal('The banner offers nothing.');
     const proposal = await this.#propose(`/v1/activity/${mostLikely}/undo`, {});

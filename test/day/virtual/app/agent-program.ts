@@ -3,6 +3,7 @@ import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import files from 'node:fs/promises';
 import http from 'node:http';
+import v8 from 'node:v8';
 import { runAgent } from '../../../../apps/cli/src/agent/agent';
 import { AgentLog } from '../../../../apps/cli/src/agent/agent-log';
 import { parseSettings } from '../../../../apps/cli/src/agent/settings/parse-settings';
@@ -132,6 +133,8 @@ export function interceptAgentSystem(intercept: Intercept): void {
     return agent;
   };
   intercept(files, 'readFile', async (process) => Buffer.from(agentOf(process).host.apiKey));
+  // With `--metrics`, the agent trades speed for a small heap.
+  intercept(v8, 'setFlagsFromString', () => undefined);
   intercept(AgentLog.prototype, 'info', (process, message: string) => process.log(message));
   intercept(AgentLog.prototype, 'warn', (process, message: string) => process.log(message));
   intercept(http, 'createServer', (process, _options: object, listener: RequestListener) =>

@@ -5,6 +5,7 @@ import { ConfigRevisionEntity } from '../../../../apps/server/src/content/config
 import { RequestItemEntity } from '../../../../apps/server/src/content/write-gate/tables/request-item.entity';
 import { RolloutEventEntity } from '../../../../apps/server/src/content/write-gate/tables/rollout.entity';
 import { ClosedWindowEntity } from '../../../../apps/server/src/delivery/change-health/log/health.entity';
+import { AuditRecordEntity } from '../../../../apps/server/src/storage/consensus/tables/audit-record.entity';
 import type { HistoryTables } from './history-tables';
 
 /**
@@ -27,7 +28,7 @@ function toChanges(revisions: readonly ConfigRevisionEntity[]) {
   const indexes = [...new Set(revisions.map(({ modIndex }) => modIndex))].sort((a, b) => a - b);
   return indexes.map((index) => {
     const own = revisions.filter(({ modIndex }) => modIndex === index);
-    return { index, createdAt: new Date(own[0]!.createdAt), keys: own.map(({ key }) => key), revisions: own };
+    return { index, createdAt: new Date(own[0]!.createdAt), keys: own.map(({ key }) => key) };
   });
 }
 
@@ -49,29 +50,16 @@ const healthQueries: readonly KnownQuery[] = [
         .slice(0, limitOf(sql)),
   },
   {
-    marker: 'AS "contentIds"',
-    answer: (tables, [, keys, last]: [unknown, string[], number], sql) => {
-      const latest = keys.flatMap((key) =>
-        revisionsOf(tables, key)
-          .filter(({ modIndex }) => modIndex <= last)
-          .slice(-limitOf(sql)),
-      );
-      const idOf = ({ key, content }: ConfigRevisionEntity): number =>
-        1 + latest.findIndex((other) => other.key === key && other.content === content);
-      return toChanges(latest).map((change) => ({
-        ...change,
-        contentIds: Object.fromEntries(change.revisions.map((revision) => [revision.key, idOf(revision)])),
-      }));
-    },
-  },
-  {
     marker: 'AS "isUndo"',
-    answer: (tables, [index]: [number]) => {
+    answer: (tables, [index, , restoreCommand]: [number, unknown, string]) => {
       const changeset = tables.of(ChangesetEntity).find((row) => row.index === index);
+      const isRestore = tables
+        .of(AuditRecordEntity)
+        .some((row) => row.index === index && row.command === restoreCommand);
       const isRollback = tables
         .of(ConfigRevisionEntity)
         .some(({ modIndex, targetVersion, version }) => modIndex === index && targetVersion === version - 2);
-      return [{ isUndo: Boolean(changeset?.reverts ?? changeset?.undoesIndex) || isRollback }];
+      return [{ isUndo: Boolean(changeset?.reverts ?? changeset?.undoesIndex) || isRestore || isRollback }];
     },
   },
   { marker: `content LIKE '%"$secret"%'`, answer: () => [] },
@@ -114,6 +102,20 @@ const rolloutQueries: readonly KnownQuery[] = [
 ];
 
 const changeQueries: readonly KnownQuery[] = [
+  {
+    marker: 'AS "replacedAt"',
+    answer: (tables, [, keys, indexes]: [unknown, string[], number[]]) =>
+      [...new Set(keys)].flatMap((key) => {
+        const index = Math.min(...indexes.filter((_index, position) => keys[position] === key));
+        const revisions = revisionsOf(tables, key);
+        const successor = revisions.find(({ modIndex }) => modIndex > index);
+        if (!successor) return [];
+        const { version = null, content } = revisions.findLast(({ modIndex }) => modIndex <= index) ?? {};
+        const { projectId, createdAt: replacedAt } = successor;
+        const bytes = content?.length ?? 0;
+        return { projectId, key, index, version, baseVersion: null, bytes, isRemoved: false, replacedAt };
+      }),
+  },
   {
     marker: 'SELECT changesets.id AS "changesetId"',
     answer: (tables, [index]: [number]) => {
