@@ -98,6 +98,31 @@ async function restartAfterBadChange(staged: StagedProject): Promise<void> {
   expect((await staged.healthOf(bad))?.suspects[0]).toBe(bad);
 }
 
+async function restoreAcrossLeaders(staged: StagedProject): Promise<void> {
+  const { cluster, project } = staged;
+  const path = `/v1/projects/${project.projectId}`;
+  await startWorkers(staged);
+  const bad = await staged.publish(key, { origin: 'emergency' }, 1);
+  await staged.waitForHealth(bad, 'worse');
+  // This change was made before stages were required, so no undo of it could skip them.
+  await cluster.admin.do('PUT', `${path}/safeguards`, { stages: [{ percent: 100, seconds: 3_600 }] });
+  await replaceLeader(staged);
+
+  const { items } = (await staged.send('POST', `${path}/restorations`, { lastGood: true })).body;
+  expect(items).toMatchObject([{ key, content: { origin: 'initial' } }]);
+  const restore = await staged.send('POST', '/v1/changesets', { title: 'Restore', isRollback: true, items });
+
+  expect(restore).toMatchObject({ status: 201 });
+  await staged.waitForHealth(bad, 'recovered');
+  await cluster.waitForConvergence();
+}
+
+it.each(Object.entries(engines))(
+  'with %s, the last good values are restored without required stages, although the leader is killed before',
+  (_engine, withEngine) => withEngine((cluster) => withStagedProject(cluster, restoreAcrossLeaders), {}),
+  2 * hangTimeoutMs,
+);
+
 it.each(Object.entries(engines))(
   'with %s, a change that joined a window is the first suspect, although every node restarts right after it',
   (_engine, withEngine) => withEngine((cluster) => withStagedProject(cluster, restartAfterBadChange), {}),

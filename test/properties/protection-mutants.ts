@@ -72,6 +72,12 @@ export const mutants: readonly Mutant[] = [
     replace: 'isUndoInWindow(state, rules, write, 0)',
   },
   {
+    name: 'restores the last good values without approval',
+    file: policyRules,
+    find: "restoreInWindow: ['approval'],",
+    replace: 'restoreInWindow: [],',
+  },
+  {
     name: 'uses the undo window of earlier protection settings',
     file: policyRules,
     find: 'return Date.parse(undoable.changedAt ?? before.updatedAt) + undoHours * hourMs > atMs;',
