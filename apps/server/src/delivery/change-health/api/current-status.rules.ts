@@ -1,4 +1,5 @@
 // Describes what an open window shows about its apps now, beyond the verdict on each change.
+import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { describeFailure } from '../rule/messages.rules';
 import { isBlamed, isOngoing, openSuspectsOf, reportMs } from '../rule/window.rules';
 import type { Failure, HealthWindow, WatchedApp } from '../rule/window.rules';
@@ -33,7 +34,7 @@ export function describeOngoingFailures(
 export function findUncountedApps({ apps, openedAt, observedUntil }: HealthWindow): readonly string[] {
   const hasFirstReports = observedUntil - openedAt >= 2 * reportMs;
   const isUncounted = ({ before = {}, work, failures, suspectedSince }: WatchedApp): boolean =>
-    Object.values(before).every((count) => !count?.all) &&
+    !Object.keys(before).some(isResponsesOrOutcomes) &&
     work.length === 0 &&
     failures.length === 0 &&
     suspectedSince === undefined;
