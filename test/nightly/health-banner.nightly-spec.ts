@@ -58,7 +58,7 @@ describeConsole('the console while an app is worse', () => {
     const { items } = (await world.as(reviewer, 'get', `/v1/requests?projectId=${fixture.project.id}`).expect(200))
       .body;
     await world.as(reviewer, 'post', `/v1/requests/${items[0].id}/approve`).send({ hash: items[0].hash }).expect(200);
-    await banner.getByText('No recovery seen yet').waitFor();
+    await banner.getByText('The recovery is not confirmed yet').waitFor();
     expect(await readMenu()).toBe(1);
     await suite.run(30, 'good');
     await banner.waitFor({ state: 'hidden' });

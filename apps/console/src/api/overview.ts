@@ -1,9 +1,19 @@
-import { queryOptions } from '@tanstack/react-query';
+import { type InfiniteData, queryOptions } from '@tanstack/react-query';
+import { healthPollIntervalMs } from './change-health';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
 import { fetchAllPages, filteredPagedQuery } from './queries';
 
 export const homePollIntervalMs = 30_000;
+
+type OverviewPages = InfiniteData<{ readonly items: readonly ApiSchemas['ProjectOverviewDto'][] }>;
+
+/** A green or red dot can become false within seconds. */
+const showsVerdict = (data: OverviewPages | undefined): boolean =>
+  (data?.pages ?? [])
+    .flatMap(({ items }) => items)
+    .flatMap(({ environments }) => environments)
+    .some(({ connections }) => connections.workingApps?.length || connections.failingApps.length);
 
 /** Each project carries the nodes that are missing from its connections. */
 export const overviewQuery = (q: string) => ({
@@ -15,7 +25,8 @@ export const overviewQuery = (q: string) => ({
     return { items: items.map((item) => ({ ...item, unreachableNodes })), nextCursor };
   }),
   staleTime: 0,
-  refetchInterval: homePollIntervalMs,
+  refetchInterval: ({ state }: { readonly state: { readonly data: OverviewPages | undefined } }) =>
+    showsVerdict(state.data) ? healthPollIntervalMs : homePollIntervalMs,
 });
 
 export type WaitingLink = ApiSchemas['WaitingLinkDto'];

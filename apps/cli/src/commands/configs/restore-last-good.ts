@@ -38,7 +38,7 @@ export async function restoreLastGood(context: Context, options: ChangeOptions):
     isLastGood: true,
     needsConfirmation: true,
     emptyMessage: isComplete
-      ? 'The configs have their last good values already. No recovery seen yet.'
+      ? 'The configs have their last good values already. The recovery is not confirmed yet.'
       : 'There is nothing to restore here.',
   }).finally(() => reportChangedSecrets(context, changedSecrets));
   if (skippedKeys.length > 0) abortCommand('differs', `Incomplete: skipped ${listNames(skippedKeys)}.`);

@@ -216,7 +216,7 @@ it('undoes a rotation in two clicks', async () => {
 });
 
 it.each([
-  [/have their last good values. No recovery seen yet/, 'production', { isUndone: true }],
+  [/have their last good values. The recovery is not confirmed yet/, 'production', { isUndone: true }],
   [/is already undone, or its previous value is not kept/, 'production', { rotation: { name: 'db' } }],
   [/Ask an editor to undo it/, 'staging', {}],
 ])('explains a missing undo: %s', async (text, environment, fields) => {

@@ -23,7 +23,9 @@ export function Remedies({ incident: { id, change, otherSuspects, apps } }: { re
   if (editableIds.length === 0)
     return (
       <span>
-        {suspects.every(({ isUndone }) => isUndone) ? 'Undone. No recovery seen yet.' : 'Ask an editor to undo it.'}
+        {suspects.every(({ isUndone }) => isUndone)
+          ? 'Undone. The recovery is not confirmed yet.'
+          : 'Ask an editor to undo it.'}
       </span>
     );
 

@@ -31,7 +31,7 @@ export function RestoreValues({ incidentId, projectIds }: RestoreValuesProps) {
   const isRestored = !isOffered && worseApps.length > 0 && changedSecrets.length + linkedConfigs.length === 0;
   return (
     <>
-      {isRestored && <strong>The configs have their last good values. No recovery seen yet.</strong>}
+      {isRestored && <strong>The configs have their last good values. The recovery is not confirmed yet.</strong>}
       {isOffered && (
         <Button size="xs" color="red" onClick={dialog.open}>
           {title}
