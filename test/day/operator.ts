@@ -1,7 +1,7 @@
 // Generates a day's actions. Some are spontaneous, and others are what a person on call would do next. The choices
 // depend only on the seed and on what the world returns, so a day on the virtual clock repeats exactly.
 import { Random } from '../sim/random';
-import { takesTurns } from './history';
+import { countsRequests, takesTurns } from './history';
 import type { Situation } from './situation';
 import { requiredStages, setupNames } from './world';
 import type { Action, ConfigKey, Effect, Plan, Publish, SetupName, Stage } from './world';
@@ -151,7 +151,8 @@ export class Operator {
 
   /** The default stages take half an hour, which only a change that should halt can afford. */
   private drawStages(effect: Effect): readonly Stage[] {
-    const isExpectedToHalt = effect !== 'harmless' && this.plan.setup !== 'agent';
+    const isExpectedToHalt =
+      effect !== 'harmless' && countsRequests(this.plan.setup) && !this.situation.has('incident', this.now);
     if (isExpectedToHalt && this.random.happens(0.4)) return defaultStages;
     if (this.plan.requiresStages) return requiredStages;
     return isExpectedToHalt && this.random.happens(0.3) ? stagesOf(600, 100) : this.random.pick(shortStages)!;
@@ -188,10 +189,14 @@ export class Operator {
 
   private startIncident(): Action | undefined {
     if (this.situation.has('incident', this.now)) return undefined;
+    // A long incident fills most of the ten minutes that make an app's baseline.
+    const isLong = this.random.happens(0.25);
+    const seconds = isLong ? this.random.between(480, 600) : this.random.between(5, 240);
     // Someone takes the incident for a wrong value, and tries a change in stages.
-    if (this.random.happens(0.4))
-      this.later(20, 90, () => this.publish(this.random.pick<Effect>(['harmless', 'fails-requests'])!, true));
-    return { kind: 'incident', durationMs: this.drawMs(5, 240) };
+    const effect = this.random.happens(0.6) ? 'fails-requests' : 'harmless';
+    if (isLong) this.later(400, seconds, () => this.publish(effect, true));
+    else if (this.random.happens(0.4)) this.later(20, 90, () => this.publish(effect, true));
+    return { kind: 'incident', durationMs: seconds * 1_000 };
   }
 
   private stopApp(): Action | undefined {
