@@ -165,7 +165,7 @@ export const fleetMutants: readonly FleetMutant[] = [
   withoutSignal('probes', 'unready: not halted'),
   withoutSignal('refusals', 'refusals: not halted'),
   withoutSignal('latency', 'slowness: not halted'),
-  without('clean exits', 'rollouts/rule/verdict.rules', '...exitFindings', '', 'clean-exit: not halted'),
+  without('clean exits', 'rollouts/rule/verdict.rules', '...judgeExits(view)', '', 'clean-exit: not halted'),
   without('the tolerated share', 'judging/signals.rules', 'goodShare - ', '1 - ', 'good: stuck'),
   without('the earlier share', 'judging/signals.rules', 'toleratedFactor = 1.5', 'toleratedFactor = 0', falseHalt),
   without(

@@ -14,16 +14,22 @@ export const loadToleranceMs = 500;
 export const loadAt = ({ loads }: Pick<Process, 'loads'>, at: number): Load | undefined =>
   loads?.findLast((load) => load.at <= at);
 
-/** Gives each process the loads of its instance, and marks the ends that were ordered (`wasStopped`). */
-export function joinAgents<Joined extends Process>(processes: readonly Joined[]): readonly Joined[] {
+/**
+ * Gives each process the loads of its instance, and marks the ends that were ordered (`wasStopped`). `otherAgents` only
+ * contribute their loads.
+ */
+export function joinAgents<Joined extends Process>(
+  processes: readonly Joined[],
+  otherAgents: readonly Process[] = [],
+): readonly Joined[] {
   const agentsByInstance = groupBy(
-    processes.filter(({ loads }) => loads?.length),
+    [...processes, ...otherAgents].filter(({ loads }) => loads?.length),
     instanceKeyOf,
   );
   return processes.map((process) => {
+    // A process that takes turns and reports no loads, as the Spring starter does, exits in order to restart.
+    if (process.takesTurns && process.hasLeft && !process.loads?.length) return { ...process, wasStopped: true };
     if (process.isAgent) return hasLeftOnSignal(process) ? { ...process, wasStopped: true } : process;
-    // An application that takes turns by itself, as the Spring starter does, exits in order to restart.
-    if (process.takesTurns && process.hasLeft) return { ...process, wasStopped: true };
     const agents = agentsByInstance.size > 0 ? agentsByInstance.get(instanceKeyOf(process)) : undefined;
     return agents ? joinService(process, agents) : process;
   });

@@ -61,11 +61,13 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
   };
 }
 
+/** Returns the baseline's failure share, which does not depend on how long the counts took. */
+export const earlierShareOf = (signal: string, before: Count, app: AppBaseline): number =>
+  baselineOf(signal, { ...before, seconds: 0 }, app).badPerEvent;
+
 /** Returns whether at least half of the signal's events failed before the change. The requirement is then 20% or less. */
-export function wasFailingBefore(signal: string, before: Count, app: AppBaseline): boolean {
-  // The duration affects only the baseline's throughput, which is not needed here.
-  return isFailureSignal(signal) && baselineOf(signal, { ...before, seconds: 0 }, app).badPerEvent >= failingShare;
-}
+export const wasFailingBefore = (signal: string, before: Count, app: AppBaseline): boolean =>
+  isFailureSignal(signal) && earlierShareOf(signal, before, app) >= failingShare;
 
 /** Returns whether either source has enough events for a baseline. */
 export const hasBaseline = (signal: string, before: Count, app: AppBaseline): boolean =>

@@ -7,16 +7,17 @@ import type { AppFacts } from './trial.rules';
 export const hourMs = 3_600_000;
 
 /**
- * `running` has the processes that run at `now`. `ended` has those that ended in the ten minutes before it (`youthMs`),
- * at an age of under ten minutes. The result is empty if none has ended, and otherwise has:
+ * `running` has the processes that run at `now`. `allEnded` has those that ended in the ten minutes before it (`youthMs`),
+ * at an age of under ten minutes. The result is empty if none has ended by itself, and otherwise has:
  * - `earlierLossRate`: the crashes per hour of process time. A crash is an end without a clean shutdown (`hasLeft`).
  * - `isShortLived`: whether processes keep ending, as those of a cron job or a crash loop do.
  */
 export function summarizeEarlierEnds(
-  ended: readonly Process[],
+  allEnded: readonly Process[],
   running: readonly Process[],
   now: number,
 ): Pick<AppFacts, 'earlierLossRate' | 'isShortLived'> {
+  const ended = allEnded.filter(({ wasStopped }) => !wasStopped);
   if (ended.length === 0) return {};
   const periodStart = now - youthMs;
   const uptimeOf = ({ startedAt, lastSeenAt }: Process): number => lastSeenAt - Math.max(startedAt, periodStart);

@@ -22,7 +22,8 @@ const hasExitedEarly = ({ hasLeft, lastSeenAt, roleSince }: ObservedProcess): bo
 
 /** Returns one finding, or none. */
 export function judgeExits({ trial, app, processes, now }: AppView): readonly Finding[] {
-  const holders = processes.filter(({ role }) => role === 'holder');
+  // A holder that was told to end shows nothing, neither for the change nor against it.
+  const holders = processes.filter(({ role, wasStopped }) => role === 'holder' && !wasStopped);
   // The processes of a short-lived app, such as a cron job, kept ending before the change too. In any other app, one
   // holder that did not exit early shows that the change does not stop every process.
   if (app.isShortLived || !holders.every(hasExitedEarly)) return [];

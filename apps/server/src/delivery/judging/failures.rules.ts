@@ -16,13 +16,15 @@
 // Times are epoch milliseconds on the leader's clock.
 import { noCount } from '../instances/counters.rules';
 import type { Count } from '../instances/counters.rules';
-import { failingShare, wasFailingBefore } from './baseline.rules';
+import { earlierShareOf, failingShare, healthyShare, wasFailingBefore } from './baseline.rules';
 import { suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
+import { isCurrentHolder, isPending, reportOf } from './process.rules';
 import type { Scorecard, SuspiciousScorecard } from './scorecard.rules';
 import { kindOf, signalRules } from './signals.rules';
 import { scaleToStage } from './trial.rules';
 import type { AppBaseline, AppView, Finding } from './trial.rules';
+import { sumWork } from './work.rules';
 
 const minute = 60_000;
 
@@ -93,7 +95,8 @@ function findEndOfWait(view: AppView, scorecard: SuspiciousScorecard): number | 
   return Math.max(waitEndsAt, view.now + remainingWatchMs);
 }
 
-function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): number {
+function waitMsOf(view: AppView, scorecard: SuspiciousScorecard): number {
+  const { trial, app } = view;
   const { signal, episode } = scorecard;
   const isEarly = episode.onset === 'early';
   // A failure gets the shorter, `attributable` wait in four cases:
@@ -102,7 +105,7 @@ function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): numb
   // - The controls are healthy, which rules out an incident that affects the whole app.
   // - The app's only instance failed right after it got the change. It has no controls, so the timing has to suffice.
   // - A new outage began right after the holders got the change. Waiting would cost more than a false halt.
-  const isTimingEnough = isEarly && (app.size === 1 || isNewOutage(scorecard, app));
+  const isTimingEnough = isEarly && (app.size === 1 || isNewOutage(view, scorecard));
   const isAttributable = trial.isPublished || areControlsHealthy(scorecard) || isTimingEnough;
   const waitsForOnset = isEarly ? waitsMs.early : waitsMs.later;
   const { reliable, noisy } = isAttributable ? waitsForOnset.attributable : waitsForOnset.ambiguous;
@@ -113,17 +116,25 @@ function waitMsOf({ trial, app }: AppView, scorecard: SuspiciousScorecard): numb
   return scaleToStage(waitMs, trial);
 }
 
+const hasMostlyFailed = ({ all, bad }: Count): boolean => bad > failingShare * all;
+
 /** Returns whether the app's work also fails without the change: it did so before, or does so in the controls. */
 export function failsWithoutChange({ signal, before, episode }: Scorecard, app: AppBaseline): boolean {
-  const controls = episode?.without ?? noCount;
-  return controls.bad > failingShare * controls.all || wasFailingBefore(signal, before, app);
+  return hasMostlyFailed(episode?.without ?? noCount) || wasFailingBefore(signal, before, app);
 }
 
 /** Only a reliable signal shows an outage, because a noisy one can fail completely during a warm-up. */
-const isNewOutage = (scorecard: SuspiciousScorecard, app: AppBaseline): boolean =>
-  !signalRules[kindOf(scorecard.signal)].isNoisy &&
-  isOutage(scorecard.episode.with) &&
-  !failsWithoutChange(scorecard, app);
+function isNewOutage(view: AppView, scorecard: SuspiciousScorecard): boolean {
+  if (signalRules[kindOf(scorecard.signal)].isNoisy || !isOutage(scorecard.episode.with)) return false;
+  return !failsWithoutChange(scorecard, view.app) && !mayAwaitFix(view, scorecard);
+}
+
+/** Pending holders may still be failing with the old values, if failures were frequent before the change. */
+function mayAwaitFix({ app, processes, now }: AppView, { signal, before }: Scorecard): boolean {
+  const pending = processes.filter((process) => isCurrentHolder(process, now) && isPending(process));
+  const totals = pending.flatMap((holder) => reportOf(holder)?.counters?.since ?? []);
+  return hasMostlyFailed(sumWork(signal, totals)) && earlierShareOf(signal, before, app) >= healthyShare;
+}
 
 /** Controls that did no work during the episode have no debt either, but that does not show that they are healthy. */
 const areControlsHealthy = ({ holders, episode }: SuspiciousScorecard): boolean =>

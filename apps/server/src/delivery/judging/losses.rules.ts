@@ -1,7 +1,8 @@
 // Finds the losses of an app, and decides which of them count as evidence. loss-comparison.rules.ts then weighs them.
 // Holders are the processes that have the change, and controls are those that are compared with them.
 //
-// A loss is a holder or control that crashed or hung: it stopped reporting without the goodbye of a clean shutdown.
+// A loss is a holder or control that crashed or hung: it stopped reporting without the goodbye of a clean shutdown,
+// and without an order from its agent.
 // Redeployments, scale-ins and reclaimed machines cause losses too, so a loss counts only if it is:
 // - sudden: it came right after the process received the change (`roleSince`);
 // - repeated: the process had only started during the trial, as in a crash loop; or
@@ -15,7 +16,7 @@
 // - It has dropped the change if it reached no node for a minute, and so returned to the published values.
 // - It is live if it is connected and reports, and has not dropped the change.
 import { groupBy } from '../../common/group-by';
-import { hasDropped, heardAtOf, isLive, isSilent, reportsHealth, youthMs } from './process.rules';
+import { hasDropped, hasEndedCleanly, heardAtOf, isLive, isSilent, reportsHealth, youthMs } from './process.rules';
 import type { ObservedProcess, Process } from './process.rules';
 import { scaleToStage } from './trial.rules';
 import type { AppView } from './trial.rules';
@@ -112,8 +113,8 @@ function findLostProcesses({ processes, now }: AppView): readonly ObservedProces
 
 /** Returns whether a process should be reporting, but is not. */
 function isMissing(process: ObservedProcess, now: number): boolean {
-  const { role, pool, isConnected, hasLeft, lastSeenAt } = process;
-  if (!reportsHealth(role) || hasLeft || isLive(process, now)) return false;
+  const { role, pool, isConnected, lastSeenAt } = process;
+  if (!reportsHealth(role) || hasEndedCleanly(process) || isLive(process, now)) return false;
   const absentMs = now - lastSeenAt;
   // A supervisor such as gunicorn routinely replaces the workers of its `pool`, so the goodbye of one that has just
   // disconnected may still be on the way.

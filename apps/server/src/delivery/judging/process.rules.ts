@@ -99,6 +99,11 @@ export interface ObservedProcess extends Process {
    */
   readonly triesOtherChange: boolean;
   readonly report: HealthReport | null;
+  /**
+   * Set for a holder whose agent has not given the service the change (`old`), or cannot tell (`unknown`). See
+   * ../rollouts/rule/service-values.rules.ts.
+   */
+  readonly serviceValues?: 'old' | 'unknown' | undefined;
 }
 
 /**
@@ -118,8 +123,14 @@ export const heardAtOf = (process: ObservedProcess): number => reportOf(process)
 
 export const hasReadChange = ({ report }: ObservedProcess): boolean => report?.role === 'holder' && report.isUsed;
 
-/** A pending process read a config only at startup, so it needs a restart to use the config's current value. */
-export const isPending = (process: ObservedProcess): boolean => (reportOf(process)?.unreadKeys?.length ?? 0) > 0;
+export const hasUnreadKeys = (process: ObservedProcess): boolean => (reportOf(process)?.unreadKeys?.length ?? 0) > 0;
+
+/** A pending process needs a restart to use a config's current value: it read it only at startup, or its agent did. */
+export const isPending = (process: ObservedProcess): boolean =>
+  hasUnreadKeys(process) || process.serviceValues !== undefined;
+
+/** A process that was told to end may not get to say goodbye. */
+export const hasEndedCleanly = ({ hasLeft, wasStopped }: Process): boolean => hasLeft || wasStopped === true;
 
 export const hasDropped = (process: ObservedProcess): boolean => reportOf(process)?.status === 'dropped';
 
@@ -130,9 +141,9 @@ export const isSilent = (process: ObservedProcess, now: number): boolean =>
 export const isLive = (process: ObservedProcess, now: number): boolean =>
   process.isConnected && !process.hasLeft && !isSilent(process, now) && !hasDropped(process);
 
-/** A current holder has neither said goodbye nor gone silent. It need not be live, because it may be reconnecting. */
+/** A current holder has neither ended cleanly nor gone silent. It need not be live, because it may be reconnecting. */
 export const isCurrentHolder = (process: ObservedProcess, now: number): boolean =>
-  process.role === 'holder' && !process.hasLeft && !isSilent(process, now);
+  process.role === 'holder' && !hasEndedCleanly(process) && !isSilent(process, now);
 
 export const isHealthy = (holder: ObservedProcess): boolean =>
   holder.isConnected && reportOf(holder)?.status === 'healthy';

@@ -21,8 +21,9 @@ import { InstancesService } from '../../instances/instances.service';
 import type { AppliedReport } from '../../instances/instances.service';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
+import { lossMemoryMs } from '../../judging/losses.rules';
 import { holdsChange, reportsHealth, youthMs } from '../../judging/process.rules';
-import type { HealthReport, InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
+import type { HealthReport, InstanceName, Load, ObservedProcess, Process } from '../../judging/process.rules';
 import type { WatchStream } from '../../read/watch/watch-stream';
 import { Watchers } from '../../read/watch/watchers';
 import { expectsReports, nextRecoveryChangeMs } from '../evidence/recovery-window.rules';
@@ -147,6 +148,19 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       else bystanders.push({ app, instance });
     }
     return { processes, bystanders, unaffected };
+  }
+
+  /**
+   * Returns the agents that follow none of the configs, but have recently stopped their service. The service may follow
+   * them with an SDK, and its end must not look like a crash.
+   */
+  otherAgentsOf(projectId: string, keys: readonly string[]): readonly Process[] {
+    const { now } = this;
+    const isRecentStop = ({ stoppedAt = -Infinity }: Load): boolean => now - stoppedAt < lossMemoryMs;
+    return this.registry
+      .list(projectId)
+      .filter(({ follower, loads }) => loads?.some(isRecentStop) && follower && !follows(follower, keys))
+      .map((agent) => toProcess(agent, now));
   }
 
   processesOf({ projectId, attempt }: Attempt): readonly ObservedProcess[] {

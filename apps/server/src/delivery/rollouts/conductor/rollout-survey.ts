@@ -28,6 +28,7 @@ import type { Consumer } from '../../instances/consumers.rules';
 import { instanceKeyOf } from '../../instances/instance';
 import { warmUpMs } from '../../instances/instance-registry';
 import { InstancesService } from '../../instances/instances.service';
+import { joinAgents } from '../../judging/agents.rules';
 import { splitByEnd } from '../../judging/pools.rules';
 import { mergeObserved, mergeProcess, processKeyOf } from '../../judging/process.rules';
 import type { InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
@@ -38,7 +39,8 @@ import type { RolloutWarning } from '../evidence/warnings.rules';
 import { consumersOf } from '../rule/consumers.rules';
 import type { Evidence, StageTurns } from '../rule/evidence.rules';
 import type { Audience } from '../rule/stage-picks.rules';
-import { toStageTurns, withPendingServices } from '../rule/turns.rules';
+import { withServiceValues } from '../rule/service-values.rules';
+import { toStageTurns } from '../rule/turns.rules';
 import { HolderTracker } from './holder-tracker';
 import type { Followers } from './holder-tracker';
 import { RolloutChecks } from './rollout-checks';
@@ -66,7 +68,12 @@ interface NodeStatus {
   readonly clock: number;
 }
 
-interface NodeHolders extends NodeStatus {
+interface NodeAgents extends NodeStatus {
+  /** See `HolderTracker.otherAgentsOf`. Nodes of release 0.9.0 do not send this. */
+  readonly otherAgents?: readonly Process[];
+}
+
+interface NodeHolders extends NodeAgents {
   readonly processes: readonly ObservedProcess[];
   /** Only the leader sends this. */
   readonly leader?: {
@@ -168,7 +175,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     );
     const views = nodes.flatMap(({ clock, processes }) => processes.map((process) => shift(process, now - clock)));
     // `ended` has the young processes that have recently exited. They show how often an app crashes without the change.
-    const { running, ended } = splitByEnd(mergeViews(views, mergeProcess));
+    const { running, ended } = splitByEnd(joinAgents(mergeViews(views, mergeProcess), otherAgentsOf(nodes, now)));
     const participants = distinct(running);
     // `unaffected` instances have a stream, but follow none of the configs.
     const streaming = new Set([...participants, ...nodes.flatMap(({ unaffected }) => unaffected)].map(instanceKeyOf));
@@ -202,8 +209,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
     return {
       now,
-      // A service counts as pending while the agent that restarts it is.
-      processes: withPendingServices(mergeViews(views, mergeObserved), query.keys),
+      processes: withServiceValues(joinAgents(mergeViews(views, mergeObserved), otherAgentsOf(nodes, now)), attempt),
       turns: this.#turnsOf(query),
       gap: describeGap(unreachable, starting, isLeaderNew),
       leaderChangedAt: hasTakenOver ? now - leader.sinceMs : undefined,
@@ -261,7 +267,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return { nodes: all.map(([, response]) => response), unreachable, starting };
   }
 
-  #localFollowers(query: ConfigsQuery): Followers & NodeStatus {
+  #localFollowers(query: ConfigsQuery): Followers & NodeAgents {
     const all = projectsOf(query).map(({ projectId, keys, name }) => ({
       ...this.tracker.followersOf(projectId, keys),
       qualify: <Name extends InstanceName>(instance: Name): Name => qualifyName(name, instance),
@@ -287,9 +293,12 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     };
   }
 
-  #statusForAll(query: ConfigsQuery): NodeStatus {
+  #statusForAll(query: ConfigsQuery): NodeAgents {
+    const otherAgents = projectsOf(query).flatMap(({ projectId, keys, name }) =>
+      this.tracker.otherAgentsOf(projectId, keys).map((agent) => qualifyName(name, agent)),
+    );
     const isStarting = projectsOf(query).some(({ projectId }) => this.statusFor(projectId).isStarting);
-    return { clock: this.tracker.now, isStarting };
+    return { clock: this.tracker.now, isStarting, otherAgents };
   }
 
   /** A node counts as starting for `warmUpMs` after its start or an outage, the time that clients need to reconnect. */
@@ -315,6 +324,9 @@ function describeGap(unreachable: readonly string[], starting: readonly string[]
   if (starting.length > 0) return `Instances may still be reconnecting to ${listNames(starting)}.`;
   return isLeaderNew ? 'The leader is new, and is collecting reports.' : null;
 }
+
+const otherAgentsOf = (nodes: readonly NodeAgents[], now: number): readonly Process[] =>
+  nodes.flatMap(({ clock, otherAgents = [] }) => otherAgents.map((agent) => shift(agent, now - clock)));
 
 export const configsOf = (rollout: Rollout): Required<ConfigsQuery> => ({
   projectId: rollout.projectId,

@@ -112,6 +112,16 @@ describe('the totals', () => {
     expect(summarize(record(surveys)).rows).toMatchObject([{ with: { all: 10 }, without: { all: 0 } }]);
   });
 
+  it('count the work under an agent as without the change until its load, and leave out the work across the load', () => {
+    const loads = [{ index: 7, candidates: [], at: 7_000 }];
+    const surveys: Survey[] = [
+      [{ ...aProcess('a', 'holder', responses(300, 0)), isAgent: true, serviceValues: 'old' }],
+      [{ ...aProcess('a', 'holder', responses(350, 0)), isAgent: true, loads }],
+      [{ ...aProcess('a', 'holder', responses(360, 0)), isAgent: true, loads }],
+    ];
+    expect(summarize(record(surveys)).rows).toMatchObject([{ with: { all: 10 }, without: { all: 300 } }]);
+  });
+
   it('count the failures of a pending holder that reports no read as with the change, and watch its recovery', () => {
     const progress = { ...rollout, apps: [{ ...web, isRead: false, pendingHolders: ['a'] }] };
     const survey = [toPending(aProcess('a', 'holder', responses(50, 50))), aProcess('b', 'control', responses(40, 0))];

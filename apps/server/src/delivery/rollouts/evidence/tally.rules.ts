@@ -7,12 +7,13 @@
 import { noCounters, subtract } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { scoreSamples } from '../../judging/debt.rules';
-import { hasDropped, hasReadChange, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
+import { hasDropped, hasReadChange, heardAtOf, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
 import { wasPresentAtStart } from '../rule/app-baseline.rules';
 import type { Evidence } from '../rule/evidence.rules';
+import { runsOldValues, spansLoad } from '../rule/service-values.rules';
 import type { Progress } from '../rule/progress.rules';
 
 /** The work with the change, without it, before the rollout, and of the former holders after a halt. */
@@ -23,6 +24,8 @@ export type AppTally = Readonly<Record<Side, Counters>> & { readonly app: string
 interface ProcessTally {
   readonly total: Counters;
   readonly seenAt: number;
+  /** The time of the report with that total. */
+  readonly reportedAt?: number;
 }
 
 export interface Tally {
@@ -91,7 +94,9 @@ export function countWork(
     .flatMap((process) => findDelta(previous, process, isHalted ? 'after' : sideOf(process)) ?? []);
   const baselines = isHalted ? [] : deltas.flatMap(({ process }) => findNewBaseline(previous, process, rollout) ?? []);
   // Work that may or may not have used the change is counted only if it is evidence against the change.
-  const counted = deltas.filter((delta) => !isOfUnknownSide(delta) || addsToSuspicion(delta, rollout, suspicious));
+  const counted = deltas
+    .map(toWorkSide)
+    .filter((delta) => !isOfUnknownSide(delta, previous) || addsToSuspicion(delta, rollout, suspicious));
   for (const { process, side, increase } of [...counted, ...baselines]) {
     const appTally = apps.get(process.app);
     if (appTally) apps.set(process.app, { ...appTally, [side]: addCounters(appTally[side], increase) });
@@ -101,12 +106,19 @@ export function countWork(
 
 const sideOf = ({ role }: ObservedProcess): Side => (role === 'holder' ? 'with' : 'without');
 
+/** A holder works without the change until its agent loads it. Its running totals still belong to its role. */
+const toWorkSide = (delta: Delta): Delta => (runsOldValues(delta.process) ? { ...delta, side: 'without' } : delta);
+
 /**
- * A pending holder that has not reported reading the change may or may not use a part of it, so its work belongs to
- * neither side for certain.
+ * Some work of holders belongs to neither side for certain: that of a pending holder that has not reported reading the
+ * change, that with unknown values, and that across a restart.
  */
-const isOfUnknownSide = ({ process, side }: Delta): boolean =>
-  side === 'with' && isPending(process) && !hasReadChange(process);
+function isOfUnknownSide({ process, side }: Delta, { byProcess }: Tally): boolean {
+  if (side !== 'with') return false;
+  const countedUntil = byProcess[toKey(side, process)]?.reportedAt ?? process.roleSince;
+  const isUnread = isPending(process) && !hasReadChange(process);
+  return isUnread || process.serviceValues === 'unknown' || spansLoad(process, countedUntil);
+}
 
 /** Returns whether the work is worse than required (has a shortfall) in a signal that is suspicious for its app. */
 function addsToSuspicion(
@@ -150,7 +162,11 @@ function updateProcesses(previous: Tally, deltas: readonly Delta[], now: number)
   const byProcess = Object.fromEntries(recent);
   for (const { process, side, increase } of deltas) {
     const previousTotal = totalOfProcess(previous, side, process) ?? noCounters;
-    byProcess[toKey(side, process)] = { total: addCounters(previousTotal, increase), seenAt: now };
+    byProcess[toKey(side, process)] = {
+      total: addCounters(previousTotal, increase),
+      seenAt: now,
+      reportedAt: heardAtOf(process),
+    };
   }
   return byProcess;
 }

@@ -9,13 +9,14 @@
 import { listNames } from '../../../common/problems/list-names';
 import { hasBaseline, minSampleSize, wasFailingBefore } from '../../judging/baseline.rules';
 import { wholeApp } from '../../judging/groups.rules';
-import { isPending, reportOf } from '../../judging/process.rules';
+import { reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
-import { countSuccesses, sumWork } from '../../judging/work.rules';
+import { countSuccesses } from '../../judging/work.rules';
 import type { RolloutAppView } from './evidence.rules';
+import type { StageScorecard } from './ledger.rules';
 import type { AppProgress, ExpectedSignal, Progress } from './progress.rules';
 
 /** Too little data is a caveat only for these two, because many healthy services have none for the other signals. */
@@ -33,17 +34,16 @@ export const describeUnusableMetrics = (apps: readonly string[]): string =>
  * Returns the updated fields of the app's progress. A signal is measured once the holders have reached its `minCounts`
  * with the change. It then stays measured.
  */
-export function findMeasured({
-  app,
-  processes,
-}: RolloutAppView): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked' | 'work'> {
+export function findMeasured(
+  { app, processes }: RolloutAppView,
+  scorecards: readonly StageScorecard[],
+): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked' | 'work'> {
   const holders = processes.filter((process) => reportOf(process)?.role === 'holder');
-  // A pending holder needs a restart to use the change. `since` has the counters since the process became a holder.
-  const countersWithChange = holders
-    .filter((holder) => !isPending(holder))
-    .flatMap((holder) => reportOf(holder)?.counters?.since ?? []);
+  const counts = Object.fromEntries(
+    scorecards.flatMap(({ signal, withChange }) => (withChange ? [[signal, withChange] as const] : [])),
+  );
   const isMeasured = (signal: ExpectedSignal): boolean =>
-    app.measured?.includes(signal) || sumWork(signal, countersWithChange).all >= minCounts[signal];
+    app.measured?.includes(signal) || (counts[signal]?.all ?? 0) >= minCounts[signal];
   const isReporting = holders.length > 0;
   // An agent without --metrics reports without counters.
   const sendsCounts = holders.some((holder) => reportOf(holder)?.counters !== undefined);
@@ -54,7 +54,7 @@ export function findMeasured({
     // The stored results stay while no holder reports.
     sendsCounts: isReporting ? sendsCounts : app.sendsCounts,
     hasUnusableMetrics: isReporting ? hasUnusableMetrics : app.hasUnusableMetrics,
-    hasWorked: app.hasWorked === true || countSuccesses(countersWithChange) >= minWorkCount,
+    hasWorked: app.hasWorked === true || countSuccesses([{ seconds: 0, counts }]) >= minWorkCount,
     work: app.work === 'if-counted' && processes.some(countsWork) ? 'required' : app.work,
   };
 }

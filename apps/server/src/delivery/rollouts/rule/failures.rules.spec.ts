@@ -348,6 +348,13 @@ describe('holders that wait for a restart', () => {
     expect(play([failing(), ...manyPending, control()])).toMatchObject({ kind: 'halt', at: 20 });
   });
 
+  it('get five minutes to restart with a fix if they may have been failing before', () => {
+    const failingPending = (earlierShare: number): Pod => ({ ...failing(), isPending: true, earlierShare });
+    expect(play([failingPending(0.2), failingPending(0.2)])).toMatchObject({ kind: 'halt', at: 320 });
+    expect(play([failingPending(0), failingPending(0)])).toMatchObject({ kind: 'halt', at: 20 });
+    expect(play([failing(), pending].map((pod) => ({ ...pod, earlierShare: 0.2 })))).toMatchObject({ at: 20 });
+  });
+
   it('do not make its failure look late, or isolated', () => {
     const restartedLater: Pod = { shareAt: (at) => (at > 300 ? 1 : null) };
     expect(play([restartedLater, pending, control()])).toMatchObject({ kind: 'halt', at: 320 });

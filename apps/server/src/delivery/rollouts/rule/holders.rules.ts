@@ -10,7 +10,7 @@ import { groupBy } from '../../../common/group-by';
 import { noGroup } from '../../judging/groups.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import type { Loss } from '../../judging/losses.rules';
-import { instancesOf, isLive, reportOf, silentAfterMs } from '../../judging/process.rules';
+import { hasEndedCleanly, instancesOf, isLive, reportOf, silentAfterMs } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import { rankOf, reporterLimitOf } from './cuts.rules';
 import type { RolloutAppView } from './evidence.rules';
@@ -99,7 +99,7 @@ export function updatePicked(
   const recorded = new Set(instancesOf(app.picked));
   for (const [instance, ofInstance] of holdersByInstance) {
     // An instance that shut down cleanly before it was recorded has no crash to remember.
-    if (recorded.has(instance) || ofInstance.every(({ hasLeft }) => hasLeft)) continue;
+    if (recorded.has(instance) || ofInstance.every(hasEndedCleanly)) continue;
     if (entries.present.length < maxPresent) record({ instance, pickedAt: ofInstance[0].roleSince });
   }
   // Lost instances come first, so that the limit drops clean exits before crashes.
@@ -120,7 +120,7 @@ function updateEntry(
 ): PickedInstance {
   if (processes.length === 0) return entry;
   const { instance, pickedAt } = entry;
-  const hasLeft = processes.every((process) => process.hasLeft);
+  const hasLeft = processes.every(hasEndedCleanly);
   const leftAt = hasLeft ? (entry.leftAt ?? now) : undefined;
   const hasRejected = processes.some((process) => reportOf(process)?.status === 'rejected') || undefined;
   // This clears the recorded loss, by omitting its fields.

@@ -12,7 +12,8 @@
 // ../../judging/process.rules.ts defines the states of a process, such as live. Times are in milliseconds since the
 // epoch.
 import { groupBy } from '../../../common/group-by';
-import { noCounters, subtract } from '../../instances/counters.rules';
+import { addCounts, noCount, noCounters, subtract } from '../../instances/counters.rules';
+import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import type { Sample } from '../../judging/debt.rules';
 import { isOutage } from '../../judging/failures.rules';
@@ -28,12 +29,15 @@ import type { Evidence } from './evidence.rules';
 import { addStageCounts } from './outages.rules';
 import type { StageCounts } from './outages.rules';
 import type { AppProgress, Progress } from './progress.rules';
+import { runsOldValues, spansLoad } from './service-values.rules';
 import { isWarmingUp, updateFirstWorkTimes } from './warm-up.rules';
 import type { FirstWorkTimes, ReportedWork } from './warm-up.rules';
 
 export interface StageScorecard extends Scorecard {
   /** The successful requests and jobs of the whole app with the change in this stage. Equal in all its scorecards. */
   readonly stageWorkCount?: number;
+  /** The events of all stages in holders that use the whole change. Set in the whole app's scorecards. */
+  readonly withChange?: Count;
   /** Set in the whole app's scorecards for requests and jobs. See outages.rules.ts. */
   readonly stageCounts?: StageCounts;
   /** The work of every live holder has been scored up to this time. */
@@ -125,9 +129,12 @@ function stepApp(
   const isRead = app.isRead || reported.some(({ process }) => hasReadChange(process));
   // A pending holder may use a part of the change without reporting a read.
   const mayUseChange = isRead || samples.some((sample) => sample.isHolder && sample.isPending);
+  // A pending holder needs a restart to use the change, so its work does not count in its favor.
+  const workWithChange = samples.filter((sample) => sample.isHolder && !sample.isPending).map(({ work }) => work);
   // A rollout with `requireWork` needs work with the change in each stage. The first step of a stage still has work
   // from the stage before, and an app that has not read the change works without it, so neither counts.
-  const stageWorkCount = isNewStage || !isRead ? 0 : addStageWork(previous, samples);
+  const stageWorkCount =
+    isNewStage || !isRead ? 0 : (previous[0]?.stageWorkCount ?? 0) + countSuccesses(workWithChange);
   const liveHolders = reported.filter(({ process }) => process.role === 'holder' && isLive(process, now));
   const scoredUntil = Math.min(now, ...liveHolders.map(({ report }) => report.at));
 
@@ -135,9 +142,12 @@ function stepApp(
   return stepAppScorecards(app, previous, samples, step).map((scorecard) => {
     const { group, signal } = scorecard;
     const next = { ...scorecard, stageWorkCount, scoredUntil };
-    if (group !== wholeApp || !isResponsesOrOutcomes(signal)) return next;
-    const known = isNewStage ? undefined : previous.find((other) => other.group === group && other.signal === signal);
-    return { ...next, stageCounts: addStageCounts(signal, samples, known?.stageCounts) };
+    if (group !== wholeApp) return next;
+    const known = previous.find((other) => other.group === group && other.signal === signal);
+    const withChange = addCounts(known?.withChange ?? noCount, sumWork(signal, workWithChange));
+    if (!isResponsesOrOutcomes(signal)) return { ...next, withChange };
+    const stageCounts = addStageCounts(signal, samples, isNewStage ? undefined : known?.stageCounts);
+    return { ...next, withChange, stageCounts };
   });
 }
 
@@ -149,13 +159,6 @@ function hasAlwaysFailed(reported: readonly ReportedWork[]): boolean {
   return signalsIn(totals)
     .filter(isResponsesOrOutcomes)
     .some((signal) => isOutage(sumWork(signal, totals)));
-}
-
-/** A pending holder needs a restart to use the change, so its work does not count. */
-function addStageWork(previous: readonly StageScorecard[], samples: readonly Sample[]): number {
-  const countSoFar = previous[0]?.stageWorkCount ?? 0;
-  const workWithChange = samples.filter((sample) => sample.isHolder && !sample.isPending).map(({ work }) => work);
-  return countSoFar + countSuccesses(workWithChange);
 }
 
 const isBeforeLeaderChange = (time: number, { leaderChangedAt }: Evidence): boolean =>
@@ -190,12 +193,13 @@ function collectLastReports(pairs: readonly ReportPair[]): Ledger['lastReports']
 }
 
 function toSample(reported: ReportedWork, firstWorkTimes: FirstWorkTimes): Sample {
-  const { process, report, work } = reported;
+  const { process, report, work, isAcrossLoad } = reported;
   return {
     instance: process.instance,
     group: process.group,
-    isHolder: process.role === 'holder',
-    isPending: isPending(process),
+    // Until its agent gives it the change, a service works without it, as a control does.
+    isHolder: process.role === 'holder' && !runsOldValues(process),
+    isPending: isPending(process) || isAcrossLoad,
     isWarmingUp: isWarmingUp(reported, firstWorkTimes),
     before: report.counters?.before ?? noCounters,
     work,
@@ -210,5 +214,6 @@ function findNewWork({ process, previous, current }: ReportPair, evidence: Evide
   const initialTotals = isBeforeLeaderChange(process.roleSince, evidence) ? totals : noCounters;
   const work = subtract(totals, previous?.counters?.since ?? initialTotals);
   // A process that is no longer live takes part only if its last report has work that was not counted yet.
-  return isLive(process, evidence.now) || work.seconds > 0 ? { process, report: current, work } : undefined;
+  if (!isLive(process, evidence.now) && work.seconds === 0) return undefined;
+  return { process, report: current, work, isAcrossLoad: spansLoad(process, previous?.at ?? process.roleSince) };
 }

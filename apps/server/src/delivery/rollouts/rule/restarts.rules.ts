@@ -12,6 +12,7 @@ import { pendingKeysOf } from '../../instances/pending-restarts.rules';
 import { doesWork, isLongRunning, startupMs } from '../../instances/process-kinds.rules';
 import {
   hasReadChange,
+  hasUnreadKeys,
   instancesOf,
   isCurrentHolder,
   isHealthy,
@@ -28,6 +29,8 @@ const reportsWork = (process: ObservedProcess): boolean => doesWork(Object.value
 
 /** Takes the processes of one instance, and returns whether the instance as a whole needs a restart. */
 function isInstancePending(processes: readonly ObservedProcess[], { rollout, now }: RolloutAppView): boolean {
+  // An agent that waits for its turn knows this better than the SDK in its service.
+  if (processes.some((process) => process.takesTurns && hasUnreadKeys(process))) return true;
   const lastPendingStartAt = Math.max(...processes.filter(isPending).map(({ startedAt }) => startedAt));
   // A process that started after the pending ones may be a slow cron job, which must not pass a stage.
   const isService = ({ startedAt }: ObservedProcess): boolean => {

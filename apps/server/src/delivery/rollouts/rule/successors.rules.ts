@@ -13,7 +13,15 @@
 // stages of under ten minutes.
 import { groupsOf, isInScope, wholeApp } from '../../judging/groups.rules';
 import { replacementMs } from '../../judging/losses.rules';
-import { heardAtOf, holdsChange, instancesOf, isLive, isPending, silentAfterMs } from '../../judging/process.rules';
+import {
+  hasEndedCleanly,
+  heardAtOf,
+  holdsChange,
+  instancesOf,
+  isLive,
+  isPending,
+  silentAfterMs,
+} from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import { scaleToStage } from '../../judging/trial.rules';
 import { holderCountAt, reporterLimitOf, waitsForLastStage } from './cuts.rules';
@@ -94,7 +102,7 @@ function findHolderFor(
 /** Returns whether an absent holder may still be restarting, or be replaced by its orchestrator. */
 function mayReturn(holder: ObservedProcess, { rollout, turns, now }: RolloutAppView): boolean {
   if (turns?.restarting.includes(holder.instance)) return true;
-  const hasCrashed = !holder.hasLeft;
+  const hasCrashed = !hasEndedCleanly(holder);
   // The wait is the time until a process counts as crashed, plus the time that an orchestrator needs to replace it. It
   // runs from the holder's last report.
   if (hasCrashed) return now - heardAtOf(holder) < silentAfterMs + scaleToStage(replacementMs, rollout);

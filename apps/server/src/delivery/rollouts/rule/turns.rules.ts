@@ -8,9 +8,7 @@
 // ../../turns/rule/turn.rules.ts defines turns, and ../../judging/process.rules.ts the fields of a process. As in the
 // latter, a holder here is a process that has the change. Times are on the cluster's clock, `consensus.now`.
 import { listNames } from '../../../common/problems/list-names';
-import { instanceKeyOf } from '../../instances/instance';
-import { instancesOf, isCurrentHolder, isPending, nameOf, reportOf } from '../../judging/process.rules';
-import type { ObservedProcess } from '../../judging/process.rules';
+import { instancesOf, isCurrentHolder, isPending, nameOf } from '../../judging/process.rules';
 import { describeCause } from '../../turns/rule/progress.rules';
 import { hasReportedFailure } from '../../turns/rule/turn.rules';
 import type { AppTurns, Change, Turn } from '../../turns/rule/turn.rules';
@@ -43,33 +41,6 @@ function findStop(rolloutTurns: readonly Turn[], allTurns: readonly Turn[]): Sta
   const stopped = failed ?? relevantTurns.find(isStopped);
   if (!stopped?.stop) return undefined;
   return { instance: stopped.instance, cause: describeCause(stopped.stop), isFailure: failed !== undefined };
-}
-
-/**
- * Marks the service of a pending agent as pending too, by setting its `unreadKeys`. The service may report its work
- * with an SDK, but that SDK does not know which values the agent started the service with. `keys` are the configs that
- * the rollout changes.
- */
-export function withPendingServices(
-  processes: readonly ObservedProcess[],
-  keys: readonly string[],
-): readonly ObservedProcess[] {
-  const agents = processes.filter(({ takesTurns, isConnected }) => takesTurns && isConnected);
-  if (agents.length === 0) return processes;
-  const agentsByInstance = new Map(agents.map((agent) => [instanceKeyOf(agent), agent]));
-  return processes.map((process) => {
-    const agent = agentsByInstance.get(instanceKeyOf(process));
-    // The service is any other process of the agent's instance. Their roles differ if, for example, the service exited
-    // while the instance was still a control. The agent's report then describes a different time than the service's.
-    const isServiceOfAgent = agent !== undefined && !process.takesTurns && process.role === agent.role;
-    if (!isServiceOfAgent || !process.report) return process;
-    // A service that started before its agent received the change, and has exited, never used the change. It stays
-    // pending even when its agent no longer is.
-    const hasEndedWithOldValues = process.role === 'holder' && process.hasLeft && process.startedAt < agent.roleSince;
-    const unreadKeys = hasEndedWithOldValues ? keys : (reportOf(agent)?.unreadKeys ?? []);
-    if (unreadKeys.length === 0) return process;
-    return { ...process, report: { ...process.report, unreadKeys } };
-  });
 }
 
 /** Returns the reason to halt if an instance has failed to start with the change. */

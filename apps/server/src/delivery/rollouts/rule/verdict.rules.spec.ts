@@ -1,4 +1,5 @@
 // The fleet simulator (test/sim/fleet) tests the thresholds. These are the cases and messages that it does not show.
+import { joinAgents } from '../../judging/agents.rules';
 import { splitByEnd } from '../../judging/pools.rules';
 import { mergeObserved } from '../../judging/process.rules';
 import type { HealthReport, ObservedProcess, Role } from '../../judging/process.rules';
@@ -6,7 +7,6 @@ import type { CheckResult } from './check-results.rules';
 import { newApp, rolesOf } from './cuts.rules';
 import type { Evidence, StageTurns } from './evidence.rules';
 import type { AppProgress, Progress } from './progress.rules';
-import { withPendingServices } from './turns.rules';
 import { describeUntested, describeUntried } from './untried.rules';
 import { judge } from './verdict.rules';
 
@@ -455,18 +455,14 @@ describe('holders that restart in turns', () => {
     );
   });
 
-  it('may exit in a short stage, without a finding or another pick', () => {
+  it.each([false, true])('may exit in a short stage, without a finding or another pick (agent: %s)', (isAgent) => {
     const rollout = aRollout('a', { stageMs: 10_000, stageEndsAt: 10_000 });
-    const processes = [taking(left('a', -900, 10, pending)), alive('b', -900, 189, { role: 'control' })];
+    const processes = joinAgents([
+      { ...taking(left('a', -900, 10, pending)), isAgent },
+      alive('b', -900, 189, { role: 'control' }),
+    ]);
     const { outcome, apps } = verdictAt(189, rollout, processes, withTurns({ restarting: ['a'] }));
     expect(outcome).toMatchObject({ waitingFor: 'The picked instances of shop restart in turns. Not done yet: a.' });
     expect(apps[0]?.picked.map(({ instance }) => instance)).toEqual(['a']);
-  });
-
-  it('make the services that run with their old values pending too', () => {
-    const waiting = [taking(alive('a', -9, 20, pending)), alive('a', -8, 20)];
-    const restarted = [taking(alive('b', -9, 20)), left('b', -8, 10), alive('b', 11, 20)];
-    const unreadKeys = withPendingServices([...waiting, ...restarted], ['env']).map(({ report }) => report?.unreadKeys);
-    expect(unreadKeys).toEqual([['env'], ['env'], undefined, ['env'], undefined]);
   });
 });

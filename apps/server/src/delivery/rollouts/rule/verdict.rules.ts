@@ -147,22 +147,20 @@ function judgeApp(observed: RolloutAppView, scorecards: readonly StageScorecard[
   const view = { ...observed, processes: joinWorkers(observed.processes) };
   const losses = findLosses(view);
   const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, view));
-  // A holder that exits in its restart turn was asked to do so. Exits are therefore not judged during a turn.
-  const exitFindings = view.turns?.restarting.length ? [] : judgeExits(view);
-  const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...exitFindings];
-  const app = { ...updateProgress(view, losses, suspicious), ...summarizeCounts(observed) };
+  const findings = [...judgeLosses(view, losses), ...judgeFailedWork(view, suspicious), ...judgeExits(view)];
+  const app = { ...updateProgress(view, losses, suspicious), ...summarizeCounts(observed, scorecards) };
   return { ...view, app, scorecards, findings };
 }
 
 /** Takes the view from before `joinWorkers`, because each worker has its own counts. */
-function summarizeCounts(view: RolloutAppView): Partial<AppProgress> {
+function summarizeCounts(view: RolloutAppView, scorecards: readonly StageScorecard[]): Partial<AppProgress> {
   // The failure shares and the throughput from before the change are measured once, and then stored.
   const storedBaseline: AppBaseline = view.app;
   const baseline = takeBaselineIfMissing(view) ?? storedBaseline;
   const { earlierRates } = baseline;
   const earlierShares = withoutEndedFailures(baseline, view.processes);
   // Records which signals have had enough data, so that a finished rollout can name the others.
-  const measured = findMeasured(view);
+  const measured = findMeasured(view, scorecards);
   return { earlierShares, earlierRates, ...measured, hiddenOutcomes: listHiddenOutcomes(view.app, view.processes) };
 }
 
