@@ -159,8 +159,14 @@ export function stepScorecard(scorecard: Scorecard, step: ScorecardStep): Scorec
   // An episode ends when its debt is repaid.
   if (holders.debt === 0) return next;
 
-  const episode = scorecard.episode ?? newEpisode(onsetOf(next, step));
+  const episode = continueEpisode(scorecard, onsetOf(next, step));
   return { ...next, episode: stepEpisode(episode, next, { holderRating, controlRating }, step) };
+}
+
+/** The small debt of everyday errors must not make a failure right after a restart or a new stage look late. */
+function continueEpisode({ episode, holders }: Scorecard, onset: Episode['onset']): Episode {
+  const isOlderNoise = episode?.onset === 'later' && onset === 'early' && holders.debt < suspiciousDebt;
+  return episode && !isOlderNoise ? episode : newEpisode(onset);
 }
 
 const isWarm = ({ isWarmingUp }: Sample): boolean => !isWarmingUp;

@@ -359,6 +359,8 @@ describe('holders that wait for a restart', () => {
     const restartedLater: Pod = { shareAt: (at) => (at > 300 ? 1 : null) };
     expect(play([restartedLater, pending, control()])).toMatchObject({ kind: 'halt', at: 320 });
     expect(play([restartedLater, { ...well, isPending: true }, control()])).toMatchObject({ kind: 'halt', at: 320 });
+    const withBlip = { ...pending, ...failing(290, 295, 0.5) };
+    expect(play([restartedLater, withBlip])).toMatchObject({ kind: 'halt', at: 320 });
     expect(play([failing(400), pending, pending, control()])).toMatchObject({ kind: 'halt' });
   });
 
