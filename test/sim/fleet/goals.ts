@@ -41,10 +41,10 @@ const haltsInFirstStage = (change: Change, maxPercent: number): Goal => ({
   isWrong: (result) => !isCaught(result) || result.stage > 1,
 });
 
-const haltsInMedianOf = (change: Change, seconds: number): Goal => ({
+const haltsWithin = (change: Change, seconds: number, maxPercent: number): Goal => ({
   name: `${change}: not halted in ${seconds} s`,
   selects: is(change),
-  maxPercent: 50,
+  maxPercent,
   isWrong: (result) => !isCaught(result) || result.exposureMs > seconds * 1_000,
 });
 
@@ -209,8 +209,17 @@ export const goals: readonly Goal[] = [
     appliesTo: ({ hidesCrashLoop }) => hidesCrashLoop !== undefined,
     isWrong: ({ hidesCrashLoop }) => hidesCrashLoop === true,
   },
-  haltsInMedianOf('outage', 30),
-  haltsInMedianOf('timeouts', 60),
+  haltsWithin('outage', 30, 50),
+  haltsWithin('timeouts', 60, 50),
+  haltsWithin('one-stage', 35, 1),
+  haltsWithin('one-stage-restart', 35, 1),
+  {
+    name: 'earlier-outage: finished',
+    selects: is('earlier-outage'),
+    maxPercent: 0,
+    isWrong: ({ end }) => end === 'finished',
+  },
+  finishes('cold-starts', 2),
 ];
 
 export interface Score {

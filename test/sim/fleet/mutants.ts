@@ -182,6 +182,22 @@ export const fleetMutants: readonly FleetMutant[] = [
     'failingDebt = 5',
     'good: suspected an app that warms up',
   ),
+  without(
+    'the short wait for a new outage',
+    'judging/failures.rules',
+    ' || isNewOutage(view, scorecard)',
+    '',
+    'one-stage: not halted in 35 s',
+  ),
+  without(
+    'the debt of a warm-up',
+    'judging/scorecard.rules',
+    'failingDebt - suspiciousDebt',
+    '0',
+    'one-stage-restart: not halted in 35 s',
+  ),
+  without('the warm-up', 'rollouts/rule/warm-up.rules', '17_500', '0', 'cold-starts: not finished'),
+  without('waiting in an outage', 'rollouts/rule/outages.rules', '[total, latest]', '[]', 'earlier-outage: finished'),
   without('the waits', 'judging/failures.rules', ' + waitMsOf(view, scorecard)', '', falseSignal),
   without(
     'the wait for a partial failure',

@@ -1,5 +1,6 @@
 // Draws a fleet, its everyday events and a change from a seed. All frequencies here are assumptions, not measurements.
 // Times are in milliseconds from the start of the rollout.
+import type { Stage } from '../../../apps/server/src/content/write-gate/stages.rules';
 import { Random } from '../random';
 import { drawWork, logUniform, minute, rolloutMs } from './noise';
 import type { WorkPlan } from './noise';
@@ -33,7 +34,14 @@ const changes = [...mainChanges, ...mainChanges, ...workFaults] as const;
 const poolChanges = ['pool-good', 'pool-good', 'pool-errors', 'pool-crash'] as const;
 const startupChanges = ['startup-bad', 'startup-bad', 'startup-good', 'startup-pool', 'rare-reads'] as const;
 const holderChanges = ['mixed', 'mixed-unreported', 'lasting-crashes'] as const;
-export type Change = (typeof changes | typeof poolChanges | typeof startupChanges | typeof holderChanges)[number];
+const outageChanges = ['one-stage', 'one-stage-restart', 'earlier-outage', 'cold-starts'] as const;
+export type Change = (
+  | typeof changes
+  | typeof poolChanges
+  | typeof startupChanges
+  | typeof holderChanges
+  | typeof outageChanges
+)[number];
 
 export type AppEvent = { readonly at: number } & (
   | { readonly kind: 'redeploy'; readonly durationMs: number; readonly startsFirst: boolean }
@@ -112,6 +120,8 @@ export interface Scenario {
   readonly nodeDownAt: number;
   /** Set if an operator restarts one of the holders that the rollout names, after this time. */
   readonly operatorDelayMs?: number | undefined;
+  /** Replaces the default stages. */
+  readonly stages?: readonly Stage[];
 }
 
 const maxInstances = 2_000;
@@ -205,6 +215,38 @@ export function drawHolderScenario(seed: number): Scenario {
   );
   const mixedUse = change === 'mixed' ? 'reported' : 'unreported';
   return { ...fleet, change, apps: fleet.apps.with(0, { ...fleet.apps[0]!, client: 'sdk', mixedUse }) };
+}
+
+/** Draws one stage of 100% for one app whose instances all get requests, and at some time fail all of them. */
+export function drawOutageScenario(seed: number): Scenario {
+  const change = outageChanges[seed % outageChanges.length]!;
+  const random = new Random(seed).fork().fork();
+  const fleet = drawFleet(seed, 'outage');
+  const [target] = fleet.apps as [AppPlan];
+  // A scanner's 404s do not fail, so they would make the outage partial.
+  const disturbances = target.work.disturbances.filter(({ notFoundPerSecond }) => notFoundPerSecond === undefined);
+  const work = { ...target.work, disturbances, hasPinnedConnections: false, hasDeepProbes: false };
+  const app = { ...target, size: random.between(1, 20), work, events: [] };
+  const stages = [{ percent: 100, seconds: 600 }];
+  const scenario = { ...fleet, change, stages, leaderChangeAt: Infinity, nodeDownAt: Infinity };
+  switch (change) {
+    case 'one-stage':
+      return { ...scenario, apps: [app] };
+    case 'one-stage-restart': {
+      const events: AppEvent[] = [{ kind: 'restart', at: random.below(5 * minute), count: 1 }];
+      return { ...scenario, apps: [{ ...app, readsAtStartup: true, events }] };
+    }
+    case 'earlier-outage': {
+      const at = -random.between(minute, 15 * minute);
+      const events: AppEvent[] = [{ kind: 'incident', at, durationMs: 120 * minute, errorShare: 1 }];
+      return { ...scenario, damage: undefined, apps: [{ ...app, events }] };
+    }
+    case 'cold-starts': {
+      const durationMs = app.size * random.between(5_000, 20_000);
+      const events: AppEvent[] = [{ kind: 'redeploy', at: 0, durationMs, startsFirst: false }];
+      return { ...scenario, damage: undefined, apps: [{ ...app, failsWhenCold: true, saysGoodbye: true, events }] };
+    }
+  }
 }
 
 /** Returns the same fleet and events, with holders that use the whole change immediately. */
@@ -372,7 +414,11 @@ function drawDamage(change: Change, app: AppPlan, random: Random): Damage | unde
     case 'startup-pool':
     case 'rare-reads':
       return undefined;
-    // `drawHolderScenario` sets the damage of these.
+    // `drawHolderScenario` and `drawOutageScenario` set the damage of these.
+    case 'one-stage':
+    case 'one-stage-restart':
+    case 'earlier-outage':
+    case 'cold-starts':
     case 'mixed':
     case 'mixed-unreported':
     case 'lasting-crashes':

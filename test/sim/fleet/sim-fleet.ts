@@ -5,7 +5,13 @@ import { groupBy } from '../../../apps/server/src/common/group-by';
 import { goals, score } from './goals';
 import { fleetMutants } from './mutants';
 import type { FleetMutant } from './mutants';
-import { drawHolderScenario, drawPoolScenario, drawScenario, drawStartupScenario } from './scenario';
+import {
+  drawHolderScenario,
+  drawOutageScenario,
+  drawPoolScenario,
+  drawScenario,
+  drawStartupScenario,
+} from './scenario';
 import type { AppEvent, Scenario } from './scenario';
 import { simulate } from './simulation';
 import type { Result } from './simulation';
@@ -103,6 +109,7 @@ function main(): number {
     ...poolSeeds.map(drawPoolScenario),
     ...startupSeeds.map(drawStartupScenario),
     ...startupSeeds.map(drawHolderScenario),
+    ...startupSeeds.map(drawOutageScenario),
   ].filter(({ change }) => isSelected(change));
   const unstaged = seeds
     .slice(0, values.unstaged ? count : count / 2)

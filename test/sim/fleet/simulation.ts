@@ -1,5 +1,6 @@
-// Runs one rollout with the default stages over a simulated fleet, through the server's picking and judging rules.
+// Runs one rollout over a simulated fleet, through the server's picking and judging rules.
 import { defaultStages } from '../../../apps/server/src/content/write-gate/stages.rules';
+import type { Stage } from '../../../apps/server/src/content/write-gate/stages.rules';
 import { holdsChange, silentAfterMs } from '../../../apps/server/src/delivery/judging/process.rules';
 import { UnreachableNodes } from '../../../apps/server/src/delivery/rollouts/conductor/unreachable-nodes';
 import { rolesOf } from '../../../apps/server/src/delivery/rollouts/rule/cuts.rules';
@@ -46,6 +47,7 @@ const stepMs = 5_000;
 export function simulate(scenario: Scenario): Result {
   const rolloutId = `rollout-${scenario.seed}`;
   const fleet = new Fleet(scenario, rolloutId, new Random(scenario.seed));
+  const { stages = defaultStages } = scenario;
   const gapAt = gapsOf(scenario);
   const firstApp = () => fleet.audience.participants.filter(({ app }) => app === 'app-0');
   const size = firstApp().length;
@@ -54,7 +56,7 @@ export function simulate(scenario: Scenario): Result {
   let passedUntried = false;
   let pickedOlderInstance = false;
   const operate = operatorOf(scenario, fleet);
-  let rollout = startStage(fleet, rolloutId, 1, []);
+  let rollout = startStage(fleet, rolloutId, stages, 1, []);
   let ledger = openLedger(rollout, 0);
 
   /** Steps the ledger until a round is over, or until some holders are failing. */
@@ -83,11 +85,11 @@ export function simulate(scenario: Scenario): Result {
     pickedOlderInstance ||= stage === 1 && hasJustPickedOlderInstance(fleet, apps);
     operate(outcome, apps);
     if (outcome.kind === 'wait') rollout = { ...rollout, apps };
-    else if (outcome.kind === 'pass' && stage < defaultStages.length) {
+    else if (outcome.kind === 'pass' && stage < stages.length) {
       const instances = stage === 1 ? firstApp() : [];
       if (instances.length >= Math.max(10, 3 * size))
         grownShare = instances.filter((name) => holdsChange(roleOf(name))).length / instances.length;
-      rollout = startStage(fleet, rolloutId, stage + 1, apps);
+      rollout = startStage(fleet, rolloutId, stages, stage + 1, apps);
     } else {
       const reason = outcome.kind === 'halt' ? outcome.reason : '';
       const end = outcome.kind === 'pass' ? 'finished' : outcome.isTimeout ? 'stuck' : 'halted';
@@ -149,10 +151,11 @@ function hasJustPickedOlderInstance({ pods, now }: Fleet, [app]: readonly AppPro
 function startStage(
   { audience, now }: Fleet,
   rolloutId: string,
+  stages: readonly Stage[],
   stage: number,
   apps: readonly AppProgress[],
 ): Progress {
-  const { percent, seconds } = defaultStages[stage - 1]!;
+  const { percent, seconds } = stages[stage - 1]!;
   return {
     rolloutId,
     startedAt: 0,
