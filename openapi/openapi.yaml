@@ -21408,7 +21408,7 @@ components:
         instanceCount:
           type: integer
           example: 3
-          description: The instances that identify themselves and receive updates.
+          description: The instances that identify themselves and receive updates. Processes that share a name count once.
           format: int64
         appCount:
           type: integer
@@ -21438,7 +21438,7 @@ components:
           items:
             type: string
         restarts:
-          description: The apps in which an instance holds a turn to restart.
+          description: The apps in which an instance holds a turn to restart, or waits for one.
           type: array
           items:
             $ref: "#/components/schemas/RestartStateDto"
@@ -22102,7 +22102,7 @@ components:
       type: object
       properties:
         instance:
-          type: object
+          type: string
           example: web-3
           description: Only `worse` can lack it. Untrusted text.
         kind:

@@ -55,13 +55,7 @@ export { chatEventTypes, isChatFormat } from './product/chat-events';
 export { anyJsonSchemaId } from './product/any-json-schema';
 export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
 export { describeProxyResponse, isNodeProblem } from './product/proxy-response';
-export {
-  countInstances,
-  describePendingRestarts,
-  formatApp,
-  formatProcessCount,
-  groupByInstance,
-} from './product/instances';
+export { countInstances, describePendingRestarts, formatApp, groupByInstance } from './product/instances';
 export { describeDistanceFromOnset } from './product/suspects';
 export { durationPattern, parseDuration } from './time/duration';
 export { formatTimeSpan } from './time/time-span';

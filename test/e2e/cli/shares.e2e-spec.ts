@@ -52,7 +52,10 @@ it('two admins link a config with the commands that cg prints, and unsharing adv
   const remove = (name: string) => as(ownerAdmin!, 'share', 'remove', 'kafka', name, '-p', owner.name);
   expect(await remove('misspelled')).toMatchObject({ code: 2, err: like(/Nothing was changed/) });
   const instance = await RolloutHolder.connect(world.url, consumer.apiKey, { instance: 'shop-1' });
-  expect(await remove(consumer.name)).toMatchObject({ code: 2, err: like(/delivered to 1 process[^]*Add --yes/) });
+  expect(await remove(consumer.name)).toMatchObject({
+    code: 2,
+    err: like(/delivered to 1 running instance[^]*Add --yes/),
+  });
   const removed = await inOwner('share', 'remove', 'kafka', consumer.name, '--yes');
   await instance.crash();
   expect(removed).toMatchObject({ code: 0, err: like(/Rotate it: cg secret set login/) });

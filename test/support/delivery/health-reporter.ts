@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { HealthEventDto } from '../../../apps/server/src/delivery/read/watch/watch-events.dto';
 import type { TurnDto, TurnResultDto } from '../../../apps/server/src/delivery/turns/api/turns.dto';
+import { inSeconds } from '../common/frozen-clock';
 import { EventStream } from './event-stream';
 
 export interface ReporterOptions {
@@ -16,6 +17,8 @@ export class HealthReporter {
   uptimeMs = 3_600_000;
   /** The configs that it read only at startup, and whose value has changed since. */
   pendingKeys: readonly string[] | undefined;
+  /** The values of its service, if it acts as an agent. */
+  #load: { readonly index: number; readonly at: number } | undefined;
   readonly #since = { seconds: 0, all: 0, bad: 0 };
 
   private constructor(
@@ -51,6 +54,15 @@ export class HealthReporter {
     return (latest?.data as HealthEventDto | undefined)?.window;
   }
 
+  get hasService(): boolean {
+    return this.#load !== undefined;
+  }
+
+  /** From now on, its reports describe a service that has started with the values at this index. */
+  startService(index: number, uptimeMs = 0): void {
+    this.#load = { index, at: Date.parse(inSeconds(0)) - uptimeMs };
+  }
+
   /** Reports ten more jobs a second, as the outcome `invoices`. Resolves with the HTTP status. */
   work(seconds: number, result: 'good' | 'bad', fields: object = {}): Promise<number> {
     const since = this.#since;
@@ -84,7 +96,9 @@ export class HealthReporter {
   }
 
   async post(route: 'counters' | 'health' | 'applied' | 'turns/results', fields: object): Promise<number> {
-    const response = await this.#send(route, fields);
+    const load = route === 'turns/results' ? undefined : this.#load;
+    const service = load && { index: load.index, serviceUptimeMs: Date.parse(inSeconds(0)) - load.at };
+    const response = await this.#send(route, { service, ...fields });
     await response.arrayBuffer();
     return response.status;
   }

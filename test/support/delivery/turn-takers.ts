@@ -30,6 +30,7 @@ export class TurnTakers {
     this.stopAsking();
     const running = this.instances.filter((instance) => this.suite.isConnected(instance));
     for (const instance of running) {
+      if (!instance.hasService) instance.startService(index - 1, instance.uptimeMs);
       instance.pendingKeys = ['menu'];
       await instance.post('applied', { index: index - 1, unreadKeys: ['menu'] });
     }
@@ -49,6 +50,7 @@ export class TurnTakers {
   }
 
   async finish({ instance }: Grant, index: number): Promise<void> {
+    instance.startService(index);
     instance.pendingKeys = undefined;
     await instance.post('applied', { index });
     await instance.reportRestart('healthy', { index });

@@ -2,7 +2,7 @@ import { Button, Group, Modal, Stack, TextInput } from '@mantine/core';
 import { useInputState } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { formatCount, formatProcessCount } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import type { DeletionPreview } from '../api/deletion';
 import { deletionPreviewQuery } from '../api/deletion';
 import { currentUserQuery, instancesQuery } from '../api/queries';
@@ -76,7 +76,7 @@ function Confirmation({ kind, preview, children, footer, onConfirm, onClose }: C
               <UserText>{name}</UserText>
             </b>
           )}
-          <TargetSummary countsProcesses targets={targets} />
+          <TargetSummary targets={targets} />
           <MissingInstances unreachableNodes={preview.unreachableNodes} />
         </div>
         {kind !== 'other' && <p className="hint">{untrackedReadsNote}</p>}
@@ -150,7 +150,7 @@ function EnvironmentReaders({ environment: { projectId, name, instances }, confi
   return (
     <li>
       <EnvironmentBadge project={{ environment: name }} />{' '}
-      {instances === 0 ? 'no connected instances' : <b>delivered to {formatProcessCount(instances)}</b>}
+      {instances === 0 ? 'no connected instances' : <b>delivered to {formatCount(instances, 'instance')}</b>}
       {instances > 0 && apps.length > 0 && <UserText>{` of ${apps.join(', ')}`}</UserText>}
     </li>
   );

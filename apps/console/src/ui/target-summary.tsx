@@ -1,4 +1,4 @@
-import { formatCount, formatProcessCount } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import { byStage, isProduction, ProjectName } from './environment';
 import type { NamedProject } from './environment';
 
@@ -9,21 +9,17 @@ export interface Target extends NamedProject {
 
 const maxNamedTargets = 3;
 
-function formatInstances(count: number, countsProcesses: boolean): string {
-  if (count === 0) return 'no connected instances';
-  return countsProcesses ? formatProcessCount(count) : formatCount(count, 'instance');
-}
+const formatInstances = (count: number): string =>
+  count === 0 ? 'no connected instances' : formatCount(count, 'instance');
 
 interface TargetSummaryProps {
   readonly targets: readonly Target[];
   /** The number of targets, including those that have not loaded. */
   readonly count?: number;
-  /** Set if `instances` counts each worker of an instance. */
-  readonly countsProcesses?: boolean;
 }
 
 /** Names the environments of a change, production first. Many are counted instead, and production separately. */
-export function TargetSummary({ targets, count = 0, countsProcesses = false }: TargetSummaryProps) {
+export function TargetSummary({ targets, count = 0 }: TargetSummaryProps) {
   const production = targets.filter(isProduction);
   const groups =
     targets.length <= maxNamedTargets
@@ -44,10 +40,7 @@ export function TargetSummary({ targets, count = 0, countsProcesses = false }: T
             `${group.length} ${production.length > 0 ? 'other ' : ''}environments`
           )}
           {group.every(({ instances }) => instances !== undefined) &&
-            `, ${formatInstances(
-              group.reduce((sum, { instances = 0 }) => sum + instances, 0),
-              countsProcesses,
-            )}`}
+            `, ${formatInstances(group.reduce((sum, { instances = 0 }) => sum + instances, 0))}`}
         </span>
       ),
   );

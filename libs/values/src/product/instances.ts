@@ -30,9 +30,6 @@ export function groupByInstance<Item extends Process>(
 
 export const countInstances = (processes: readonly Process[]): number => groupByInstance(processes).length;
 
-/** For the API's counts that include each worker, such as `instanceCount` of a project's connections. */
-export const formatProcessCount = (count: number): string => (count === 1 ? '1 process' : `${count} processes`);
-
 interface PendingRestart extends App {
   readonly pendingCount: number;
   readonly instanceCount: number;

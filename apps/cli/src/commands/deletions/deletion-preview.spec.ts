@@ -5,8 +5,8 @@ it('lists what is deleted with a project, and how many instances use it', () => 
   const preview = { name: 'shop', configs: 1, environments, instances: 8, restorableUntil: null };
   expect(describeUsage({ ...preview, unreachableNodes: ['node-2'] }, 'project')).toEqual([
     'It has 1 config.',
-    'production: 2 configs, 7 processes.',
-    'In use by 8 processes.',
+    'production: 2 configs, 7 running instances.',
+    'In use by 8 running instances.',
     'There may be more: node-2 is unreachable or has just started.',
   ]);
 });
@@ -15,8 +15,8 @@ it('reports that a config remains in the environments until the deletion is prom
   const environments = [{ projectId: 'p', name: 'production', configs: 1, instances: 7 }];
   const preview = { name: 'web', configs: 1, environments, instances: 8, restorableUntil: null };
   expect(describeUsage(preview, 'config')).toEqual([
-    'Delivered to 1 process.',
-    'It remains in production, delivered to 7 processes, until the deletion is promoted.',
+    'Delivered to 1 running instance.',
+    'It remains in production, delivered to 7 running instances, until the deletion is promoted.',
   ]);
 });
 

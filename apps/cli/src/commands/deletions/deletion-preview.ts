@@ -1,4 +1,4 @@
-import { formatCount, formatProcessCount } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Api } from '../../api/api';
 import { abortCommand } from '../../terminal/command-error';
@@ -23,10 +23,10 @@ export function describeUsage(preview: DeletionPreview, kind: ResourceKind): rea
   const warnings = unreachableNodes.map(describeUnreachableNode);
   if (kind === 'config')
     return [
-      `Delivered to ${describeProcesses(countBaseProcesses(preview))}.`,
+      `Delivered to ${describeInstances(countBaseInstances(preview))}.`,
       ...environments.map(
         ({ name, instances }) =>
-          `It remains in ${name}, delivered to ${describeProcesses(instances)}, until the deletion is promoted.`,
+          `It remains in ${name}, delivered to ${describeInstances(instances)}, until the deletion is promoted.`,
       ),
       ...warnings,
     ];
@@ -34,9 +34,9 @@ export function describeUsage(preview: DeletionPreview, kind: ResourceKind): rea
     ...(configs > 0 ? [`It has ${formatCount(configs, 'config')}.`] : []),
     ...environments.map(
       (environment) =>
-        `${environment.name}: ${formatCount(environment.configs, 'config')}, ${describeProcesses(environment.instances)}.`,
+        `${environment.name}: ${formatCount(environment.configs, 'config')}, ${describeInstances(environment.instances)}.`,
     ),
-    `In use by ${describeProcesses(preview.instances)}.`,
+    `In use by ${describeInstances(preview.instances)}.`,
     ...warnings,
   ];
 }
@@ -56,7 +56,7 @@ function describeSoleAdmin(preview: DeletionPreview): readonly string[] {
 }
 
 /** Counts the processes that read the base project rather than one of its environments. */
-export const countBaseProcesses = ({
+export const countBaseInstances = ({
   instances,
   environments,
 }: Pick<DeletionPreview, 'instances' | 'environments'>): number =>
@@ -72,9 +72,6 @@ export const describeInstances = (instanceCount: number): string =>
     : instanceCount === 1
       ? '1 running instance'
       : `${instanceCount} running instances`;
-
-export const describeProcesses = (processCount: number): string =>
-  processCount === 0 ? describeInstances(0) : formatProcessCount(processCount);
 
 interface Deletion {
   readonly path: string;

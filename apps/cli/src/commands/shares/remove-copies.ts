@@ -5,7 +5,7 @@ import { ApiError } from '../../api/api-error';
 import { abortCommand } from '../../terminal/command-error';
 import { requireConfirmation } from '../../terminal/prompt';
 import { hangingIndent } from '../../terminal/terminal-text';
-import { type DeletionPreview, describeProcesses, describeUnreachableNode } from '../deletions/deletion-preview';
+import { type DeletionPreview, describeInstances, describeUnreachableNode } from '../deletions/deletion-preview';
 import type { Context } from '../shared/command';
 import type { Pair } from './pairs';
 
@@ -75,7 +75,7 @@ const mayBeInUse = ({ instances, unreachableNodes = [] }: DeletionPreview): bool
   instances > 0 || unreachableNodes.length > 0;
 
 const describeCopy = ([{ key, consumer }, preview]: readonly [Removal, DeletionPreview]): readonly string[] => [
-  `${key} in ${consumer.label}, delivered to ${describeProcesses(preview.instances)}.`,
+  `${key} in ${consumer.label}, delivered to ${describeInstances(preview.instances)}.`,
   ...(preview.unreachableNodes ?? []).map(describeUnreachableNode),
 ];
 

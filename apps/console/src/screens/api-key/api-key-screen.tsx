@@ -3,7 +3,7 @@ import { useInputState, useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
-import { formatProcessCount } from '@config-guardian/values';
+import { formatCount } from '@config-guardian/values';
 import { api, dataOf } from '../../api/client';
 import { projectPermissionsQuery } from '../../api/queries';
 import { useChange } from '../../ui/use-change';
@@ -40,7 +40,7 @@ interface KeyUse {
 
 function describeUse({ instanceCount, recentlyUsed }: KeyUse): string {
   if (instanceCount === 0 && recentlyUsed) return 'A client used this key within the last hour, and may still need it.';
-  return `This key is used by ${formatProcessCount(instanceCount)}, not counting clients such as Spring and curl.`;
+  return `This key is used by ${formatCount(instanceCount, 'instance')}, not counting clients such as Spring and curl.`;
 }
 
 export function ApiKeyScreen() {

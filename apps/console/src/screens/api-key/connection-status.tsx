@@ -25,7 +25,7 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
   if (failingApps.length > 0)
     return (
       <Alert role="status" color="red" icon={<Icon name="alert" />} title="A service is failing">
-        Check <UserText>{failingApps.join(', ')}</UserText>. Connected processes: {instanceCount}.{caveat}
+        Check <UserText>{failingApps.join(', ')}</UserText>. Connected instances: {instanceCount}.{caveat}
       </Alert>
     );
   if (instanceCount > 0)
@@ -36,7 +36,7 @@ export function ConnectionStatus({ projectId }: { projectId: string }) {
         icon={<Icon name="check" />}
         title={appCount === 1 ? 'Your service is connected' : 'Your services are connected'}
       >
-        {instanceCount === 1 ? '1 process receives' : `${instanceCount} processes receive`} live updates:{' '}
+        {instanceCount === 1 ? '1 instance receives' : `${instanceCount} instances receive`} live updates:{' '}
         <UserText>{apps.join(', ')}</UserText>
         {appCount > apps.length && ` and ${appCount - apps.length} more`}.{caveat}
         {hasUncountedApps(data) && (

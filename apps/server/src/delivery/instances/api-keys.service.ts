@@ -11,6 +11,7 @@ import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { lastUseOf } from './connections.rules';
 import type { ApiKeysDto } from './instances.dto';
+import { countDistinctInstances } from './instance';
 import { InstancesService } from './instances.service';
 
 /** Lists API keys with their use on all nodes, and refuses to revoke one in use unless the request accepts that. */
@@ -28,7 +29,7 @@ export class ApiKeysService {
     const connected = instances.filter(({ lost, refused }) => !lost && !refused);
     const items = this.projects.listApiKeys(projectId).map((key) => ({
       ...key,
-      instanceCount: connected.filter(({ apiKeyName }) => apiKeyName === key.name).length,
+      instanceCount: countDistinctInstances(connected.filter(({ apiKeyName }) => apiKeyName === key.name)),
       ...lastUseOf(key.name, apiKeyUses, Date.now()),
       unmatched: key.configs?.filter((pattern) => !this.#matchesConfig(projectId, pattern)) ?? [],
     }));

@@ -4,7 +4,7 @@ import { AppLocationDto } from './consumer.dto';
 const stopKinds = ['exit', 'unhealthy', 'reload', 'start', 'gone', 'loop', 'worse'] as const;
 
 class RestartStopDto {
-  @ApiPropertyOptional({ example: 'web-3', description: 'Only `worse` can lack it. Untrusted text.' })
+  @ApiPropertyOptional({ type: String, example: 'web-3', description: 'Only `worse` can lack it. Untrusted text.' })
   readonly instance?: string | undefined;
 
   @ApiProperty({

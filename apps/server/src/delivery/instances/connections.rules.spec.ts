@@ -26,6 +26,11 @@ describe('the connections of a project', () => {
     });
   });
 
+  it('count an agent and its service as one instance, even on different nodes', () => {
+    const views = ['agent', 'service'].map((client) => toNodeConnections([{ ...seen('web'), client }], 0));
+    expect(mergeConnections(views).instanceCount).toBe(1);
+  });
+
   it('name ten services and count all', () => {
     const { apps, appCount } = mergeConnections([
       toNodeConnections(

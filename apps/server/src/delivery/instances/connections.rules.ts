@@ -1,12 +1,22 @@
 // Summarizes which instances are connected to a project, and when its API keys were last used. Each node knows only its
 // own clients, so these functions combine the views of all nodes.
 // Times are in milliseconds since the epoch.
+import { countDistinctInstances } from './instance';
 import type { SeenInstance } from './instance';
+import type { InstanceDto } from './instances.dto';
+
+/** The fields of a listed instance that show the progress of its restart. */
+export type ListedInstance = Pick<
+  InstanceDto,
+  'app' | 'instance' | 'appliedIndex' | 'lost' | 'problem' | 'takesTurns' | 'unreadKeys'
+>;
 
 /** One node's view of a project's clients. Sent between nodes. */
 export interface NodeConnections {
   /** One entry for each process. `client` is an ID that distinguishes the processes of one instance. */
   readonly instances: readonly (readonly [app: string, instance: string, client: string])[];
+  /** One instance of each app that waits for a turn. Absent at nodes of release 0.9.0. */
+  readonly waiting?: readonly ListedInstance[];
   /** When the node last saw an API key of the project, or 0 if it has seen none. */
   readonly apiKeyUsedAtMs: number;
 }
@@ -24,23 +34,29 @@ const recentUseMs = 60 * 60_000;
  * Only instances that stream or poll count as connected. The others receive no updates: they have disconnected without
  * a goodbye, or their API key was rotated.
  */
-export const toNodeConnections = (seen: readonly SeenInstance[], apiKeyUsedAtMs: number): NodeConnections => ({
-  instances: seen
-    .filter(({ presence }) => presence === 'streaming' || presence === 'polling')
-    .map(({ app, instance, client }) => [app, instance, client]),
-  apiKeyUsedAtMs,
-});
+export function toNodeConnections(seen: readonly SeenInstance[], apiKeyUsedAtMs: number): NodeConnections {
+  const connected = seen.filter(({ presence }) => presence === 'streaming' || presence === 'polling');
+  const waiting = new Map<string, ListedInstance>();
+  for (const { app, instance, appliedIndex, takesTurns, unreadKeys } of connected)
+    if (takesTurns && unreadKeys)
+      waiting.set(app, { app, instance, appliedIndex, lost: false, takesTurns, unreadKeys });
+  return {
+    instances: connected.map(({ app, instance, client }) => [app, instance, client]),
+    waiting: [...waiting.values()],
+    apiKeyUsedAtMs,
+  };
+}
 
 /**
- * Combines the views of all nodes. Behind a load balancer, several nodes may know the same process. `instanceCount`
- * counts each process once, even if several share an instance name.
+ * Combines the views of all nodes. Behind a load balancer, several nodes may know the same process, and the processes
+ * of one instance may be connected to different nodes.
  */
 export function mergeConnections(views: readonly NodeConnections[]) {
   const instances = views.flatMap((view) => view.instances);
   const apps = [...new Set(instances.map(([app]) => app))].sort();
   const usedAtMs = Math.max(0, ...views.map((view) => view.apiKeyUsedAtMs));
   return {
-    instanceCount: new Set(instances.map((identity) => JSON.stringify(identity))).size,
+    instanceCount: countDistinctInstances(instances.map(([app, instance]) => ({ app, instance }))),
     appCount: apps.length,
     apps: apps.slice(0, maxListedApps),
     apiKeyUsedAt: usedAtMs === 0 ? null : new Date(usedAtMs).toISOString(),

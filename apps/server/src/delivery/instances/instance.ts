@@ -10,6 +10,9 @@ export interface InstanceIdentity {
 
 export const instanceKeyOf = ({ app, instance }: Omit<InstanceIdentity, 'client'>): string =>
   JSON.stringify([app, instance]);
+/** Processes that share an app and an instance name, such as an agent and its service, are one instance. */
+export const countDistinctInstances = (processes: readonly Omit<InstanceIdentity, 'client'>[]): number =>
+  new Set(processes.map(instanceKeyOf)).size;
 export const identityKeyOf = ({ app, instance, client }: InstanceIdentity): string =>
   JSON.stringify([app, instance, client]);
 

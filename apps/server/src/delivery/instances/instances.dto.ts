@@ -345,7 +345,7 @@ export class ConnectionsDto {
   @ApiProperty({
     type: 'integer',
     example: 3,
-    description: 'The instances that identify themselves and receive updates.',
+    description: 'The instances that identify themselves and receive updates. Processes that share a name count once.',
   })
   readonly instanceCount: number;
 
@@ -370,7 +370,7 @@ export class ConnectionsDto {
 
   @ApiPropertyOptional({
     type: [RestartStateDto],
-    description: 'The apps in which an instance holds a turn to restart.',
+    description: 'The apps in which an instance holds a turn to restart, or waits for one.',
   })
   readonly restarts?: readonly RestartStateDto[];
 

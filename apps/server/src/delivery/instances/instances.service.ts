@@ -13,7 +13,7 @@ import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
 import type { AppRestartsDto } from './app-restarts.dto';
 import { mergeConnections, toNodeConnections } from './connections.rules';
-import type { ApiKeyUse, NodeConnections } from './connections.rules';
+import type { ApiKeyUse, ListedInstance, NodeConnections } from './connections.rules';
 import { toOwnerView } from './consumer-instances.rules';
 import type { ConsumerInstances } from './consumer-instances.rules';
 import { findConsumers } from './consumers.rules';
@@ -80,7 +80,7 @@ type FetchAppNames = (projectIds: readonly string[]) => Promise<Readonly<Partial
 /** Without `keys`, it describes the restarts for all configs. */
 type DescribeRestarts = (
   projectId: string,
-  instances: readonly InstanceDto[],
+  instances: readonly ListedInstance[],
   keys?: readonly string[],
 ) => readonly AppRestartsDto[];
 
@@ -266,13 +266,15 @@ export class InstancesService implements OnModuleInit {
       this.#fetchUncountedApps(projectIds),
     ]);
     const views = [this.#summarizeLocal({ projectIds }), ...responses.map(([, view]) => view)];
+    const findWaiting = (projectId: string): readonly ListedInstance[] =>
+      views.flatMap((view) => view[projectId]?.waiting ?? []);
     return {
       connectionsOf: (projectId: string): ConnectionsDto => ({
         ...mergeConnections(views.flatMap((view) => view[projectId] ?? [])),
         failingApps: this.#failingAppsOf(projectId),
         workingApps: working[projectId] ?? [],
         ...toUncountedField(uncounted[projectId]),
-        restarts: this.#describeRestarts(projectId, []).map(({ app, state }) => ({ app, state })),
+        restarts: this.#describeRestarts(projectId, findWaiting(projectId)).map(({ app, state }) => ({ app, state })),
       }),
       unreachableNodes: unreachable,
     };

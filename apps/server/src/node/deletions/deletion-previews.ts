@@ -7,6 +7,7 @@ import { requireNoCopies, requireNoLinkedSources, requireNotCopy } from '../../c
 import { configs } from '../../content/configs/tables/configs.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { restoreDeadlineFrom } from '../../storage/consensus/deletions/deletion.rules';
+import { countDistinctInstances } from '../../delivery/instances/instance';
 import { InstancesService } from '../../delivery/instances/instances.service';
 import { environmentsOf, parseProjectName } from '../../access/projects/environment.rules';
 import { projectNamesOf, qualifiedNameOf, requireProject } from '../../access/projects/project.rules';
@@ -141,7 +142,7 @@ export class DeletionPreviews {
   async #countInstances(projectId: string, key: string | undefined): Promise<InstanceUsage> {
     const { items, unreachableNodes, startingNodes } = await this.instances.list(projectId, key);
     return {
-      instances: items.filter(({ lost }) => !lost).length,
+      instances: countDistinctInstances(items.filter(({ lost }) => !lost)),
       unreachableNodeIds: [...unreachableNodes, ...startingNodes],
     };
   }

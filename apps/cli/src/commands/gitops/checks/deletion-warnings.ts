@@ -2,7 +2,7 @@ import { ApiError } from '../../../api/api-error';
 import type { ApiSchemas } from '../../../api/api-schemas';
 import type { Project } from '../../../api/find-project';
 import { warnAboutFailedCheck } from '../../change-requests/failed-checks';
-import { type DeletionPreview, countBaseProcesses, describeProcesses } from '../../deletions/deletion-preview';
+import { type DeletionPreview, countBaseInstances, describeInstances } from '../../deletions/deletion-preview';
 import type { Context } from '../../shared/command';
 import { listAllEnvironments } from '../../shared/sibling-environments';
 import { configUrlPath } from '../../shared/stored-config';
@@ -16,10 +16,10 @@ export async function warnAboutDeletionsInUse(
 ): Promise<void> {
   for (const key of deletedKeys(steps)) {
     const preview = await api.previewDeletion<DeletionPreview>(configUrlPath(project, key));
-    const processCount = countBaseProcesses(preview);
-    if (processCount > 0)
+    const instanceCount = countBaseInstances(preview);
+    if (instanceCount > 0)
       out.message(
-        `${key} will be deleted from ${project.name}, but is delivered to ${describeProcesses(processCount)}.`,
+        `${key} will be deleted from ${project.name}, but is delivered to ${describeInstances(instanceCount)}.`,
       );
   }
 }

@@ -4,17 +4,14 @@
 // defines these terms.
 import { formatCount } from '@config-guardian/values';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
-import type { InstanceDto } from '../../instances/instances.dto';
+import type { ListedInstance } from '../../instances/connections.rules';
 import { findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
 import type { AppWork } from './gate.rules';
 import type { Conditions } from './grant.rules';
 import { isPublished } from './turn.rules';
 import type { AppTurns, Outage, Round, Stop, Turn } from './turn.rules';
 
-export type ListedInstance = Pick<
-  InstanceDto,
-  'app' | 'instance' | 'appliedIndex' | 'lost' | 'problem' | 'takesTurns' | 'unreadKeys'
->;
+export type { ListedInstance };
 
 const maxListedInstances = 10;
 
