@@ -43,6 +43,7 @@ export class WatchedProject {
   now = 0;
   errorShare = 0;
   hasCandidate = false;
+  stageStartedAt: number | undefined;
   hasGap = false;
   failedRestarts: readonly FailedRestart[] = [];
   ledger: WindowLedger | undefined;
@@ -176,9 +177,9 @@ export class WatchedProject {
   }
 
   #step(): void {
-    const { now, window, ledger, hasGap, failedRestarts } = this;
+    const { now, window, ledger, hasGap, failedRestarts, stageStartedAt } = this;
     const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
-    const evidence = { now, processes, hasGap, failedRestarts };
+    const evidence = { now, processes, hasGap, failedRestarts, stageStartedAt };
     const changes = this.noted.list(now);
     const step = stepWindow({ window, ledger, changes, appliedIndex: this.#appliedIndex, evidence });
     this.#appliedIndex += step.writes.length;

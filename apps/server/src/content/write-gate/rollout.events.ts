@@ -1,9 +1,9 @@
 import { defineEvent } from '../../storage/consensus/domain-event';
-import type { Rollout } from './tables/rollout.entity';
+import type { RolloutEntity } from './tables/rollout.entity';
 
 /** Emitted for every change to a rollout or its candidates. */
 export const rolloutChanged = defineEvent('rollout.changed')<{
   readonly projectId: string;
   /** The rollout, if this log entry publishes its candidates. */
-  readonly finished?: Rollout;
+  readonly finished?: RolloutEntity;
 }>();

@@ -8,8 +8,10 @@ import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { History } from '../../../storage/consensus/history';
 import { onConfigChanges } from '../../../content/configs/config.events';
 import { rolloutChanged } from '../../../content/write-gate/rollout.events';
-import { appsOf } from '../../rollouts/rule/progress.rules';
-import { describeUntested } from '../../rollouts/rule/untried.rules';
+import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
+import { findPart } from '../../rollouts/conductor/rollout-parts';
+import { qualifyApp } from '../../instances/consumers.rules';
+import { hasWorkedWithChange } from '../../rollouts/rule/untried.rules';
 import { windowChangesOf, maxNotedChanges, maxOfferedKeys, NotedChanges, offeredKeysOf } from '../rule/noted-changes';
 import { maxOpeningDelayMs } from '../rule/window.rules';
 import type { NotedChange } from '../rule/window.rules';
@@ -51,8 +53,8 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
    * start or from a snapshot, because no events are emitted for the changes in it.
    */
   #missedIndex: number | undefined;
-  /** The log index of the last rollout that finished tested. Its event precedes those of the configs that it publishes. */
-  #testedIndex: number | undefined;
+  /** The last rollout that has finished. Its event precedes those of the configs that it publishes. */
+  #finished: RolloutEntity | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -64,14 +66,14 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
   ) {}
 
   onModuleInit(): void {
-    this.events.on(rolloutChanged, ({ index, payload: { finished } }) => {
-      if (finished && describeUntested(appsOf(finished), finished) === null) this.#testedIndex = index;
+    this.events.on(rolloutChanged, ({ payload }) => {
+      this.#finished = payload.finished ?? this.#finished;
     });
     onConfigChanges(this.events, (projectId, { index, changes }, at) => {
       // Change health can be turned off in the settings.
       if (!this.windows.isEnabled) return;
       const keys = changes.map(({ key }) => key);
-      this.#note(projectId, { index, at: Date.parse(at), keys, isTested: index === this.#testedIndex || undefined });
+      this.#note(projectId, { index, at: Date.parse(at), keys, testedIn: this.#findTestedApps(projectId, index) });
     });
     this.events.onReplaced((appliedIndex) => {
       this.#missedIndex = appliedIndex;
@@ -131,6 +133,16 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
       this.#replace(projectId, [...missed, ...later]);
     }
     this.#missedIndex = undefined;
+  }
+
+  #findTestedApps(projectId: string, index: number): readonly string[] | undefined {
+    // A finished rollout has a reason only if it was finished early.
+    if (this.#finished?.modIndex !== index || this.#finished.reason !== null) return undefined;
+    const part = findPart(this.consensus.state, this.#finished, projectId);
+    if (!part) return undefined;
+    const prefix = qualifyApp(part.consumerName, '');
+    const names = part.progress.apps.filter(hasWorkedWithChange).map(({ app }) => app);
+    return names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
   }
 
   #loadInBackground(): void {

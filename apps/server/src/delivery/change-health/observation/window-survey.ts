@@ -11,6 +11,8 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { ProcessRegistry } from '../../instances/process-registry';
 import { processKeyOf } from '../../judging/process.rules';
+import { isActive } from '../../../content/write-gate/rollout.rules';
+import { listParts } from '../../rollouts/conductor/rollout-parts';
 import { newLeaderMs, RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
 import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { LoggedWindows } from '../log/logged-windows';
@@ -103,12 +105,12 @@ export class WindowSurvey implements OnModuleInit {
     const subset = await this.#askForProcesses(query);
     const processes = mergeProcessViews(subset.views);
     const hasGap = subset.hasGap || this.#hasJustTakenOver(projectId);
-    const failedRestarts = findFailedRestarts(loadProjectTurns(this.consensus.state, projectId));
+    const logged = this.#loadLoggedEvidence(projectId);
     // A process that seems to have ended may have moved to a node whose subset left it out.
     const missing = subset.isComplete ? [] : processes.filter(({ isConnected, hasLeft }) => !isConnected && !hasLeft);
     // Only its agent knows which values a service runs, and the two can be connected to different nodes.
     const agentsOf = subset.hasAllAgents ? [] : findInstancesWithoutAgent(processes);
-    if (missing.length + agentsOf.length === 0) return { now, processes, failedRestarts, hasGap };
+    if (missing.length + agentsOf.length === 0) return { now, processes, hasGap, ...logged };
 
     const rest = await this.#askForProcesses({
       ...query,
@@ -117,7 +119,17 @@ export class WindowSurvey implements OnModuleInit {
       agentsOf,
     });
     const merged = mergeProcessViews([...subset.views, ...rest.views]);
-    return { now, processes: merged, failedRestarts, hasGap: hasGap || rest.hasGap };
+    return { now, processes: merged, hasGap: hasGap || rest.hasGap, ...logged };
+  }
+
+  #loadLoggedEvidence(projectId: string): Pick<WindowEvidence, 'failedRestarts' | 'stageStartedAt'> {
+    const { state } = this.consensus;
+    const running = listParts(state, projectId).filter(({ rollout }) => isActive(rollout));
+    const stageStarts = running.map(({ rollout }) => Date.parse(rollout.stageStartedAt));
+    return {
+      failedRestarts: findFailedRestarts(loadProjectTurns(state, projectId)),
+      stageStartedAt: running.length > 0 ? Math.max(...stageStarts) : undefined,
+    };
   }
 
   /** After a leader change, clients may still be moving to other nodes, so their reports can be missing. */

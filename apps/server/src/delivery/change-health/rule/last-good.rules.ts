@@ -7,7 +7,6 @@ import { minSampleSize } from '../../judging/baseline.rules';
 import type { AppContext } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { maxOfferedKeyBytes } from './noted-changes';
-import { hasChange, valuesOf } from './running-values.rules';
 import { countsRequests } from './samples.rules';
 import { isOngoing, watchMs } from './window.rules';
 import type { HealthWindow, LastGood, NotedChange, UntestedChange, WatchedApp } from './window.rules';
@@ -36,11 +35,18 @@ export function findLastGoodIndexes(window: HealthWindow, app: string): Readonly
   return indexes;
 }
 
-/** Adds changes to the untested ones. A known change gets the new list of the configs that the app uses. */
-export function addUntested(
-  known: readonly UntestedChange[],
-  added: readonly NotedChange[],
-): readonly UntestedChange[] {
+/** Returns the app's untested changes at the beginning of a step. `readChanges` are the window's changes that it uses. */
+export function findUntested(lastGood: LastGood, readChanges: readonly NotedChange[]): readonly UntestedChange[] {
+  const newChanges = readChanges.filter(({ index }) => index > lastGood.index);
+  const rolledOut = newChanges.filter(({ testedIn }) => testedIn?.includes(lastGood.app));
+  // A rollout also tests the earlier changes of its configs.
+  const wasRolledOut = (change: NotedChange): boolean =>
+    rolledOut.some(({ index, keys }) => index >= change.index && change.keys.every((key) => keys.includes(key)));
+  return addUntested(lastGood.untested, newChanges).filter((change) => !wasRolledOut(change));
+}
+
+/** A change that is already listed gets the new list of the configs that the app uses. */
+function addUntested(known: readonly UntestedChange[], added: readonly NotedChange[]): readonly UntestedChange[] {
   const byIndex = new Map(known.map((change) => [change.index, change]));
   for (const change of added) byIndex.set(change.index, { ...byIndex.get(change.index), ...change });
   return limitUntested([...byIndex.values()].sort((a, b) => a.index - b.index));
@@ -94,19 +100,6 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
 function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: number): boolean {
   const { count, healthyMs } = sumCountedWork(work, change, { from: change.at, to: until });
   return count >= minSampleSize && healthyMs >= minTestMs;
-}
-
-/** A rollout also tests the earlier changes of its configs. It says nothing about an app that has yet to restart. */
-export function wasTestedByRollout(
-  change: UntestedChange,
-  { readChanges, processes, now }: Pick<AppContext, 'readChanges' | 'processes' | 'now'>,
-): boolean {
-  const coversChange = ({ index, keys, isTested }: NotedChange): boolean =>
-    isTested === true && index >= change.index && change.keys.every((key) => keys.includes(key));
-  return (
-    readChanges.some(coversChange) &&
-    processes.every((process) => !process.isConnected || hasChange(valuesOf(process, now), change))
-  );
 }
 
 /**

@@ -187,7 +187,7 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   const justEnded = failures.filter((failure) => !app.failures.includes(failure));
   if (justEnded.length === 0) return app;
   const goodWork = justEnded.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
-  const haveCrashesEnded = justEnded.some((failure) => includesCrashes(failure, context, view));
+  const haveCrashesEnded = justEnded.some((failure) => hasEndedProcesses(failure) || isServiceFailure(failure));
   // This is the time from `findRecoveryFromCrashes`. Later losses count towards a new failure.
   const lossesClearedAt = haveCrashesEnded ? now - reportMs : app.lossesClearedAt;
   // The baseline may include the failure, so the good work lowers it. A proven streak has enough events for that, and

@@ -1,9 +1,11 @@
 // Recognizes the processes that a rollout may have harmed. A rollout gives an unpublished value (its candidate) to some
-// instances (its holders), and judges them itself. Their failures are no evidence against a published change.
+// instances (its holders), and judges them itself. Their failures are no evidence against a published change, unless
+// that change is newer than their candidate.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { loadAt } from '../../judging/agents.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+import type { UntestedChange } from './window.rules';
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
 const candidateAftermathMs = 35_000;
@@ -38,4 +40,20 @@ export function isInRollout(process: WatchedProcess, at: number): boolean {
   const aftermathMs = isAgent && loads ? clockToleranceMs : candidateAftermathMs;
   const hasJustHeldCandidate = heldCandidateAt !== null && at - heldCandidateAt < aftermathMs;
   return hasJustHeldCandidate || mayKeepCandidate(process, at);
+}
+
+/** Returns whether a published change has reached the app since a running rollout last gave out its candidates. */
+export const hasFollowedStage = (untested: readonly UntestedChange[], stageStartedAt = Infinity): boolean =>
+  untested.some(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > stageStartedAt);
+
+/** Presents a holder of a running rollout as a process that has only published values. */
+export function withoutCandidate<Process extends WatchedProcess>(process: Process, stageStartedAt = Infinity): Process {
+  const { heldCandidateAt, loads, lastSeenAt } = process;
+  if (lastSeenAt < stageStartedAt) return process;
+  const isHolder = heldCandidateAt !== null && lastSeenAt - heldCandidateAt < clockToleranceMs;
+  return {
+    ...process,
+    heldCandidateAt: isHolder ? null : heldCandidateAt,
+    loads: loads?.map((load) => ({ ...load, candidates: [] })),
+  };
 }

@@ -130,7 +130,7 @@ describe('a change that agents apply', () => {
 });
 
 it('suspects no change that a rollout has tested', () => {
-  project.noted.note({ index: 1_000, at: project.now, keys: ['limits'], isTested: true });
+  project.noted.note({ index: 1_000, at: project.now, keys: ['limits'], testedIn: ['web'] });
   project.run(10);
   project.errorShare = 1;
   project.run(30);

@@ -10,6 +10,7 @@ import type { Counters } from '../../instances/counters.rules';
 import { loadAt, loadToleranceMs } from '../../judging/agents.rules';
 import type { Sample } from '../../judging/debt.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
+import { countSuccesses } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
 import type { WindowReport } from './evidence.rules';
 import { knownCountersOf } from './pending.rules';
@@ -36,7 +37,7 @@ export interface NewWork {
   readonly isBehind: boolean;
 }
 
-/** The requests and jobs that one process has handled in a step, without refusals. */
+/** The requests and jobs that one process has handled successfully in a step. */
 interface GoodWork extends MissingChanges, Pick<NewWork, 'from' | 'at'> {
   readonly count: number;
 }
@@ -45,21 +46,14 @@ export interface StepWork {
   /** The values of each connected process. */
   readonly running: readonly RunningValues[];
   readonly newWork: readonly NewWork[];
-  /** The part of `newWork` that was done with published values. The fields below describe only this part. */
+  /** The part of `newWork` that was done without a rollout's candidate. */
   readonly judgedWork: readonly NewWork[];
-  /** One for each process, with its counts for every signal. */
+  /** One for each item of `judgedWork`, with its counts for every signal. */
   readonly samples: readonly Sample[];
   /** The time of the newest report. The samples have no later work. */
   readonly until: number;
   readonly goodWork: readonly GoodWork[];
   readonly lastReports: LastReports;
-}
-
-/** Refusals (3xx and 4xx) are among the responses. They are subtracted, because they do not show that the app works. */
-function countRequestsAndJobs({ counts }: Counters): number {
-  const signals = Object.keys(counts).filter(isResponsesOrOutcomes);
-  const total = signals.reduce((sum, signal) => sum + (counts[signal]?.all ?? 0), 0);
-  return total - (counts.refusals?.bad ?? 0);
 }
 
 /** Returns whether any process of the app counts requests or jobs, even if it has had none. */
@@ -83,7 +77,7 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
     const values = valuesOf(item.process, Math.max(item.from, item.at));
     return { ...item, values, isBehind: indexOf(values) < newestIndex };
   });
-  // Work with a rollout's candidate is no evidence about the published values. The rollout judges it.
+  // A failure with a rollout's candidate is no evidence against the published values. The rollout judges it.
   const judgedWork = newWork.filter(
     ({ process, from, at }) => !isInRollout(process, at) && !hadCandidate(process, from),
   );
@@ -98,7 +92,7 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
     work,
   }));
   const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
-  const goodWork = judgedWork.flatMap((item) => toGoodWork(item, changes));
+  const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
   return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
 }
 
@@ -144,7 +138,7 @@ function findReportedWork(
 
 /** Work across a switch of values counts only for the older ones. */
 function toGoodWork({ process, from, at, work }: NewWork, changes: readonly NotedChange[]): readonly GoodWork[] {
-  const count = countRequestsAndJobs(work);
+  const count = countSuccesses([work]);
   return count > 0 ? [{ from, at, count, ...findMissingChanges(valuesOf(process, from), changes) }] : [];
 }
 

@@ -92,11 +92,11 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
   };
   const latestWork = stepLatestWork(previous.latestWork, step.newWork, context);
   const allTracks = stepTracks(previous.tracks, context, view, step);
-  // The good work of the other instances proves no recovery while one still fails.
+  // The good work of the other instances proves no recovery while one still fails, or is down.
   const hasFailingInstance = [...latestWork.failingInstances.keys()].some((name) => name !== context.app.outlier);
   const streaks: Streaks = hasFailingInstance ? new Map() : stepStreaks(previous.streaks, context.app, view, step);
 
-  const recovered = withRecoveries(context, view, streaks);
+  const recovered = hasFailingInstance ? context.app : withRecoveries(context, view, streaks);
   const hasRecovered = recovered !== context.app;
   // The tracks of a failure that is over are dropped, so that they do not raise it again. Symptoms wait for the next
   // step, because `view` still has the crashes from before the recovery.

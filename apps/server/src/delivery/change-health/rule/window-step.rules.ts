@@ -10,11 +10,12 @@ import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOverBaselines, openApp } from './baseline.rules';
 import { clockToleranceMs, earliestOf, followedUntil, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import { addUntested, carryOverLastGood, lastGoodOf, wasTestedByRollout } from './last-good.rules';
+import { carryOverLastGood, findUntested, lastGoodOf } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { updatePoolStarts } from './pool-starts.rules';
 import type { PoolStarts } from './pool-starts.rules';
 import { followRestarts, withRestarts } from './restarts.rules';
+import { hasFollowedStage, withoutCandidate } from './rollout-holders.rules';
 import { toAppProcesses } from './running-values.rules';
 import { indexesOf } from './suspects.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
@@ -31,7 +32,16 @@ import {
   watchMs,
   worseAppsOf,
 } from './window.rules';
-import type { HealthWindow, LastGood, NotedChange, Period, Restart, Transition, WatchedKey } from './window.rules';
+import type {
+  HealthWindow,
+  LastGood,
+  NotedChange,
+  Period,
+  Restart,
+  Transition,
+  WatchedApp,
+  WatchedKey,
+} from './window.rules';
 
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */
@@ -201,7 +211,12 @@ function rollOver(window: HealthWindow, { changes, appliedIndex, evidence }: Ste
   // The ID must grow. If no change has followed the first one, the current log index serves instead.
   const id = window.lastChange.index > window.id ? window.lastChange.index : appliedIndex;
   const empty = { ...window, id, startedAt: now, openedAt: now, keys: [], apps, gaps: [], restarts };
-  return withFollowers(empty, windowChangesOf(window, changes), processes);
+  const next = withFollowers(empty, windowChangesOf(window, changes), processes);
+  const withLatestWork = (app: WatchedApp): WatchedApp => {
+    const { workedAt, gate } = window.apps.find((other) => other.app === app.app) ?? {};
+    return { ...app, workedAt, gate };
+  };
+  return { ...next, apps: next.apps.map(withLatestWork) };
 }
 
 /** Adds the changed keys that some process follows, the apps of those processes, and which keys they use. */
@@ -283,8 +298,11 @@ function followApp(
   const poolStarts = updatePoolStarts(knownPoolStarts, own);
   const processes = toAppProcesses(own, [...untested, ...changes], poolStarts);
   const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app) ?? [];
-  const followed = followRestarts(untested, { app, processes, failedRestarts, now: evidence.now });
-  return { ...followed, processes, failedRestarts, poolStarts };
+  // A start with a candidate is also a start with the published values of all other configs.
+  const starters = processes.map((process) => withoutCandidate(process, evidence.stageStartedAt));
+  const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
+  const judged = hasFollowedStage(followed.untested, evidence.stageStartedAt) ? starters : processes;
+  return { ...followed, processes: judged, failedRestarts, poolStarts };
 }
 
 /** Judges each app of the window, and then updates what is known about each changed config. */
@@ -301,8 +319,7 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
     const previous = ledger.apps.get(app.app) ?? newAppLedger;
     const readChanges = selectReadChanges(changes, followed, position, processes);
     const lastGood = lastGoodOf(followed, app.app);
-    const newChanges = readChanges.filter(({ index }) => index > lastGood.index);
-    const untested = addUntested(lastGood.untested, newChanges);
+    const untested = findUntested(lastGood, readChanges);
     const state = followApp({ ...lastGood, untested }, changes, { ...evidence, processes }, previous.poolStarts);
     return { ...state, app, readChanges, previous };
   });
@@ -314,8 +331,7 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
   const judged = inputs.map(({ previous, poolStarts, ...input }) => {
     const { app, processes } = input;
     const restarts = window.restarts?.filter((it) => it.app === app.app && now - it.lastAt < watchMs) ?? [];
-    const untested = input.untested.filter((change) => !wasTestedByRollout(change, { ...input, now }));
-    const context = { ...input, window, changes, untested, restarts, watchedSince, now };
+    const context = { ...input, window, changes, restarts, watchedSince, now };
     const result = judgeApp(context, { ...previous, poolStarts });
     // When the app began to show signs of a failure. An undo can end a suspicion between two steps, so the previous
     // step's suspicion counts too.

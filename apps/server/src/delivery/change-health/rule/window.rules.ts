@@ -51,8 +51,8 @@ export interface NotedChange {
   readonly keys: readonly string[];
   /** Set if `at` is the time of a restart that first used the change. */
   readonly isRestart?: true;
-  /** Set if a rollout has published it after testing it. */
-  readonly isTested?: true | undefined;
+  /** If a rollout has published it after all stages, the apps that had worked with it. */
+  readonly testedIn?: readonly string[] | undefined;
 }
 
 /** The starts by which one app began to use a change that had been pending in it. */

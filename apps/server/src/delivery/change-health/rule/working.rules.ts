@@ -3,20 +3,29 @@
 // Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import { minSampleSize } from '../../judging/baseline.rules';
-import { silentAfterMs } from '../../judging/process.rules';
+import { replacementMs } from '../../judging/losses.rules';
+import { instancesOf, silentAfterMs } from '../../judging/process.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
+import { hasLeftCleanly } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
+import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
+import type { AppProcess } from './running-values.rules';
 import { countsRequests } from './samples.rules';
 import type { NewWork } from './samples.rules';
-import { maxPauseMs } from './window.rules';
+import { isOngoing, maxPauseMs, recentWorkMs, reportMs } from './window.rules';
 import type { Gate, UntestedChange } from './window.rules';
+
+/** The last time at which an instance's requests and jobs mostly failed, or its service was down after a failure. */
+interface InstanceFailure {
+  readonly at: number;
+  readonly isDown?: true;
+}
 
 /** What the leader remembers about an app's latest work. It includes the instances that hold a rollout's candidate. */
 export interface LatestWork {
-  /** The instances whose latest requests and jobs mostly failed, with the time of that report. */
-  readonly failingInstances: ReadonlyMap<string, number>;
+  readonly failingInstances: ReadonlyMap<string, InstanceFailure>;
   /** The successful requests and jobs with the newest running values, since an instance last failed. */
   readonly goodCount: number;
   /** The time of the last of them. Undefined until there are enough. */
@@ -38,18 +47,40 @@ export function stepLatestWork(previous: LatestWork, newWork: readonly NewWork[]
   return { failingInstances, goodCount, workedAt };
 }
 
-/** An instance keeps failing until it does good work, even while it restarts. One that is gone or idle is forgotten. */
+/** Returns the instances that have failed to start, or have crashed as a part of an ongoing failure. */
+function findDownInstances({ app, processes, failedRestarts, now }: AppContext): readonly string[] {
+  const isCrashing = app.failures.some((it) => isOngoing(it) && (hasEndedProcesses(it) || isServiceFailure(it)));
+  const hasJustCrashed = (process: AppProcess): boolean =>
+    !process.isConnected && !hasLeftCleanly(process) && now - process.lastSeenAt < recentWorkMs;
+  return instancesOf([...failedRestarts, ...(isCrashing ? processes.filter(hasJustCrashed) : [])]);
+}
+
+/** Without good work, an instance is forgotten once it has been idle, gone or replaced for long enough. */
+function isRemembered(
+  [instance, { at, isDown }]: readonly [string, InstanceFailure],
+  newWork: readonly NewWork[],
+  context: AppContext,
+): boolean {
+  const { processes, now } = context;
+  const connected = processes.filter((process) => process.instance === instance && process.isConnected);
+  if (connected.some(({ hasProblem }) => hasProblem)) return true;
+  if (connected.length > 0) return now - at < (countsRequests(context) ? maxPauseMs : reportMs);
+  if (!isDown) return now - at < silentAfterMs;
+  // A supervisor waits before it starts a failed instance again, or starts another one in its place.
+  const isReplaced = newWork.some(
+    ({ process, work }) => (process.agent ?? process).startedAt > at - recentWorkMs && countSuccesses([work]) > 0,
+  );
+  return !isReplaced && now - at < replacementMs;
+}
+
+/** An instance keeps failing until it does good work, even while it restarts. */
 function stepFailingInstances(
   previous: LatestWork['failingInstances'],
   newWork: readonly NewWork[],
-  { processes, now }: AppContext,
+  context: AppContext,
 ): LatestWork['failingInstances'] {
-  const isRemembered = ([instance, failedAt]: readonly [string, number]): boolean => {
-    const connected = processes.filter((process) => process.instance === instance && process.isConnected);
-    const isStarting = connected.some(({ hasProblem }) => hasProblem);
-    return isStarting || now - failedAt < (connected.length > 0 ? maxPauseMs : silentAfterMs);
-  };
-  const failing = new Map([...previous].filter(isRemembered));
+  const failing = new Map([...previous].filter((entry) => isRemembered(entry, newWork, context)));
+  for (const instance of findDownInstances(context)) failing.set(instance, { at: context.now, isDown: true });
   for (const [instance, reports] of groupBy(newWork, ({ process }) => process.instance)) {
     const counters = reports.map(({ work }) => work);
     const totals = signalsIn(counters)
@@ -57,7 +88,7 @@ function stepFailingInstances(
       .map((signal) => sumWork(signal, counters));
     const count = totals.reduce((sum, { all }) => sum + all, 0);
     const failedCount = totals.reduce((sum, { bad }) => sum + bad, 0);
-    if (failedCount > count / 2) failing.set(instance, Math.max(...reports.map(({ at }) => at)));
+    if (failedCount > count / 2) failing.set(instance, { at: Math.max(...reports.map(({ at }) => at)) });
     else if (count > 0) failing.delete(instance);
   }
   return failing;
@@ -68,10 +99,9 @@ export function toGate(context: AppContext, { failingInstances }: LatestWork, is
   const { app, processes } = context;
   if (!processes.some(({ takesTurns }) => takesTurns)) return undefined;
   const known = app.gate?.provenIndex ?? 0;
-  if (!isSuspected && !app.failures.some(({ recoveredAt }) => recoveredAt === undefined))
-    return { provenIndex: findProvenIndex(known, context) };
+  if (!isSuspected && !app.failures.some(isOngoing)) return { provenIndex: findProvenIndex(known, context) };
   const connected = processes.filter(({ isConnected, instance }) => isConnected && failingInstances.has(instance));
-  const names = [...new Set(connected.map(({ instance }) => instance))].sort();
+  const names = instancesOf(connected).toSorted();
   return { provenIndex: known, isSuspected: isSuspected || undefined, failingInstances: names };
 }
 

@@ -140,7 +140,8 @@ function describeIdleConsumers(apps: readonly AppProgress[], consumers: readonly
   return [{ code: 'idle-consumers', apps: idleApps, message }];
 }
 
-const hasWorkedWithChange = ({ isRead, hasWorked }: AppProgress): boolean => isRead === true && hasWorked === true;
+export const hasWorkedWithChange = ({ isRead, hasWorked }: AppProgress): boolean =>
+  isRead === true && hasWorked === true;
 
 function describeAbsentConsumers(apps: readonly AppProgress[], consumers: readonly Consumer[]): readonly Untried[] {
   const present = new Set(apps.map(({ app }) => findConsumerOf(consumers, app)));
