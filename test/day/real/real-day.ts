@@ -19,7 +19,7 @@ import { engines, openRealWorld, ruleCallsDirectoryOf } from './real-world';
 import type { RealOptions } from './real-world';
 import { readRecording, writeRecording } from './recording';
 import type { Recording } from './recording';
-import { readRuleCallFiles, replayRuleCalls } from './rule-calls';
+import { loadRules, readRuleCallFiles, replayRuleCalls } from './rule-calls';
 
 const usage = `npm run day -- --real [--first SEED] [--setup NAME] [--minutes ${defaultMinutes}] [--instances N] [--engine raft] [--out DIRECTORY] [--trace]
 npm run day -- --replay FILE [--trace]
@@ -31,6 +31,8 @@ npm run day -- --replay FILE [--trace]
   --replay     runs the current rules and the oracle over a recording
   --trace      prints the timeline`;
 
+/** They are loaded now, so that the replay at the end of a day is not affected by edits during it. */
+const rules = loadRules();
 const timelineIntervalMs = 30_000;
 
 /** The oracle's deadlines assume that a start takes the planned time, so that must be possible on a busy machine. */
@@ -138,7 +140,7 @@ function judgeRecording(recording: Recording, isTraced = false): boolean {
 }
 
 function compareVerdicts({ ruleCalls, beganAt }: Recording): boolean {
-  const { callCounts, differences } = replayRuleCalls(ruleCalls);
+  const { callCounts, differences } = replayRuleCalls(ruleCalls, rules);
   const calls = [...callCounts].map(([rule, count]) => `${count} of ${rule}`).join(', ');
   console.log(`Replayed the calls of the rules (${calls || 'none'}): ${differences.length} have another verdict.`);
   const format = (value: unknown): string => inspect(value, { depth: 2, breakLength: Infinity });

@@ -54,7 +54,7 @@ export function loadRules(): ReadonlyMap<string, Rule> {
   return new Map(recordedRules.map(({ name, file }) => [name, load(`../../../${file}.ts`)[name]]));
 }
 
-export function replayRuleCalls(files: RuleCallFiles, rules = loadRules()): Replay {
+export function replayRuleCalls(files: RuleCallFiles, rules: ReadonlyMap<string, Rule>): Replay {
   const callCounts = new Map<string, number>();
   const differences: Difference[] = [];
   for (const bytes of files.values()) {

@@ -2,7 +2,8 @@
 //
 // Every service in `services/` behaves the same way:
 // - It listens on `PORT` after `START_MS`, or then exits with 1 if an edit breaks the start.
-// - It prints `day started PID EDITS`, `day ready`, `day applied EDITS` and `day crashing`.
+// - It prints `day started PID EDITS`, `day ready`, `day applied EDITS` and `day crashing`. If it exits by itself in its
+//   turn, it first prints `day closing`.
 // - A response has the edits that served it in `x-edits`, and the cause of a failure in `x-failure`.
 // - It fails requests for `COLD_MS` after it is ready, and while the file `sick` or `../incident` exists.
 import { join } from 'node:path';

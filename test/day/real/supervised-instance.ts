@@ -9,19 +9,16 @@ import type { Command } from './setups';
 import { parseEdits } from './truth-log';
 import type { TruthLog } from './truth-log';
 
-/** The process of the app itself, which is the agent's child if there is an agent. */
-interface Service {
-  readonly pid: number;
-  state: 'starting' | 'ready' | 'crashing';
-}
-
 const stopTimeoutMs = 30_000;
 const exitPollMs = 100;
 
-/** Runs one instance as systemd does with `Restart=always`, and records the life of its service. */
+/**
+ * Runs one instance as systemd does with `Restart=always`, and records the life of its service, which is the agent's
+ * child if there is an agent. A service ends when it begins to shut down, because it says goodbye before it exits.
+ */
 export class SupervisedInstance {
   #child: ChildProcess | undefined;
-  #service: Service | undefined;
+  #serviceState: 'starting' | 'ready' | 'ended' = 'ended';
   #isStopping = false;
   #restartTimer: NodeJS.Timeout | undefined;
   #exitPoller: NodeJS.Timeout | undefined;
@@ -59,6 +56,7 @@ export class SupervisedInstance {
     const child = this.#child;
     if (!child) return;
     this.#log('sending SIGTERM');
+    this.#recordEnd();
     const timer = setTimeout(() => child.kill('SIGKILL'), stopTimeoutMs);
     child.kill('SIGTERM');
     await once(child, 'close');
@@ -71,18 +69,20 @@ export class SupervisedInstance {
     if (prefix !== 'day') return;
     const instance = this.name;
     if (event === 'started') this.#recordStart(Number(words[0]), parseEdits(words[1]));
-    if (event === 'applied') this.truth.addInstanceEvent({ instance, kind: 'applied', edits: parseEdits(words[0]) });
-    if (event === 'crashing' && this.#service) this.#service.state = 'crashing';
+    if (event === 'applied' && this.#serviceState !== 'ended')
+      this.truth.addInstanceEvent({ instance, kind: 'applied', edits: parseEdits(words[0]) });
+    if (event === 'crashing') this.#recordEnd('crash');
+    if (event === 'closing') this.#recordEnd();
     // Each worker of a pool prints this.
-    if (event === 'ready' && this.#service?.state === 'starting') {
-      this.#service.state = 'ready';
+    if (event === 'ready' && this.#serviceState === 'starting') {
+      this.#serviceState = 'ready';
       this.truth.addInstanceEvent({ instance, kind: 'ready' });
     }
   }
 
   #recordStart(pid: number, edits: readonly string[]): void {
     this.#recordEnd();
-    this.#service = { pid, state: 'starting' };
+    this.#serviceState = 'starting';
     this.truth.addInstanceEvent({ instance: this.name, kind: 'started', edits });
     // Only an agent is told when its child exits. Waiting for the next poll lets the service's last lines arrive.
     let hasExited = false;
@@ -92,12 +92,10 @@ export class SupervisedInstance {
     }, exitPollMs);
   }
 
-  #recordEnd(): void {
-    if (!this.#service) return;
-    const orderedCause = this.#isStopping ? 'stop' : 'turn';
-    const cause = this.#service.state === 'crashing' ? 'crash' : orderedCause;
+  #recordEnd(cause: 'turn' | 'stop' | 'crash' = this.#isStopping ? 'stop' : 'turn'): void {
+    if (this.#serviceState === 'ended') return;
     this.truth.addInstanceEvent({ instance: this.name, kind: 'ended', cause });
-    this.#service = undefined;
+    this.#serviceState = 'ended';
     clearInterval(this.#exitPoller);
   }
 
