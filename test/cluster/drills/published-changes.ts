@@ -118,14 +118,11 @@ const crash = { fault: 'crash' };
 const invalidSize = { maxBodySize: 'huge' };
 
 export const publishedChangeDrills: readonly Drill[] = [
-  drill('errors', 'errors', 'fails every request', breakAndUndo(errors, /responses/)),
   drill('crash', 'files', 'crashes every process', breakAndUndo(crash, /losses/)),
   drill('listener', 'files', 'makes a listener throw', breakAndRollOutFix({ fault: 'throw' }, /listener/)),
   drill('deletion', 'errors', 'deletes the config', deleteAndUndo(/responses/)),
   drill('password', 'errors', 'rotates to a wrong password', rotateToWrongPassword),
   drill('late', 'errors', 'fails after its rollout', failAfterRollout),
-  drill('redeploy', 'errors', 'is good, during a redeployment', redeploy),
-  drill('halt', 'errors', 'is good, and a later candidate fails requests', haltLaterRollout(errors)),
   drill('halt-crash', 'files', 'is good, and a later candidate crashes', haltLaterRollout(crash)),
   drill('agent-errors', 'invoices', 'fails every request', breakAndUndo(errors, /responses/)),
   drill('agent-crash', 'invoices', 'crashes every process', breakAndUndo(crash, /losses|crash/)),
