@@ -168,7 +168,10 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   // one as pending. Work of up to three report intervals (`maxLiveAgeMs`) does not show that it has tried the change.
   const hasHardlyWorked = count < minSampleSize || healthyMs <= maxLiveAgeMs;
   if (pendingKeys.length > 0 && hasHardlyWorked) {
-    const message = `${app} read ${listNames(pendingKeys)} only at startup, and has not tried this change. Restart it.`;
+    const takesTurns = history.at(-1)?.gate !== undefined;
+    const message = takesTurns
+      ? `${app} restarts in turns, and has not worked with this change yet.`
+      : `${app} read ${listNames(pendingKeys)} only at startup, and has not tried this change. Restart it.`;
     // If the change was replaced, the app waits for the later one, and may well have tried this one.
     return cannotTell(undecidedStateOf(watch), findReplacement(watch) ?? { reason: 'not-read', message });
   }
