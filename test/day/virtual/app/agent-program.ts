@@ -19,6 +19,7 @@ const loadMs = 300;
 
 type RequestListener = (request: object, response: object) => void;
 
+const { signal: neverAborted } = new AbortController();
 const agents = new WeakMap<VirtualProcess, AgentProgram>();
 
 export class AgentProgram implements Program {
@@ -140,6 +141,8 @@ export function interceptAgentSystem(intercept: Intercept): void {
   intercept(http, 'createServer', (process, _options: object, listener: RequestListener) =>
     agentOf(process).createServer(listener),
   );
+  // The service responds immediately, so a probe never times out.
+  intercept(AbortSignal, 'timeout', () => neverAborted);
   intercept(http, 'get', (process, url: string, _options: object, onResponse: (response: object) => void) =>
     agentOf(process).get(url, onResponse),
   );

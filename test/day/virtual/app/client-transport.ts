@@ -11,6 +11,7 @@ import type { NodeRequest } from '../../../../libs/client/src/http/node-requests
 import type { VirtualCluster } from '../cluster/virtual-cluster';
 import { sendRequest } from '../system/network';
 import type { Headers, HttpRequest, HttpResponse } from '../system/network';
+import { abortListenersOf } from '../system/node-runtime';
 import type { Intercept } from '../system/node-runtime';
 import type { VirtualProcess } from '../system/scheduler';
 
@@ -38,7 +39,7 @@ export function interceptClientRequests(cluster: VirtualCluster, intercept: Inte
       };
       const end = (response: HttpResponse | undefined): void => {
         timeout.isCancelled = true;
-        signal.removeEventListener('abort', abort);
+        abortListenersOf(signal).delete(abort);
         if (!response) reject(new NodeConnectionError(`${node.origin} is unreachable`));
         else if (response.status >= 400) reject(toError(response));
         else resolve(response);
@@ -56,7 +57,7 @@ export function interceptClientRequests(cluster: VirtualCluster, intercept: Inte
         onData: (chunk) => stream.emit('data', Buffer.from(dialect?.translate?.(chunk) ?? chunk)),
         onEnd: end,
       });
-      signal.addEventListener('abort', abort);
+      abortListenersOf(signal).add(abort);
     });
   intercept(NodeRequests.prototype, 'request', send);
   intercept(NodeRequests.prototype, 'open', send);

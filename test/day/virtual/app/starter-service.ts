@@ -161,8 +161,10 @@ export class StarterService extends SdkService {
       exits: true,
       ...(dropsCandidate && { dropsCandidate }),
     };
+    const timeout = new AbortController();
+    this.process.after(timeoutMs, () => timeout.abort('timeout'));
     try {
-      return await this.#client.turns.ask(fields, AbortSignal.timeout(timeoutMs));
+      return await this.#client.turns.ask(fields, timeout.signal);
     } catch (error) {
       this.#hasUnansweredAsk = true;
       throw error;

@@ -15,6 +15,8 @@ export interface RoutedRequest {
   readonly body: unknown;
   readonly res: ServerResponse;
   readonly context: RequestContext;
+  /** If false, the handler gets the body as it is. */
+  readonly validatesBody: boolean;
 }
 
 export interface Route {
@@ -85,7 +87,7 @@ function toReader(
     case RouteParamtypes.RESPONSE:
       return ({ res }) => res;
     case RouteParamtypes.BODY:
-      return ({ body }) => transform('body', body);
+      return ({ body, validatesBody }) => (validatesBody ? transform('body', body) : body);
     case RouteParamtypes.QUERY:
       return ({ query }) => transform('query', data === undefined ? query : query[data]);
     case RouteParamtypes.PARAM:

@@ -1,5 +1,4 @@
 // One run of a node: the server's own providers and controllers, without its consensus, database and HTTP server.
-import { randomUUID } from 'node:crypto';
 import { PinoLogger } from 'nestjs-pino';
 import { jsonText } from '@config-guardian/values';
 import { LimitsModule } from '../../../../apps/server/src/access/limits/limits.module';
@@ -31,6 +30,7 @@ import { Container, listModules, providersOf, tokenOf } from './container';
 import { Peers } from './peers';
 import { Replica } from './replica';
 import { listRoutes } from './routes';
+import type { Route } from './routes';
 import { createHistory } from './virtual-history';
 import { registry } from './virtual-log';
 import type { VirtualLog } from './virtual-log';
@@ -39,6 +39,7 @@ import type { VirtualLog } from './virtual-log';
 const judgingModules = [InstancesModule, TurnsModule, RolloutsModule, ChangeHealthModule];
 const modules = listModules([...judgingModules, ChangesetApiModule, UndoModule, ProjectCreationModule, LimitsModule]);
 const routes = listRoutes(modules.controllers);
+const clientRoutes = new Map<string, Route>();
 const settings = parseSettings({});
 
 /** The real validator uses threads, which take real time. A day's only schema allows everything. */
@@ -47,12 +48,17 @@ const lenientValidator: Pick<SchemaValidator, 'inspect' | 'validate'> = {
   validate: async () => ({ valid: true, errors: [] }),
 };
 
+/** Validating these reports costs more than handling them, so only a sample is validated. */
+const periodicReports: readonly string[] = ['/v1/watch/counters', '/v1/watch/health'];
+const reportsPerSample = 31;
+
 /** Every request without an API key acts as this administrator. */
 export const adminId = '00000000-0000-4000-8000-000000000001';
 
 export class VirtualNode implements HttpServer {
   readonly peers: Peers;
   readonly container: Container;
+  #requestCount = 0;
 
   /** Call it in `process`. The machine has the state that the node's previous run left. */
   constructor(
@@ -85,7 +91,8 @@ export class VirtualNode implements HttpServer {
   }
 
   createContext(actorId: string | null = adminId): RequestContext {
-    const id = randomUUID();
+    this.#requestCount += 1;
+    const id = `${this.process.name}-${this.process.startedAt}-${this.#requestCount}`;
     return {
       requestId: id,
       commandId: id,
@@ -124,6 +131,7 @@ export class VirtualNode implements HttpServer {
       params: { ...route.pattern.exec(pathname)?.groups },
       query: search === undefined ? {} : Object.fromEntries(new URLSearchParams(search)),
       body: body === undefined ? undefined : (JSON.parse(body) as unknown),
+      validatesBody: !periodicReports.includes(pathname) || this.#requestCount % reportsPerSample === 0,
       res: response,
       context: this.createContext('x-api-key' in headers ? null : adminId),
     };
@@ -133,13 +141,12 @@ export class VirtualNode implements HttpServer {
   }
 }
 
-const watchRoutesFirst = routes.toSorted(
-  (a, b) => Number(b.pattern.source.includes('watch')) - Number(a.pattern.source.includes('watch')),
-);
-
-function findRoute(method: string, pathname: string) {
-  const route = watchRoutesFirst.find((other) => other.method === method && other.pattern.test(pathname));
-  if (!route) throw new Error(`the virtual node has no route for ${method} ${pathname}`);
+function findRoute(method: string, pathname: string): Route {
+  const key = `${method} ${pathname}`;
+  const route =
+    clientRoutes.get(key) ?? routes.find((other) => other.method === method && other.pattern.test(pathname));
+  if (!route) throw new Error(`the virtual node has no route for ${key}`);
+  if (pathname.startsWith('/v1/watch')) clientRoutes.set(key, route);
   return route;
 }
 

@@ -57,20 +57,29 @@ function interceptTime(scheduler: Scheduler, intercept: Intercept): void {
   intercept(timers, 'setTimeout', (process, ms: number, _value: undefined, options?: { signal?: AbortSignal }) =>
     options?.signal ? sleepUnlessAborted(process, ms, options.signal) : process.sleep(ms),
   );
-  intercept(AbortSignal, 'timeout', (process, ms: number) => {
-    const controller = new AbortController();
-    process.after(ms, () => controller.abort('timeout'));
-    return controller.signal;
+}
+
+const abortListeners = new WeakMap<AbortSignal, Set<() => void>>();
+
+/** Adding to this set is much cheaper than `addEventListener`, and a few signals get thousands of listeners in turn. */
+export function abortListenersOf(signal: AbortSignal): Set<() => void> {
+  const known = abortListeners.get(signal);
+  if (known) return known;
+  const listeners = new Set<() => void>();
+  abortListeners.set(signal, listeners);
+  signal.addEventListener('abort', () => {
+    for (const listener of listeners) listener();
   });
+  return listeners;
 }
 
 function sleepUnlessAborted(process: VirtualProcess, ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
-    const onAbort = (): void => reject(new Error('aborted'));
-    if (signal.aborted) return onAbort();
-    signal.addEventListener('abort', onAbort);
+    const fail = (): void => reject(new Error('aborted'));
+    if (signal.aborted) return fail();
+    const listeners = abortListenersOf(signal).add(fail);
     process.after(Math.max(1, ms), () => {
-      signal.removeEventListener('abort', onAbort);
+      listeners.delete(fail);
       resolve();
     });
   });
