@@ -84,7 +84,8 @@ async function runRound(target: Target, agents: readonly Agent[]): Promise<Round
   const index = await write(target, watchedKey);
   const times = { granted: [] as number[], ended: [] as number[] };
   const [readsDuring] = await Promise.all([
-    wait(30_000).then(() => measureReads(target)),
+    // The first restart and its trial take 30 s.
+    wait(40_000).then(() => measureReads(target)),
     ...agents.map((agent) => agent.restart(index, times)),
   ]);
   // The first result frees a quarter of the turns, and each later one frees the next.

@@ -30,6 +30,7 @@ describeConsole('the console while an app restarts in turns', () => {
     const index = await suite.publish('bad on the second machine');
     await app.ask(index, { maxUnavailable: '1' });
     await app.finish((await app.takeGrants(1))[0], index);
+    await suite.run(30, 'good');
     const [{ instance }] = await app.takeGrants(1);
     await expectOn('/', 'Restarting');
     await expectOn(configs, 'web: Restarting: 1 of 8 done');

@@ -2,7 +2,7 @@
 import type { HeldCandidate } from '../../../apps/server/src/delivery/instances/loads.rules';
 import type { AppWork } from '../../../apps/server/src/delivery/turns/rule/gate.rules';
 import { classifyChanges, decide, findChanges } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
-import type { Ask, Decision } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
+import type { Ask, ChangeOrigin, Decision } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
 import { HolderWatch } from '../../../apps/server/src/delivery/turns/rule/holder-watch';
 import type { ListedInstance } from '../../../apps/server/src/delivery/turns/rule/progress.rules';
 import { recordGoodbye, recordResult } from '../../../apps/server/src/delivery/turns/rule/result.rules';
@@ -13,6 +13,7 @@ import type { AppTurns, Change, CurrentValues } from '../../../apps/server/src/d
 export interface AskOptions extends Partial<Ask> {
   readonly keys?: readonly string[];
   readonly index?: number;
+  readonly kind?: ChangeOrigin['kind'];
   readonly candidates?: readonly HeldCandidate[];
 }
 
@@ -61,11 +62,11 @@ export class App implements CurrentValues {
 
   ask(
     instance: string,
-    { keys = ['env'], index = this.index, candidates = [], isUndo = false, ...fields }: AskOptions = {},
+    { keys = ['env'], index = this.index, candidates = [], kind = 'edit', ...fields }: AskOptions = {},
   ): Decision['status'] {
     const defaults = { instance, client: instance, command: 'web', exits: false, maxUnavailable: '25%' };
     const asked = findChanges(keys, { index, candidates }, this);
-    const originOf = (change: Change) => ({ madeAt: this.#madeAt.get(change.index) ?? 0, isUndo });
+    const originOf = (change: Change) => ({ madeAt: this.#madeAt.get(change.index) ?? 0, kind });
     const ask = { ...defaults, ...asked, ...classifyChanges(asked, originOf, this.work), ...fields };
     const { status, app } = decide(this.state, ask, { instanceCount: 8, work: this.work, now: ++this.now });
     this.#state = app;

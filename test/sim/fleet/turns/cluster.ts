@@ -153,10 +153,9 @@ export class Cluster implements CurrentValues {
     const instanceCount = countInstances(this.listInstances());
     for (const { client, ask, reply } of this.#waiters) {
       const asked = findChanges(ask.keys, ask, this);
-      const originOf = ({ key }: Change) => ({
-        madeAt: 0,
-        isUndo: ask.dropsCandidate || this.configs.get(key)?.isUndo === true,
-      });
+      const kindOf = (key: string) => (this.configs.get(key)?.isUndo ? 'undo' : 'edit');
+      const originOf = ({ key }: Change) =>
+        ({ madeAt: 0, kind: ask.dropsCandidate ? 'known-good' : kindOf(key) }) as const;
       const { exits, maxUnavailable } = this.scenario;
       const fullAsk = { ...client, ...asked, ...classifyChanges(asked, originOf, work), exits, maxUnavailable };
       const { status, app } = decide(this.turns, fullAsk, { instanceCount, work, now: this.clock.now() });

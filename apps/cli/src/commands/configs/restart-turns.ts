@@ -3,7 +3,6 @@ import { formatApp } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/api-schemas';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls } from '../../terminal/terminal-text';
-import { describeRestores } from '../activity/show-activity.command';
 import type { Context } from '../shared/command';
 import { fetchInstances, type Instances } from './pending-restarts';
 import { type AwaitedVersion, describeUndo } from './wait-for-health';
@@ -35,14 +34,14 @@ export async function requireNotStopped(context: Context, target: AwaitedVersion
 
 /** The change that failed can be an earlier one, or that of another config. */
 async function describeWayOut(
-  { api, targetFlags, profileFlags }: Context,
+  { api, targetFlags }: Context,
   { project, modIndex }: AwaitedVersion,
   { stop, changes: [index = modIndex] }: AppRestarts,
 ): Promise<string> {
   if (stop?.kind === 'gone') return 'If that instance is lost, restart any instance to continue.';
+  // The newest change may be a harmless edit on top of the failing value, which its undo would return to.
+  if (stop?.kind === 'worse') return `To restore the last good values, run: cg restore --last-good${targetFlags}`;
   const { items } = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', { projectId: project.id, index });
   const [change] = items;
-  const restores = stop?.kind === 'worse' ? describeRestores(items, profileFlags) : [];
-  if (restores.length > 0) return restores.join('\n');
   return change ? describeUndo(change, targetFlags) : "See that instance's log.";
 }

@@ -7,7 +7,11 @@ import { History } from '../../../storage/consensus/history';
 import { configs } from '../../../content/configs/tables/configs.table';
 import { activeRolloutOf, keysOf } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
+import type { ChangeOrigin } from '../rule/grant.rules';
+import { isPublished } from '../rule/turn.rules';
 import type { Change } from '../rule/turn.rules';
+
+type ChangeKind = ChangeOrigin['kind'];
 
 const restoreCommand = commandName(restoreLastGood.type, restoreLastGood.version);
 const historyTimeoutMs = 2_000;
@@ -16,35 +20,36 @@ const maxCachedIndexes = 1_000;
 /**
  * The log index is the same in the owner of a shared config and in its consumers. A rollback is an undo only if it
  * returns to the previous version, because an older one may no longer start. The expiry of a temporary change is stored
- * as an undo without an author, but is planned and needs no hurry. A restore of the last good values counts as an undo.
+ * as an undo without an author, but is planned and needs no hurry.
  */
-const undoSql = `SELECT
+const kindSql = `SELECT
   EXISTS (
     SELECT FROM changesets
     WHERE index = $1 AND created_by IS NOT NULL AND (reverts IS NOT NULL OR undoes_index IS NOT NULL)
   )
-  OR EXISTS (SELECT FROM audit_records WHERE index = $1 AND (split_part(command, '@', 1) = 'secret.undo' OR command = $3))
+  OR EXISTS (SELECT FROM audit_records WHERE index = $1 AND split_part(command, '@', 1) = 'secret.undo')
   OR EXISTS (
     SELECT FROM config_revisions AS own JOIN config_revisions AS source
       ON source.project_id = coalesce(own.source_project_id, own.project_id) AND source.mod_index = own.mod_index
     WHERE own.project_id = $2 AND own.mod_index = $1 AND source.target_version = source.version - 2
-  ) AS "isUndo"`;
+  ) AS "isUndo",
+  EXISTS (SELECT FROM audit_records WHERE index = $1 AND command = $3) AS "isRestore"`;
 
 /** Recognizes the changes that are meant to end a failure, and so must not take as long as ordinary restarts. */
 @Injectable()
 export class Recoveries {
-  readonly #undos = new Map<string, Promise<boolean>>();
+  readonly #kinds = new Map<string, Promise<ChangeKind>>();
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
   ) {}
 
-  /** Returns the log indexes of the changes that are undos. */
-  async findUndos(projectId: string, changes: readonly Change[]): Promise<ReadonlySet<number>> {
-    const indexes = new Set(changes.filter(({ rollout }) => rollout === undefined).map(({ index }) => index));
-    for (const index of indexes) if (!(await this.#isUndo(projectId, index))) indexes.delete(index);
-    return indexes;
+  /** Returns the kinds of the published changes, by log index. */
+  async findKinds(projectId: string, changes: readonly Change[]): Promise<ReadonlyMap<number, ChangeKind>> {
+    const kinds = new Map<number, ChangeKind>();
+    for (const { index } of changes.filter(isPublished)) kinds.set(index, await this.#findKind(projectId, index));
+    return kinds;
   }
 
   /** Returns whether this is the published value that a rollout's candidate has replaced for a while. */
@@ -66,23 +71,24 @@ export class Recoveries {
   }
 
   /** All instances of an app ask about the same change. Without the history, it counts as an ordinary one. */
-  #isUndo(projectId: string, index: number): Promise<boolean> {
+  #findKind(projectId: string, index: number): Promise<ChangeKind> {
     const cacheKey = `${projectId} ${index}`;
-    const cached = this.#undos.get(cacheKey);
+    const cached = this.#kinds.get(cacheKey);
     if (cached) return cached;
-    if (this.#undos.size >= maxCachedIndexes) this.#undos.clear();
-    const isUndo = this.#loadIsUndo(projectId, index).catch(() => {
-      this.#undos.delete(cacheKey);
-      return false;
+    if (this.#kinds.size >= maxCachedIndexes) this.#kinds.clear();
+    const kind = this.#loadKind(projectId, index).catch((): ChangeKind => {
+      this.#kinds.delete(cacheKey);
+      return 'edit';
     });
-    this.#undos.set(cacheKey, isUndo);
-    return isUndo;
+    this.#kinds.set(cacheKey, kind);
+    return kind;
   }
 
-  async #loadIsUndo(projectId: string, index: number): Promise<boolean> {
+  async #loadKind(projectId: string, index: number): Promise<ChangeKind> {
     const [row] = await this.history.at(index, Deadline.after(historyTimeoutMs), (transaction) =>
-      transaction.query<{ isUndo: boolean }[]>(undoSql, [index, projectId, restoreCommand]),
+      transaction.query<{ isUndo: boolean; isRestore: boolean }[]>(kindSql, [index, projectId, restoreCommand]),
     );
-    return row?.isUndo ?? false;
+    if (row?.isRestore) return 'known-good';
+    return row?.isUndo ? 'undo' : 'edit';
   }
 }

@@ -106,11 +106,12 @@ export class TurnsService implements OnModuleInit {
       const found = findChanges(keys, values, currentValuesOf(this.consensus.state, projectId));
       return keys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
     };
-    const undos = await this.recoveries.findUndos(projectId, findCurrentChanges().changes);
-    const originOf = (change: Change): ChangeOrigin => ({
-      madeAt: this.recoveries.findMadeAt(projectId, change),
-      isUndo: undos.has(change.index) || (dropsCandidate && this.recoveries.precedesCandidate(projectId, change)),
-    });
+    const kinds = await this.recoveries.findKinds(projectId, findCurrentChanges().changes);
+    const originOf = (change: Change): ChangeOrigin => {
+      const replacesCandidate = dropsCandidate && this.recoveries.precedesCandidate(projectId, change);
+      const kind = replacesCandidate ? 'known-good' : (kinds.get(change.index) ?? 'edit');
+      return { kind, madeAt: this.recoveries.findMadeAt(projectId, change) };
+    };
     return (work) => {
       const asked = findCurrentChanges();
       return { instance, client, command, ...asked, ...classifyChanges(asked, originOf, work), exits, maxUnavailable };

@@ -42,7 +42,7 @@ describe('the trial of new values', () => {
   it('holds a further edit, which may still have the untested value, but not an undo', () => {
     app.prove();
     app.publish('env');
-    expect([app.ask('b'), app.ask('a', { isUndo: true })]).toEqual(['waiting', 'granted']);
+    expect([app.ask('b'), app.ask('a', { kind: 'undo' })]).toEqual(['waiting', 'granted']);
   });
 
   it('takes 30 s for a candidate, whatever is known about the published values', () => {
@@ -123,9 +123,19 @@ describe('an app that is worse after its first restart', () => {
     expect(app.askAll('cd')).toEqual(['c', 'd']);
   });
 
-  it('lets any instance restart for an undo', () => {
+  it('lets any instance restart for a restore', () => {
     app.publish('env');
-    expect(app.ask('b', { isUndo: true })).toBe('granted');
+    expect(app.ask('b', { kind: 'known-good' })).toBe('granted');
+  });
+
+  it('gives an undo, which may return to the failing value, to the others once the failing instance works', () => {
+    const undo = { kind: 'undo' } as const;
+    app.publish('env');
+    expect(app.askAll('ba', undo)).toEqual(['a']);
+    app.report('a', 'healthy');
+    expect(app.askAll('bcdef', undo)).toEqual([]);
+    setTrouble('recovering', '');
+    expect(app.askAll('bcdef', undo)).toHaveLength(4);
   });
 
   it('lets a rollout replace the failing value, but not take it along', () => {

@@ -33,6 +33,8 @@ export interface GateAsk {
   readonly changedAt: number;
   /** Whether every change is an undo, a restore or the return from a withdrawn candidate. */
   readonly isUndo: boolean;
+  /** Whether every change is one of the last two, which return to values that are known to have worked. */
+  readonly isKnownGood: boolean;
 }
 
 /** A trial ends after this time even without proof, so that missing reports cannot block the restarts. */
@@ -79,10 +81,10 @@ function isJudgedByRollout({ changes }: GateAsk, round: Round): boolean {
 
 /** Returns the status of an ask that must not get a turn now. */
 export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number): 'waiting' | 'stopped' | undefined {
-  if (ask.isUndo || isFailing(work, ask.instance)) return undefined;
+  if (ask.isKnownGood || isFailing(work, ask.instance)) return undefined;
   const { round } = app;
   const { trouble } = work;
-  const trialHold = isOnTrial(round, work, now) ? 'waiting' : undefined;
+  const trialHold = !ask.isUndo && isOnTrial(round, work, now) ? 'waiting' : undefined;
   if (isJudgedByRollout(ask, round)) return trialHold;
   if (!trouble) {
     // Change health stops watching an app that does not recover, which is no reason to continue.
@@ -92,11 +94,12 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   }
 
   const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
-  const mayBeFix = ask.changedAt > trouble.since || ask.hasForeignChanges;
+  // Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value.
+  const mayBeFix = ask.changedAt > trouble.since || ask.isUndo || ask.hasForeignChanges;
   if (!mayBeFix) return troubleHold;
   // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
   if (trouble.failingInstances.length === 0) return trialHold;
-  const hasFixFailed = app.turns.length === 0 && !trialHold && hasStartedWith(round, ask.changes);
+  const hasFixFailed = app.turns.length === 0 && !isOnTrial(round, work, now) && hasStartedWith(round, ask.changes);
   return hasFixFailed ? troubleHold : 'waiting';
 }
 

@@ -66,8 +66,8 @@ export function findChanges(keys: readonly string[], values: Values, current: Cu
 /** What is known about a change besides its identity. */
 export interface ChangeOrigin {
   readonly madeAt: number;
-  /** Whether it is an undo or a restore, or the value that a withdrawn candidate had replaced. */
-  readonly isUndo: boolean;
+  /** `known-good` is a restore of the last good values, or the value that a withdrawn candidate had replaced. */
+  readonly kind: 'edit' | 'undo' | 'known-good';
 }
 
 /** A change from before an outage may be its cause, and must not spread faster because of it. */
@@ -75,14 +75,15 @@ export function classifyChanges(
   { changes, hasForeignChanges }: AskedChanges,
   originOf: (change: Change) => ChangeOrigin,
   { trouble }: AppWork,
-): Pick<Ask, 'changedAt' | 'isUndo' | 'isRecovery'> {
+): Pick<Ask, 'changedAt' | 'isUndo' | 'isKnownGood' | 'isRecovery'> {
   const origins = changes.map(originOf);
   const areAllKnown = !hasForeignChanges && origins.length > 0;
   const onsetAt = trouble && trouble.state !== 'suspected' ? trouble.since : Infinity;
   return {
     changedAt: Math.max(0, ...origins.map(({ madeAt }) => madeAt)),
-    isUndo: areAllKnown && origins.every(({ isUndo }) => isUndo),
-    isRecovery: areAllKnown && origins.every(({ isUndo, madeAt }) => isUndo || madeAt > onsetAt),
+    isUndo: areAllKnown && origins.every(({ kind }) => kind !== 'edit'),
+    isKnownGood: areAllKnown && origins.every(({ kind }) => kind === 'known-good'),
+    isRecovery: areAllKnown && origins.every(({ kind, madeAt }) => kind !== 'edit' || madeAt > onsetAt),
   };
 }
 
