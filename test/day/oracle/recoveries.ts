@@ -1,8 +1,9 @@
 // Invariant 6: a recovery is confirmed within 45 s of steady good work, and never while a former holder fails or is down.
 import { formatSeconds, formatTime } from '../history';
+import type { Edits } from '../world';
 import type { Finding } from './finding';
 import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
-import { hasLoaded, within } from './timeline';
+import { editsAt, hasLoaded, maxPauseMs, within } from './timeline';
 import type { Rollout, Timeline } from './timeline';
 
 /** A failure or a crash is this old before the product can know of it. */
@@ -79,19 +80,33 @@ function checkAlarmsEnd(day: Timeline): readonly Finding[] {
 }
 
 function checkAnnouncedRecoveries(day: Timeline): readonly Finding[] {
-  return day.announcements
-    .filter(({ type }) => type === 'health.recovered')
-    .map(({ at }): Finding => {
-      const [before, now] = [at - reportingMs, at].map((end) =>
-        within(day.failures, end - 2_000, end).filter(
-          ({ failure, edits }) => failure === 'value' && day.badEditsIn(edits).some((edit) => !isCandidate(day, edit)),
-        ),
-      );
-      const failing = now?.find(({ instance }) => before?.some((request) => request.instance === instance));
-      const violation = failing && `health.recovered was announced while ${failing.instance} failed with a bad value`;
-      return { check: '6 no recovery while it fails', at, violation };
-    });
+  const recoveries = day.announcements.filter(({ type }) => type === 'health.recovered');
+  return recoveries.map(({ at }): Finding => {
+    const instance = findFailing(day, at) ?? findDown(day, at);
+    const violation = instance && `health.recovered was announced while ${instance} failed or was down`;
+    return { check: '6 no recovery while it fails', at, violation };
+  });
+}
+
+/** Returns an instance that has been failing requests with a bad value that was published. */
+function findFailing(day: Timeline, at: number): string | undefined {
+  const listFailing = (end: number): readonly string[] =>
+    within(day.failures, end - maxPauseMs, end)
+      .filter(({ failure, edits }) => failure === 'value' && hasPublishedCulprit(day, edits))
+      .map(({ instance }) => instance);
+  const earlier = listFailing(at - reportingMs);
+  return listFailing(at).find((instance) => earlier.includes(instance));
+}
+
+/** Returns an instance that a published value has crashed, and whose supervisor has yet to get it ready. */
+function findDown(day: Timeline, at: number): string | undefined {
+  const crashes = day.crashesWithin(0, at).filter((run) => hasPublishedCulprit(day, editsAt(run, run.from)));
+  return crashes.find((crash) => {
+    const next = day.runs.find(({ previous }) => previous === crash);
+    return next !== undefined && at < Math.min(next.readyAt, next.to);
+  })?.instance;
 }
 
 /** The failure of a candidate belongs to its rollout, and not to the health of a published change. */
-const isCandidate = (day: Timeline, edit: string): boolean => !day.changes.some(({ added }) => added.includes(edit));
+const hasPublishedCulprit = (day: Timeline, edits: Edits): boolean =>
+  day.badEditsIn(edits).some((edit) => day.changes.some(({ added }) => added.includes(edit)));
