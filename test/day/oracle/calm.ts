@@ -3,6 +3,7 @@
 import { formatTime } from '../history';
 import type { Finding } from './finding';
 import { findBlames, hasAlarm } from './outages';
+import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
 import type { Period, Run, TimedStatements, Timeline } from './timeline';
 
@@ -65,8 +66,11 @@ export function checkHarmlessChanges(day: Timeline): readonly Finding[] {
   const published = day.changes
     .filter(({ edits }) => day.badEditsIn(edits).length === 0)
     .map((change) => {
-      const untested = { from: change.offeredAt, to: day.provenAt(change) };
-      return judgeBlame(day, `#${change.index} was called worse`, untested, blames.get(change.index));
+      const blamedAt = blames.get(change.index);
+      const provenAt = day.provenAt(change);
+      const wasProven = blamedAt !== undefined && provenAt <= findArrival(day, change, blamedAt);
+      const untested = { from: change.offeredAt, to: wasProven ? provenAt : Infinity };
+      return judgeBlame(day, `#${change.index} was called worse`, untested, blamedAt);
     });
   const staged = day.rollouts
     .filter(({ publish }) => publish.effect === 'harmless' && day.runs.some((run) => hasLoaded(run, publish.edit)))

@@ -23,7 +23,9 @@ export function checkFalseGreen(day: Timeline): readonly Finding[] {
 
 export function checkGreen(day: Timeline): readonly Finding[] {
   // Work belongs to the values that did it, so the 60 s begin again with each change, and with its first use.
-  const newValueTimes = day.changes.flatMap((change) => [change.at, day.firstUseOf(change)]).sort((a, b) => a - b);
+  const candidates = day.rollouts.map(({ from, publish }) => ({ offeredAt: from, added: [publish.edit], removed: [] }));
+  const firstUses = [...day.changes, ...candidates].map((change) => day.firstUseOf(change));
+  const newValueTimes = [...day.changes.map(({ at }) => at), ...firstUses].sort((a, b) => a - b);
   return day.goodPeriods
     .flatMap((period) => split(period, newValueTimes))
     .flatMap(({ from, to }): Finding | [] => {

@@ -29,21 +29,22 @@ function checkConfirmation(day: Timeline, rollout: Rollout): Finding | undefined
     return drop?.at ?? (next ? Math.min(next.readyAt, next.to) : Infinity);
   });
   const backAt = Math.max(rollout.to, ...backTimes);
-  const watchedUntil = rollout.statements.at(-1)!.at;
+  const confirmed = rollout.statements.find(({ recovery }) => recovery?.state === 'recovered');
+  // The product watches a recovery for two minutes.
+  const watchedUntil = confirmed ? day.endsAt : rollout.statements.at(-1)!.at;
   for (const period of day.goodPeriods) {
     const from = Math.max(period.from, backAt);
     const deadline = day.deadline(from, recoveryMs);
     if (deadline > Math.min(period.to, watchedUntil)) continue;
     if (day.runs.some(({ to }) => rollout.to < to && to < deadline && to > backAt)) return undefined;
-    const next = rollout.statements.find(({ at }) => at >= deadline)!;
-    const confirmed = rollout.statements.find(({ recovery }) => recovery?.state === 'recovered');
-    if (confirmed && confirmed.at <= next.at)
+    const nextAt = within(day.statements, deadline, Infinity)[0]?.at ?? Infinity;
+    if (confirmed && confirmed.at <= nextAt)
       return {
         check,
         at: from,
         measurement: { name: 'good work to a recovery', ms: Math.max(0, confirmed.at - from) },
       };
-    const violation = `the recovery from ${rollout.publish.edit} was "${next.recovery?.state}"`;
+    const violation = `the recovery from ${rollout.publish.edit} was not confirmed`;
     return { check, at: deadline, violation: `${violation} after good work since ${formatTime(from)}` };
   }
   return undefined;
@@ -66,8 +67,13 @@ function checkAlarmsEnd(day: Timeline): readonly Finding[] {
   return day.goodPeriods.flatMap((period): Finding | [] => {
     // While a bad value is published, the next start fails again, so the failure has not ended.
     const isClean = (at: number): boolean => day.badEditsIn(day.publishedAt(at)).length === 0;
-    const from = [period.from, ...within(day.changes, period.from, period.to).map(({ at }) => at)].find(isClean);
-    if (from === undefined) return [];
+    const cleanAt = [period.from, ...within(day.changes, period.from, period.to).map(({ at }) => at)].find(isClean);
+    if (cleanAt === undefined) return [];
+    // The good work of the other instances says nothing about one that has yet to be ready without the bad value.
+    const harmed = day.runs.filter(
+      (run) => run.from < cleanAt && run.to < Infinity && day.badEditsIn(editsAt(run, run.to)).length > 0,
+    );
+    const from = Math.max(cleanAt, ...harmed.map((run) => day.returnOf(run)));
     const deadline = day.deadline(from, recoveryMs);
     const [atDeadline] = within(day.statements, deadline, period.to);
     if (!atDeadline || !within(day.statements, from, from + 5_000).some(hasAlarm)) return [];
@@ -101,10 +107,7 @@ function findFailing(day: Timeline, at: number): string | undefined {
 /** Returns an instance that a published value has crashed, and whose supervisor has yet to get it ready. */
 function findDown(day: Timeline, at: number): string | undefined {
   const crashes = day.crashesWithin(0, at).filter((run) => hasPublishedCulprit(day, editsAt(run, run.from)));
-  return crashes.find((crash) => {
-    const next = day.runs.find(({ previous }) => previous === crash);
-    return next !== undefined && at < Math.min(next.readyAt, next.to);
-  })?.instance;
+  return crashes.find((crash) => at < day.returnOf(crash))?.instance;
 }
 
 /** The failure of a candidate belongs to its rollout, and not to the health of a published change. */

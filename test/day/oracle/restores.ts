@@ -62,11 +62,7 @@ function findEnd(day: Timeline, culprits: Edits, at: number): number {
   const hasCulprit = (edits: Edits): boolean => culprits.some((edit) => edits.includes(edit));
   const lastFailure = within(day.failures, at, Infinity).findLast(({ edits }) => hasCulprit(edits));
   const crashes = day.crashesWithin(0, Infinity).filter((run) => hasCulprit(editsAt(run, run.from)));
-  const returns = crashes.map((crash) => {
-    const next = day.runs.find(({ previous }) => previous === crash);
-    // A deployment or a scale-in may have removed the instance instead.
-    return next ? Math.min(next.readyAt, next.to, day.endsAt) : crash.to;
-  });
+  const returns = crashes.map((crash) => Math.min(day.returnOf(crash), day.endsAt));
   return Math.max(at, lastFailure?.at ?? at, ...returns);
 }
 

@@ -79,7 +79,7 @@ const byTime = (a: { readonly at: number }, b: { readonly at: number }): number 
 export const editsAt = (run: Run, at: number): Edits => run.loads.findLast((load) => load.at <= at)?.edits ?? [];
 export const hasLoaded = (run: Run, edit: EditName): boolean => run.loads.some(({ edits }) => edits.includes(edit));
 
-export const containsChange = (edits: Edits, { added, removed }: Change): boolean =>
+export const containsChange = (edits: Edits, { added, removed }: Pick<Change, 'added' | 'removed'>): boolean =>
   added.every((edit) => edits.includes(edit)) && !removed.some((edit) => edits.includes(edit));
 
 export const areEqual = (a: Edits, b: Edits): boolean => a.length === b.length && a.every((edit) => b.includes(edit));
@@ -143,10 +143,18 @@ export class Timeline {
   }
 
   /** Returns the first time that a service ran with the change, or infinity. */
-  firstUseOf(change: Change): number {
+  firstUseOf(change: Pick<Change, 'offeredAt' | 'added' | 'removed'>): number {
     const loads = this.runs.filter(({ to }) => to > change.offeredAt).flatMap((run) => run.loads);
     const uses = loads.filter(({ at, edits }) => at >= change.offeredAt && containsChange(edits, change));
     return Math.min(...uses.map(({ at }) => at));
+  }
+
+  /** Returns when the instance was next ready after this run had ended, or was stopped for good, or else infinity. */
+  returnOf(run: Run): number {
+    const later = this.runs.filter(({ instance, from }) => instance === run.instance && from > run.from);
+    const last = later.at(-1) ?? run;
+    const removedAt = last.endedBy === 'stop' ? last.to : Infinity;
+    return Math.min(removedAt, ...later.map(({ readyAt }) => readyAt));
   }
 
   /** Returns the end of a time limit that begins at `from`, with the extension for each leader change. */

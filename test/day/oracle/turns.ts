@@ -3,7 +3,7 @@
 import { countsRequests, formatSeconds } from '../history';
 import { supervisorDelayMs } from '../world';
 import type { Finding } from './finding';
-import { wasAlreadyFailing } from './outages';
+import { recoveryMs, wasAlreadyFailing } from './outages';
 import { areEqual, containsChange, editsAt, hasLoaded, within } from './timeline';
 import type { Change, Run, Timeline } from './timeline';
 
@@ -13,7 +13,8 @@ const drainMs = 10_000;
 const handoverMs = 5_000;
 const maxExtraMs = 35_000;
 
-const isTurn = (run: Run): boolean => run.previous?.endedBy === 'turn';
+/** A service that is still starting needs no turn, and does not count as running. */
+const isTurn = ({ previous }: Run): boolean => previous?.endedBy === 'turn' && previous.readyAt < previous.to;
 
 export function checkTurns(day: Timeline): readonly Finding[] {
   return day.changes.flatMap((change) => {
@@ -28,6 +29,8 @@ function checkContainment(day: Timeline, change: Change): Finding | undefined {
   const [edit] = day.badEditsIn(change.added);
   if (edit === undefined || day.runsAt(at).length < 2) return undefined;
   if (day.effectOf(edit) === 'fails-requests' && !countsRequests(day.plan.setup)) return undefined;
+  // A change to a failing app is taken for a fix, which restarts half of the instances together.
+  if (wasAlreadyFailing(day, at)) return { check, at, exemption: 'the app was already failing' };
   const reached = new Set(day.runs.filter((run) => isTurn(run) && hasLoaded(run, edit)).map((run) => run.instance));
   return { check, at, violation: reached.size > 1 ? `turns gave ${edit} to ${[...reached].join(', ')}` : undefined };
 }
@@ -47,13 +50,18 @@ function checkCompletion(day: Timeline, change: Change): Finding | undefined {
   const isInterrupted = day.stepsOf(['publish', 'undo', 'restore', 'stop-app'], at + 1, until).length > 0;
   const hasRollout = day.rollouts.some(({ from, to }) => from < until && to > at);
   if (until > day.endsAt || isInterrupted || hasRollout) return undefined;
-  if (wasAlreadyFailing(day, at) || day.hasTrouble(at, until)) return { check, at, exemption: 'the app was failing' };
+  const hasOtherFailure = within(day.failures, at - recoveryMs, until).some(
+    ({ failure }) => failure === 'incident' || failure === 'sick',
+  );
+  if (hasOtherFailure) return { check, at, exemption: 'a failure with another cause holds the turns' };
 
-  const stop = within(day.statements, at + handoverMs, until).find(({ restarts }) => restarts?.state === 'stopped');
+  const stop = within(day.statements, at, until).find(
+    ({ restarts }) => restarts?.state === 'stopped' && restarts.changes.includes(change.index),
+  );
   if (stop) return { check, at, violation: `the restarts for #${change.index} stopped: ${stop.restarts?.text}` };
   if (doneAt > deadline)
     return { check, at, violation: `#${change.index} was not everywhere after ${formatSeconds(deadline - at)}` };
-  return { check, at, measurement: measureWait(day, change, doneAt) };
+  return { check, at, measurement: wasAlreadyFailing(day, at) ? undefined : measureWait(day, change, doneAt) };
 }
 
 /** Returns when the instance was ready with the change, or was stopped. */
