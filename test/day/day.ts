@@ -2,8 +2,10 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Mutant } from '../sim/mutants';
+import { dayMutants } from './mutants';
+import type { DayMutant } from './mutants';
 import { drawPlan } from './operator';
-import { checks } from './oracle/finding';
+import { checks, toleratedShares } from './oracle/finding';
 import { judgeDay } from './oracle/oracle';
 import { defaultMinutes, playDay } from './player';
 import { formatReport, isMet } from './report';
@@ -12,9 +14,13 @@ import { traceDay } from './trace';
 import { setupNames } from './world';
 import type { OpenWorld, Plan } from './world';
 
+const maxMutantDays = 60;
+
 const usage = `npm run day -- [--days 2000] [--first 1000000] [--setup NAME] [--minutes ${defaultMinutes}] [--trace]
+       npm run day -- --mutants [--only TEXT]
   --setup    one of ${setupNames.join(', ')}. Otherwise, the seeds take them in turn
   --trace    prints the timeline of each day. The default is then one day
+  --mutants  removes each rule in turn, and plays days until an invariant fails, ${maxMutantDays} at most
 npm run day -- --real --help  describes the day with real processes, and its replay
 Tune the rules on seeds below 100000, so that the default ones remain a fair test.`;
 
@@ -50,22 +56,56 @@ async function checkInvariants(plans: readonly Plan[], options: Options): Promis
   return checks.every((check) => isMet(check, findings));
 }
 
+/** A violation counts only if the same day keeps that invariant with the rule. */
+async function isCaught(mutant: DayMutant, seeds: readonly number[], options: Options): Promise<boolean> {
+  const [original, mutated] = [loadVirtualWorld(null), loadVirtualWorld(mutant)];
+  const findViolations = async (openWorld: OpenWorld, seed: number): Promise<readonly DayFinding[]> => {
+    const findings = await runDay(openWorld, drawPlan(seed, mutant.setup), options);
+    return findings.filter(({ check, violation }) => violation !== undefined && !(check in toleratedShares));
+  };
+  for (const seed of seeds) {
+    const violations = await findViolations(mutated, seed);
+    const known = violations.length > 0 ? await findViolations(original, seed) : [];
+    const caught = violations.find(({ check }) => known.every((other) => other.check !== check));
+    if (!caught) continue;
+    console.log(`caught without ${mutant.name}: seed ${seed}, ${mutant.setup}, ${caught.check}: ${caught.violation}`);
+    return true;
+  }
+  console.log(`NOT CAUGHT without ${mutant.name}`);
+  return false;
+}
+
 async function main(): Promise<number> {
   if (process.argv.some((argument) => /^--(real|replay)\b/.test(argument))) return loadRealDay().runRealDay();
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
-  const { values } = parseArgs({ options: { days: text, first: text, setup: text, minutes: text, trace: flag } });
-  const days = Number(values.days ?? (values.trace ? 1 : 2_000));
+  const { values } = parseArgs({
+    options: { days: text, first: text, setup: text, minutes: text, only: text, trace: flag, mutants: flag },
+  });
+  const days = Number(values.days ?? (values.trace ? 1 : values.mutants ? maxMutantDays : 2_000));
   const first = Number(values.first ?? 1_000_000);
   const minutes = Number(values.minutes ?? defaultMinutes);
   const setup = setupNames.find((name) => name === values.setup);
-  if (setup !== values.setup || ![days, first, minutes].every((number) => Number.isInteger(number) && number > 0)) {
+  const mutants = dayMutants.filter(({ name }) => name.includes(values.only ?? ''));
+  const areNumbersValid = [days, first, minutes, mutants.length].every(
+    (number) => Number.isInteger(number) && number > 0,
+  );
+  if (setup !== values.setup || !areNumbersValid) {
     console.error(usage);
     return 2;
   }
-  const plans = Array.from({ length: days }, (_, n) => drawPlan(first + n, setup));
-  const isPassed = await checkInvariants(plans, { minutes, isTraced: values.trace });
-  console.log(`${days} days, ${(process.cpuUsage().user / 1e6).toFixed(0)} s of CPU time`);
-  return isPassed ? 0 : 1;
+  const seeds = Array.from({ length: days }, (_, n) => first + n);
+  const options = { minutes, isTraced: values.trace };
+  const results: boolean[] = [];
+  if (values.mutants) for (const mutant of mutants) results.push(await isCaught(mutant, seeds, options));
+  else
+    results.push(
+      await checkInvariants(
+        seeds.map((seed) => drawPlan(seed, setup)),
+        options,
+      ),
+    );
+  console.log(`${(process.cpuUsage().user / 1e6).toFixed(0)} s of CPU time`);
+  return results.every(Boolean) ? 0 : 1;
 }
 
 main().then(

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from '@swc/core';
+import { dayMutants } from '../day/mutants';
 import { mutants as modelMutants } from '../model/mutants';
 import { accessMutants } from '../properties/access-mutants';
 import { mutants as protectionMutants } from '../properties/protection-mutants';
@@ -17,6 +18,7 @@ describe.each<[string, readonly Mutant[]]>([
   ['Raft', MUTANTS],
   ['single-node', NODE_MUTANTS],
   ['fleet', fleetMutants],
+  ['random day', dayMutants],
   ['model', modelMutants],
   ['protection', protectionMutants],
   ['access', accessMutants],
