@@ -27,6 +27,7 @@ export class Operator {
     private readonly plan: Plan,
   ) {}
 
+  /** Also creates the two configs, and the safeguards that the plan asks for. */
   async createProject(): Promise<{ readonly id: string; readonly apiKey: string }> {
     const project = await this.#call<{ id: string; apiKey: string }>('POST', '/v1/projects', { name: 'shop' });
     this.#projectId = project.id;

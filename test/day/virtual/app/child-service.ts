@@ -23,6 +23,7 @@ export class ChildService extends EventEmitter {
   readonly #values: Values;
   readonly #counter: RequestCounter;
   readonly #pool: WorkerPool | undefined;
+  #probeCount = 0;
   #state: 'starting' | 'listening' | 'ending' = 'starting';
 
   constructor(
@@ -44,13 +45,9 @@ export class ChildService extends EventEmitter {
   /** Returns the body of the health URL or of the metrics page, or undefined if the port is closed. */
   respond(url: string): string | undefined {
     if (this.#state !== 'listening') return undefined;
-    if (!url.endsWith('/metrics')) return 'ok';
-    const { goodCount, badCount } = this.#counter;
-    // Like Micrometer, it has no series for a status until the first such response.
-    return Object.entries({ 200: goodCount, 500: badCount })
-      .filter(([, count]) => count > 0)
-      .map(([status, count]) => `http_server_requests_seconds_count{status="${status}",uri="/"} ${count}\n`)
-      .join('');
+    if (url.endsWith('/metrics')) return this.#renderMetrics();
+    this.#probeCount += 1;
+    return 'ok';
   }
 
   /** Handles SIGTERM. */
@@ -59,6 +56,19 @@ export class ChildService extends EventEmitter {
     this.#end(cause);
     this.#pool?.stop();
     this.process.after(drawShutdownMs(this.host), () => this.#exit(0));
+  }
+
+  /** Like Micrometer, it has no series until the first such response, and it counts the health probes. */
+  #renderMetrics(): string {
+    const series = {
+      'status="200",uri="/health"': this.#probeCount,
+      'status="200",uri="/"': this.#counter.goodCount,
+      'status="500",uri="/"': this.#counter.badCount,
+    };
+    return Object.entries(series)
+      .filter(([, count]) => count > 0)
+      .map(([labels, count]) => `http_server_requests_seconds_count{${labels}} ${count}\n`)
+      .join('');
   }
 
   #finishStart(): void {

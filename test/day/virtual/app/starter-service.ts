@@ -51,6 +51,7 @@ export class StarterService extends SdkService {
   /** The candidates that the process has started with, until they are published. */
   #unpublishedCandidates: readonly Candidate[] = [];
   #pendingSince = new Map<string, number>();
+  #wasReady = false;
   #hasReportedHealthy = false;
   #hasUnansweredAsk = false;
   #mayHoldTurn = false;
@@ -81,6 +82,7 @@ export class StarterService extends SdkService {
   }
 
   protected override onReady(): void {
+    this.#wasReady = true;
     void this.#run();
   }
 
@@ -89,6 +91,8 @@ export class StarterService extends SdkService {
   }
 
   protected override async onShutdown(): Promise<void> {
+    // An application that was never ready says no goodbye.
+    if (!this.#wasReady) return this.process.exit();
     if (this.#mayHoldTurn) await this.#report({ result: 'skipped' }).catch(() => undefined);
   }
 
