@@ -1,11 +1,12 @@
 // Keeps the last good values of each app. They are stored as their difference from the published values: the changes
 // that the app uses, but that are still untested. These are the possible suspects of a failure, and what Restore undoes.
 //
-// A change is tested once values with it have done a minute of good work, or its rollout has finished tested.
+// A change is tested once values with it have done a minute of good work, have ended a failure, or have passed a rollout.
 // window.rules.ts defines the other terms. Times are on the leader's clock.
 import { minSampleSize } from '../../judging/baseline.rules';
 import type { AppContext } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
+import { affectsWholeApp } from './failure-kinds.rules';
 import { maxOfferedKeyBytes } from './noted-changes';
 import { countsRequests } from './samples.rules';
 import { isOngoing, watchMs } from './window.rules';
@@ -83,8 +84,11 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   const unlisted = changes.filter(
     (change) => isSuspectIn(app, change) && !untested.some(({ index }) => index === change.index),
   );
+  // The values that have ended a failure are good, so the next Restore does not undo that fix.
+  const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
   const isUntested = (change: UntestedChange): boolean => {
     if (isSuspectIn(app, change)) return true;
+    if (change.index <= fixIndex && !change.isPending) return false;
     if (hasDoneGoodWork(change, app, signsSince ?? now)) return false;
     return signsSince !== undefined || !hasOutlastedWait(change, context);
   };
@@ -92,7 +96,7 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   const examined = changes.findLast(({ at }) => now - at >= minTestMs);
   return {
     app: app.app,
-    index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0),
+    index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
     untested: addUntested(untested, unlisted).filter(isUntested),
   };
 }

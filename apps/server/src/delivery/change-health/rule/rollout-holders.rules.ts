@@ -14,32 +14,27 @@ const candidateAftermathMs = 35_000;
 const maxStartMs = 180_000;
 
 /**
- * Returns whether a process that started with the candidate of a halted rollout may still be affected by it.
- * `haltedKeys` are the configs of such candidates, and `unreadKeys` those whose current values it uses only after a
- * restart.
+ * Returns whether the process runs the candidate of a halted rollout until it restarts. `haltedKeys` are the configs of
+ * the candidates that it started with, and `unreadKeys` those whose current values it uses only after a restart.
  */
-function mayKeepCandidate(process: WatchedProcess, at: number): boolean {
-  const { haltedKeys, unreadKeys = [], startedAt } = process;
-  if (!haltedKeys || (process.isAgent && process.loads)) return false;
-  const mayStillBeStarting = at - startedAt < maxStartMs;
-  const needsRestartToDropIt = unreadKeys.some((key) => haltedKeys.includes(key));
-  return mayStillBeStarting || needsRestartToDropIt;
-}
+const keepsCandidate = ({ haltedKeys, unreadKeys = [] }: WatchedProcess): boolean =>
+  unreadKeys.some((key) => haltedKeys?.includes(key));
 
 /** These apps are not reported as working well, because their good work may not have used the published values. */
-export function findAppsWithHaltedCandidate({ processes, now }: WindowEvidence): ReadonlySet<string> {
-  const keepers = processes.filter((process) => process.isConnected && mayKeepCandidate(process, now));
+export function findAppsWithHaltedCandidate({ processes }: WindowEvidence): ReadonlySet<string> {
+  const keepers = processes.filter((process) => process.isConnected && keepsCandidate(process));
   return new Set(keepers.map(({ app }) => app));
 }
 
 /** Returns whether a failure of the process at that time may be due to a rollout's candidate. */
 export function isInRollout(process: WatchedProcess, at: number): boolean {
   if (loadAt(process, at)?.candidates.length) return true;
-  const { heldCandidateAt, isAgent, loads } = process;
+  const { heldCandidateAt, haltedKeys, isAgent, loads, startedAt } = process;
+  const sinceCandidateMs = at - (heldCandidateAt ?? -Infinity);
   // An agent's loads show when its service has dropped the candidate.
-  const aftermathMs = isAgent && loads ? clockToleranceMs : candidateAftermathMs;
-  const hasJustHeldCandidate = heldCandidateAt !== null && at - heldCandidateAt < aftermathMs;
-  return hasJustHeldCandidate || mayKeepCandidate(process, at);
+  if (isAgent && loads) return sinceCandidateMs < clockToleranceMs;
+  const mayStillBeStarting = haltedKeys !== undefined && at - startedAt < maxStartMs;
+  return sinceCandidateMs < candidateAftermathMs || mayStillBeStarting || keepsCandidate(process);
 }
 
 /** Returns whether a published change has reached the app since a running rollout last gave out its candidates. */

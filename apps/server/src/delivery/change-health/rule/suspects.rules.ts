@@ -4,7 +4,7 @@
 import { listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { hasEndedProcesses, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
-import { isBlamed, maxSuspects, wasFailingAt, watchMs } from './window.rules';
+import { maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, NotedChange, UntestedChange, WatchedApp } from './window.rules';
 
 /** Returns whether both concern the same config or, if neither names one, the same signal. */
@@ -33,13 +33,10 @@ function selectEarlier(
   { failures }: WatchedApp,
 ): readonly NotedChange[] {
   const related = failures.filter((known) => covers(known, symptom));
-  const possible = arrivals
+  return arrivals
     .filter(({ at }) => at <= symptom.failure.onsetAt && !related.some((known) => wasFailingAt(known, at)))
-    .sort((a, b) => b.at - a.at || b.index - a.index);
-  // The changes before a recovery from any blamed failure, related or not, count only if there is no newer one.
-  const recoveryTimes = failures.filter(isBlamed).flatMap(({ recoveredAt }) => recoveredAt ?? []);
-  const sinceRecovery = possible.filter(({ at }) => recoveryTimes.every((recoveredAt) => at > recoveredAt));
-  return (sinceRecovery.length > 0 ? sinceRecovery : possible).slice(0, maxSuspects);
+    .sort((a, b) => b.at - a.at || b.index - a.index)
+    .slice(0, maxSuspects);
 }
 
 export function findSuspects(symptom: Symptom, app: WatchedApp): readonly NotedChange[] {

@@ -293,6 +293,7 @@ function followApp(
   changes: readonly NotedChange[],
   evidence: WindowEvidence,
   knownPoolStarts: PoolStarts,
+  isFailing = false,
 ) {
   const own = evidence.processes.filter((process) => process.app === app);
   const poolStarts = updatePoolStarts(knownPoolStarts, own);
@@ -301,7 +302,8 @@ function followApp(
   // A start with a candidate is also a start with the published values of all other configs.
   const starters = processes.map((process) => withoutCandidate(process, evidence.stageStartedAt));
   const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
-  const judged = hasFollowedStage(followed.untested, evidence.stageStartedAt) ? starters : processes;
+  // Holders also show whether a failure has ended.
+  const judged = isFailing || hasFollowedStage(followed.untested, evidence.stageStartedAt) ? starters : processes;
   return { ...followed, processes: judged, failedRestarts, poolStarts };
 }
 
@@ -320,7 +322,14 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
     const readChanges = selectReadChanges(changes, followed, position, processes);
     const lastGood = lastGoodOf(followed, app.app);
     const untested = findUntested(lastGood, readChanges);
-    const state = followApp({ ...lastGood, untested }, changes, { ...evidence, processes }, previous.poolStarts);
+    const isFailing = app.failures.some(isOngoing);
+    const state = followApp(
+      { ...lastGood, untested },
+      changes,
+      { ...evidence, processes },
+      previous.poolStarts,
+      isFailing,
+    );
     return { ...state, app, readChanges, previous };
   });
   const window = withRestarts(
