@@ -119,6 +119,8 @@ describe('GET /v1/projects/{id}/instances', () => {
     expect(await onlyInstance()).toBeUndefined();
     await send(report, 'cfg_unknown').expect(401);
     await send({ ...report, app: '' }).expect(400);
+    for (const field of [{ index: -1 }, { serviceUptimeMs: '1' }, { stopAgeMs: 0.5 }, { candidates: [{ key: 'app' }] }])
+      await send({ ...report, service: { index: 1, serviceUptimeMs: 1, ...field } }).expect(400);
   });
 
   it.each([

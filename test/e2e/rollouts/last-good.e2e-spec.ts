@@ -67,7 +67,8 @@ it('skips required stages, is audited, and counts as a recovery for restart turn
   const audit = await world.asAdmin('get', `/v1/audit?projectId=${shop.id}&limit=1`).expect(200);
   expect(audit.body.items).toMatchObject([{ index, summary: expect.stringMatching(/^restore the last good values/) }]);
   const changes = [...writes.map((each) => each.index), index].map((each) => ({ key: 'menu', index: each }));
-  expect(await world.app.get(Recoveries).findKinds(shop.id, changes)).toEqual(new Map([[index, 'known-good']]));
+  const kinds = await world.app.get(Recoveries).findKinds(shop.id, changes);
+  expect([...kinds.values()]).toEqual(['edit', 'edit', 'known-good']);
 });
 
 it('requires stages of every other write that claims to be a rollback', async () => {
