@@ -81,6 +81,28 @@ it('tells the author that a direct change broke a consumer, and tells the consum
   }
 });
 
+it('tells the owner of a delayed failure in a consumer, without blaming the change', async () => {
+  const { world, fixture } = suite;
+  const receiver = await WebhookReceiver.start();
+  try {
+    const webhook = { url: receiver.url, events: ['health.worsened'] };
+    await world.asAdmin('post', fixture.path('webhooks')).send(webhook).expect(201);
+    await suite.connect({ instance: 'web-1' }, consumer.apiKey);
+    const index = await suite.publish(2);
+    await suite.run(120, 'good');
+    await suite.run(150, 'bad');
+
+    await eventually(() => receiver.received.length > 0);
+    const health = { consumerId: consumer.id, suspects: [], lessLikely: expect.arrayContaining([index]) };
+    expect(receiver.received.map(({ event }) => event)).toMatchObject([{ data: { health } }]);
+    expect(await activityOf(world.admin, `projectId=${fixture.project.id}&worse=true`)).toMatchObject([
+      { index, health: { state: 'unknown', apps: [{ unexplainedFailure: expect.stringContaining('web: ') }] } },
+    ]);
+  } finally {
+    await receiver.stop();
+  }
+});
+
 it("is not green for the owner while a consumer waits for a restart, however well the owner's apps work", async () => {
   await suite.connect({ app: 'admin', instance: 'admin-1' });
   const waiting = await suite.connect({ instance: 'web-1' }, consumer.apiKey);
