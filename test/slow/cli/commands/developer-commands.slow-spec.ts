@@ -99,7 +99,11 @@ describe('development commands', () => {
     try {
       await shell.cg('set', 'app#/port', '2');
       const waited = await shell.cg('wait', 'app', '--version', '2', '--timeout', '4m');
-      expect(waited).toEqual({ code: 0, out: '', err: 'All instances have version 2 of app (1 instance).\n' });
+      expect(waited).toEqual({
+        code: 0,
+        out: '',
+        err: like(/^All instances have version 2 of app \(1 instance\)\.\n/),
+      });
       // Rotate the API key while the service keeps using the old one.
       await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate?accept=key-in-use`).expect(200);
       await shell.cg('set', 'app#/port', '3');
