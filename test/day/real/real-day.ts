@@ -116,7 +116,7 @@ async function recordDay(
     await playDay(() => openRealWorld(plan, options), plan, minutes, keepProgress);
   } catch (error) {
     if (!progress) throw error;
-    console.error('The day ended early:', error);
+    console.error('The day ended early:', options.signal.aborted ? 'it was interrupted.' : error);
     isComplete = false;
   } finally {
     clearInterval(timer);
