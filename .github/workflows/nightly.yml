@@ -27,6 +27,11 @@ jobs:
             nightly,
             model,
             drills,
+            days-1,
+            days-2,
+            days-3,
+            days-4,
+            day-mutants,
             real-days,
             formats,
             interop,
@@ -40,6 +45,11 @@ jobs:
         node: ['20.19', '24']
         exclude:
           - { part: simulators, node: '20.19' }
+          - { part: days-1, node: '20.19' }
+          - { part: days-2, node: '20.19' }
+          - { part: days-3, node: '20.19' }
+          - { part: days-4, node: '20.19' }
+          - { part: day-mutants, node: '20.19' }
           - { part: real-days, node: '20.19' }
           - { part: sdks, node: '20.19' }
           - { part: generated, node: '20.19' }
