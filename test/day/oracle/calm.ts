@@ -2,7 +2,7 @@
 // are blamed.
 import { formatTime } from '../history';
 import type { Finding } from './finding';
-import { findBlames, hasAlarm } from './outages';
+import { findBlames, hasAlarm, toSteadyPeriods } from './outages';
 import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
 import type { Period, Run, TimedStatements, Timeline } from './timeline';
@@ -13,6 +13,8 @@ const alarmTypes = ['health.worsened', 'rollout.halted', 'restarts.stopped'];
 const maxVerdictDelayMs = 240_000;
 /** A start or an end may take this long to show in a count. */
 const countingMs = 10_000;
+const minColdOutageMs = 20_000;
+const coldOutage = 'cold starts in a row failed most requests for 20 s';
 
 export function checkOperations(day: Timeline): readonly Finding[] {
   const check = '8 clean stops raise no alarm';
@@ -21,6 +23,7 @@ export function checkOperations(day: Timeline): readonly Finding[] {
     const alarms = within(day.announcements, at, Math.min(nextAt, at + maxVerdictDelayMs));
     const alarm = alarms.find(({ type }) => alarmTypes.includes(type));
     if (hasReason(day, alarm?.at ?? at)) return [];
+    if (alarm && hadColdOutage(day, alarm.at)) return { check, at, exemption: coldOutage };
     return { check, at, violation: alarm && `${alarm.type} at ${formatTime(alarm.at)} followed ${action.kind}` };
   });
 }
@@ -29,6 +32,15 @@ export function checkOperations(day: Timeline): readonly Finding[] {
 function hasReason(day: Timeline, at: number): boolean {
   const hadAlarm = within(day.statements, at - 5_000, at - 2_000).some(hasAlarm);
   return day.hasTrouble(at - (hadAlarm ? maxVerdictDelayMs : 60_000), at + 1);
+}
+
+/** One cold start is over before a verdict. Several in a row that fail most of the app's requests are a real outage. */
+function hadColdOutage(day: Timeline, at: number): boolean {
+  const requests = within(day.requests, at - minColdOutageMs - 10_000, at);
+  const cold = requests.filter(({ failure }) => failure === 'cold-start');
+  return (
+    cold.length > requests.length / 2 && toSteadyPeriods(cold).some(({ from, to }) => to - from >= minColdOutageMs)
+  );
 }
 
 export function checkCounts(day: Timeline): readonly Finding[] {
@@ -87,5 +99,6 @@ function judgeBlame(day: Timeline, blame: string, untested: Period, blamedAt: nu
   if (blamedAt === undefined) return { check, at: untested.from };
   if (day.hasTrouble(untested.from, Math.min(untested.to, blamedAt)))
     return { check, at: blamedAt, exemption: 'something else failed before the change was proven' };
+  if (hadColdOutage(day, blamedAt)) return { check, at: blamedAt, exemption: coldOutage };
   return { check, at: blamedAt, violation: blame };
 }
