@@ -387,7 +387,14 @@ function drawNeighbors(random: Random): readonly AppPlan[] {
   if (random.happens(0.2)) {
     const cycle = { count: random.between(1, 2), lifeMs: logUniform(random, 2_000, minute), saysGoodbye: true };
     const restartMs = logUniform(random, minute, 15 * minute);
-    neighbors.push({ ...drawApp('cron', cycle.count, random), reads: random.happens(0.3), restartMs, cycle });
+    // A job that ends during its cold start would fail all its work. Such a permanent outage must hold a rollout.
+    neighbors.push({
+      ...drawApp('cron', cycle.count, random),
+      failsWhenCold: false,
+      reads: random.happens(0.3),
+      restartMs,
+      cycle,
+    });
   }
   if (random.happens(0.1)) {
     const size = random.between(1, 8);
