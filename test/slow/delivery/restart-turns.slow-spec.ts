@@ -71,7 +71,7 @@ it('stops without blaming the change if a holder is lost, and continues after an
   await app.takeGrants(2);
 });
 
-it('stops for a failed start on the last machine, long after the change has been tested', async () => {
+it('watches a change until ten minutes after its last turn', async () => {
   const index = await suite.publish('bad on the last machine');
   await app.ask(index, { maxUnavailable: '1' });
   for (let count = 0; count < 7; count++) {
@@ -83,7 +83,7 @@ it('stops for a failed start on the last machine, long after the change has been
   const [{ instance }] = await app.takeGrants(1);
   await instance.reportRestart('failed', { index, failure: { kind: 'unhealthy' } });
   await suite.run(10, 'good');
-  expect(await readRestarts()).toMatchObject([{ state: 'stopped', changes: [index], stop: { kind: 'unhealthy' } }]);
+  expect(await suite.healthOf(index)).toMatchObject({ state: 'worse' });
 });
 
 it('restarts half of a failing app at a time for a new change, but not for the change that it fails with', async () => {

@@ -56,15 +56,16 @@ const withoutRolloutCrashes = (process: WatchedProcess): WatchedProcess => ({
 function findNamedChanges(
   reports: readonly FailureReport[],
   onsetAt: number,
-  { changes, untested }: AppContext,
+  { changes, untested, restarts }: AppContext,
 ): readonly UntestedChange[] {
   const isNamedBy = ({ key, index = Infinity }: FailureReport, change: NotedChange): boolean =>
     change.keys.includes(key) && change.index <= index && change.at <= onsetAt;
   const ofService = reports.filter(({ kind }) => isServiceFailure({ signal: kind }));
   const named = untested.filter((change) => ofService.some((report) => isNamedBy(report, change)));
   if (named.length > 0) return named;
-  const known = [...changes.filter(({ index }) => !untested.some((it) => it.index === index)), ...untested];
-  const newestFirst = known.sort((a, b) => b.index - a.index);
+  const newestFirst = [...untested, ...changes, ...restarts.map(({ change }) => change)].sort(
+    (a, b) => b.index - a.index,
+  );
   const exact = reports.filter((report) => report.index !== undefined || !ofService.includes(report));
   return [...new Set(exact.flatMap((report) => newestFirst.find((change) => isNamedBy(report, change)) ?? []))];
 }

@@ -91,6 +91,19 @@ function findStartTimes(change: UntestedChange, { processes, failedRestarts, now
   return [...started, ...failed.map(({ at }) => at).filter(isRecent)];
 }
 
+/** Extends the watch of each change for which instances still take their turns, even if it has been tested since. */
+export function followTurns(
+  restarts: readonly Restart[],
+  processes: readonly AppProcess[],
+  now: number,
+): readonly Restart[] {
+  const takers = processes.filter(({ takesTurns, isConnected }) => takesTurns && isConnected);
+  const lastAt = Math.max(...takers.map(({ loads, startedAt }) => loads?.at(-1)?.at ?? startedAt));
+  return restarts
+    .filter(({ change }) => takers.some((taker) => !hasChange(valuesOf(taker, now), change)))
+    .map((restart) => ({ ...restart, lastAt }));
+}
+
 const isMarkOf = ({ app, index }: RestartMark, restart: Restart): boolean =>
   app === restart.app && index === restart.change.index;
 

@@ -14,7 +14,7 @@ import { carryOverLastGood, findUntested, lastGoodOf } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { updatePoolStarts } from './pool-starts.rules';
 import type { PoolStarts } from './pool-starts.rules';
-import { followRestarts, withRestarts } from './restarts.rules';
+import { followRestarts, followTurns, withRestarts } from './restarts.rules';
 import { hasFollowedStage, withoutCandidate } from './rollout-holders.rules';
 import { toAppProcesses } from './running-values.rules';
 import { indexesOf } from './suspects.rules';
@@ -330,7 +330,9 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
       previous.poolStarts,
       isFailing,
     );
-    return { ...state, app, readChanges, previous };
+    const watched = followed.restarts?.filter((restart) => restart.app === app.app) ?? [];
+    const restarts = [...state.restarts, ...followTurns(watched, state.processes, now)];
+    return { ...state, app, readChanges, restarts, previous };
   });
   const window = withRestarts(
     followed,

@@ -45,6 +45,17 @@ describe('the trial of new values', () => {
     expect([app.ask('b'), app.ask('a', { kind: 'undo' })]).toEqual(['waiting', 'granted']);
   });
 
+  it('also follows a start that has picked up a change after its turn began', () => {
+    app.prove();
+    app.now += 30_000;
+    app.ask('b');
+    app.publish('env');
+    app.report('b', 'healthy');
+    expect(app.ask('c')).toBe('waiting');
+    app.now += 30_000;
+    expect(app.ask('c')).toBe('granted');
+  });
+
   it('takes 30 s for a candidate, whatever is known about the published values', () => {
     const candidates = app.startRollout();
     app.work = { provenIndex: Infinity };

@@ -4,7 +4,7 @@
 //
 // turn.rules.ts defines turns, rounds and candidates. Times are in milliseconds since the epoch.
 import { isPublished, isSameChange } from './turn.rules';
-import type { AppTurns, Change, Outage, Round } from './turn.rules';
+import type { AppTurns, Change, Outage, Round, Trial } from './turn.rules';
 
 /** Failing work. It is `suspected` until the evidence is enough for `worse`, and `recovering` once it is good again. */
 export interface Trouble {
@@ -43,7 +43,7 @@ export const maxTrialMs = 30_000;
 const unwatchedTrialMs = 10_000;
 
 /** Returns whether the first instance with new values has yet to show that they work. */
-export function isOnTrial({ trial }: Round, { provenIndex }: AppWork, now: number): boolean {
+export function isOnTrial({ trial }: Pick<Round, 'trial'>, { provenIndex }: AppWork, now: number): boolean {
   if (!trial) return false;
   const elapsedMs = now - trial.at;
   // A rollout has no verdict for one instance, but halts within this time if its requests fail.
@@ -79,12 +79,25 @@ function isJudgedByRollout({ changes }: GateAsk, round: Round): boolean {
   return replacesLatestValue || (candidates.length > 0 && candidates.length === changes.length);
 }
 
+/** An instance restarts with the latest values, so it can be the first with a change that came after its turn began. */
+function findUnplannedTrial(round: Round, { changes }: GateAsk): Trial | undefined {
+  const { lastStart } = round;
+  const unplanned = changes.filter(
+    (change) => isPublished(change) && change.index <= (lastStart?.index ?? 0) && !hasStartedWith(round, [change]),
+  );
+  if (!lastStart || unplanned.length === 0) return undefined;
+  return { ...lastStart, index: Math.max(...unplanned.map(({ index }) => index)) };
+}
+
 /** Returns the status of an ask that must not get a turn now. */
 export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number): 'waiting' | 'stopped' | undefined {
-  if (ask.isKnownGood || isFailing(work, ask.instance)) return undefined;
   const { round } = app;
   const { trouble } = work;
-  const trialHold = !ask.isUndo && isOnTrial(round, work, now) ? 'waiting' : undefined;
+  // Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value.
+  const mayBeFix = ask.changedAt > (trouble?.since ?? Infinity) || ask.isUndo || ask.hasForeignChanges;
+  if (ask.isKnownGood || (mayBeFix && isFailing(work, ask.instance))) return undefined;
+  const trial = findUnplannedTrial(round, ask) ?? round.trial;
+  const trialHold = !ask.isUndo && isOnTrial({ trial }, work, now) ? 'waiting' : undefined;
   if (isJudgedByRollout(ask, round)) return trialHold;
   if (!trouble) {
     // Change health stops watching an app that does not recover, which is no reason to continue.
@@ -94,8 +107,6 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   }
 
   const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
-  // Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value.
-  const mayBeFix = ask.changedAt > trouble.since || ask.isUndo || ask.hasForeignChanges;
   if (!mayBeFix) return troubleHold;
   // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
   if (trouble.failingInstances.length === 0) return trialHold;

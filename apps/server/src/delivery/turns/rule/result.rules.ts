@@ -115,6 +115,7 @@ function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, 
   const round = {
     ...app.round,
     trial: hasStartedWith(app.round, tried) ? trial : beginTrial(tried, instance, now),
+    lastStart: { index: values.index, instance, at: now },
     finishedCount: finishedCount + 1,
     lastFinishedAt: now,
     proven: [...earlier, ...tried].slice(-maxProven),

@@ -113,6 +113,8 @@ export interface Round {
   readonly finishers: readonly string[];
   /** The latest trial, which may have ended. See gate.rules.ts. */
   readonly trial?: Trial | undefined;
+  /** The start that ended the latest turn, with the log index of its values. */
+  readonly lastStart?: Trial | undefined;
   readonly outage?: Outage | undefined;
 }
 
