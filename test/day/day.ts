@@ -57,13 +57,13 @@ async function checkInvariants(plans: readonly Plan[], options: Options): Promis
 }
 
 /** A violation counts only if the same day keeps that invariant with the rule. */
-async function isCaught(mutant: DayMutant, seeds: readonly number[], options: Options): Promise<boolean> {
+async function isCaught(mutant: DayMutant, options: Options): Promise<boolean> {
   const [original, mutated] = [loadVirtualWorld(null), loadVirtualWorld(mutant)];
   const findViolations = async (openWorld: OpenWorld, seed: number): Promise<readonly DayFinding[]> => {
     const findings = await runDay(openWorld, drawPlan(seed, mutant.setup), options);
     return findings.filter(({ check, violation }) => violation !== undefined && !(check in toleratedShares));
   };
-  for (const seed of seeds) {
+  for (let seed = mutant.firstSeed; seed < mutant.firstSeed + maxMutantDays; seed++) {
     const violations = await findViolations(mutated, seed);
     const known = violations.length > 0 ? await findViolations(original, seed) : [];
     const caught = violations.find(({ check }) => known.every((other) => other.check !== check));
@@ -81,7 +81,7 @@ async function main(): Promise<number> {
   const { values } = parseArgs({
     options: { days: text, first: text, setup: text, minutes: text, only: text, trace: flag, mutants: flag },
   });
-  const days = Number(values.days ?? (values.trace ? 1 : values.mutants ? maxMutantDays : 2_000));
+  const days = Number(values.days ?? (values.trace ? 1 : 2_000));
   const first = Number(values.first ?? 1_000_000);
   const minutes = Number(values.minutes ?? defaultMinutes);
   const setup = setupNames.find((name) => name === values.setup);
@@ -96,7 +96,7 @@ async function main(): Promise<number> {
   const seeds = Array.from({ length: days }, (_, n) => first + n);
   const options = { minutes, isTraced: values.trace };
   const results: boolean[] = [];
-  if (values.mutants) for (const mutant of mutants) results.push(await isCaught(mutant, seeds, options));
+  if (values.mutants) for (const mutant of mutants) results.push(await isCaught(mutant, options));
   else
     results.push(
       await checkInvariants(
