@@ -242,9 +242,11 @@ export function drawOutageScenario(seed: number): Scenario {
       return { ...scenario, damage: undefined, apps: [{ ...app, events }] };
     }
     case 'cold-starts': {
-      const durationMs = app.size * random.between(5_000, 20_000);
+      const durationMs = logUniform(random, 5_000, app.size * 20_000);
       const events: AppEvent[] = [{ kind: 'redeploy', at: 0, durationMs, startsFirst: false }];
-      return { ...scenario, damage: undefined, apps: [{ ...app, failsWhenCold: true, saysGoodbye: true, events }] };
+      // The goal is for cold starts that are over after 15 s. One that goes on failing can halt a rollout.
+      const cold = { failsWhenCold: true, warmUpErrorShare: 0, saysGoodbye: true };
+      return { ...scenario, damage: undefined, apps: [{ ...app, ...cold, events }] };
     }
   }
 }
