@@ -29,6 +29,8 @@ const halts = (change: Change, maxPercent: number): Goal => ({
   name: `${change}: not halted`,
   selects: is(change),
   maxPercent,
+  // A false halt for another app ends the trial early, so it shows neither a catch nor a miss.
+  appliesTo: (result) => isCaught(result) || !isHalted(result),
   isWrong: (result) => !isCaught(result),
 });
 
