@@ -77,7 +77,7 @@ export const dayMutants: readonly DayMutant[] = [
   ),
   without(
     'the wait of a stage during an outage',
-    { setup: 'live-sdk', firstSeed: 18 },
+    { setup: 'live-sdk', firstSeed: 30 },
     'delivery/rollouts/rule/obstacles.rules',
     'findOutage(app, scorecards) ?? []',
     '[]',
