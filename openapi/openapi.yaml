@@ -22104,7 +22104,7 @@ components:
         instance:
           type: string
           example: web-3
-          description: Only `worse` can lack it. Untrusted text.
+          description: Untrusted text.
         kind:
           type: string
           enum:
@@ -22125,6 +22125,7 @@ components:
           type: string
           format: date-time
       required:
+        - instance
         - kind
         - at
     AppRestartsDto:

@@ -46,8 +46,8 @@ export const mutants: readonly ModelMutant[] = [
   {
     name: 'allows an undo after the undo window',
     file: policy,
-    find: 'write, circumstances.atMs)',
-    replace: 'write, 0)',
+    find: 'state, rules, write, circumstances.atMs)',
+    replace: 'state, rules, write, 0)',
     seed: 8,
   },
   {

@@ -3,7 +3,7 @@
 import { formatSeconds, formatTime } from '../history';
 import type { Finding } from './finding';
 import { findInstanceOutages } from './outages';
-import { within } from './timeline';
+import { editsAt, within } from './timeline';
 import type { Period, TimedStatements, Timeline } from './timeline';
 
 const maxFalseGreenMs = 15_000;
@@ -34,6 +34,12 @@ export function checkGreen(day: Timeline): readonly Finding[] {
       );
       if (watched.length === 0) return [];
       const other = watched.find((statements) => !isGreen(statements));
+      if (other && keepsHaltedCandidate(day, other.at))
+        return {
+          check: '2 green after good work',
+          at: other.at,
+          exemption: 'an instance still runs a halted candidate',
+        };
       const violation = other && `Home said "${other.home.text}" after good work since ${formatTime(from)}`;
       return { check: '2 green after good work', at: other?.at ?? from, violation };
     });
@@ -58,3 +64,8 @@ export function checkNeverGreen(day: Timeline): readonly Finding[] {
     }),
   ];
 }
+
+const keepsHaltedCandidate = (day: Timeline, at: number): boolean =>
+  day.rollouts
+    .filter(({ result, to }) => result.state === 'halted' && to <= at)
+    .some(({ publish }) => day.runsAt(at).some((run) => editsAt(run, at).includes(publish.edit)));

@@ -31,7 +31,13 @@ function checkContainment(day: Timeline, change: Change): Finding | undefined {
   if (day.effectOf(edit) === 'fails-requests' && !countsRequests(day.plan.setup)) return undefined;
   // A change to a failing app is taken for a fix, which restarts half of the instances together.
   if (wasAlreadyFailing(day, at)) return { check, at, exemption: 'the app was already failing' };
-  const reached = new Set(day.runs.filter((run) => isTurn(run) && hasLoaded(run, edit)).map((run) => run.instance));
+  const turns = day.runs.filter((run) => isTurn(run) && hasLoaded(run, edit));
+  const reached = new Set(turns.map((run) => run.instance));
+  const hasHaltedRollout = day.rollouts.some(
+    ({ publish, result }) => result.state === 'halted' && turns[0] !== undefined && hasLoaded(turns[0], publish.edit),
+  );
+  if (reached.size > 1 && day.effectOf(edit) === 'breaks-start' && hasHaltedRollout)
+    return { check, at, exemption: 'the failed start also had a candidate' };
   return { check, at, violation: reached.size > 1 ? `turns gave ${edit} to ${[...reached].join(', ')}` : undefined };
 }
 

@@ -1,3 +1,4 @@
+import type { AppRestartsDto } from '../../../apps/server/src/delivery/instances/app-restarts.dto';
 import { TurnConductor } from '../../../apps/server/src/delivery/turns/api/turn-conductor';
 import { CommandLine, like, waitForExit } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
@@ -90,10 +91,8 @@ it('restarts half of a failing app at a time for a new change, but not for the c
   const bad = await suite.publish('bad');
   await suite.run(30, 'bad');
   await app.ask(bad);
-  const [first] = await app.takeGrants(1);
-  expect(first.drain).toBe(true);
-  app.stopAsking();
-  await app.finish(first, bad);
+  await eventually(async () => ((await readRestarts()) as AppRestartsDto[])[0]?.state === 'stopped');
+  expect(app.grants).toEqual([]);
 
   const fix = await suite.publish('fixed');
   await app.ask(fix);

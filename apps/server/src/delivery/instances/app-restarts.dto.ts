@@ -4,8 +4,8 @@ import { AppLocationDto } from './consumer.dto';
 const stopKinds = ['exit', 'unhealthy', 'reload', 'start', 'gone', 'loop', 'worse'] as const;
 
 class RestartStopDto {
-  @ApiPropertyOptional({ type: String, example: 'web-3', description: 'Only `worse` can lack it. Untrusted text.' })
-  readonly instance?: string | undefined;
+  @ApiProperty({ example: 'web-3', description: 'Untrusted text.' })
+  readonly instance: string;
 
   @ApiProperty({
     enum: stopKinds,

@@ -8,6 +8,7 @@ import type { AppContext } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { affectsWholeApp } from './failure-kinds.rules';
 import { maxOfferedKeyBytes } from './noted-changes';
+import { hasChange, valuesOf } from './running-values.rules';
 import { countsRequests } from './samples.rules';
 import { isOngoing, watchMs } from './window.rules';
 import type { HealthWindow, LastGood, NotedChange, UntestedChange, WatchedApp } from './window.rules';
@@ -86,18 +87,21 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   );
   // The values that have ended a failure are good, so the next Restore does not undo that fix.
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
-  const isUntested = (change: UntestedChange): boolean => {
-    if (isSuspectIn(app, change)) return true;
-    if (change.index <= fixIndex && !change.isPending) return false;
-    if (hasDoneGoodWork(change, app, signsSince ?? now)) return false;
-    return signsSince !== undefined || !hasOutlastedWait(change, context);
+  const keepUntested = (change: UntestedChange): UntestedChange | [] => {
+    if (isSuspectIn(app, change)) return change;
+    if (change.index <= fixIndex && !change.isPending) return [];
+    if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
+    if (signsSince !== undefined || change.isPending) return change;
+    const ageMs = now - (change.restartedAt ?? change.at);
+    if (ageMs >= minTestMs && isUpWithoutCounts(context)) return [];
+    return ageMs < watchMs ? change : endWatch(change, context);
   };
   // A younger change is examined again in the next step, because the app may not have reported its use yet.
   const examined = changes.findLast(({ at }) => now - at >= minTestMs);
   return {
     app: app.app,
     index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
-    untested: addUntested(untested, unlisted).filter(isUntested),
+    untested: addUntested(untested, unlisted).flatMap(keepUntested),
   };
 }
 
@@ -106,17 +110,14 @@ function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: nu
   return count >= minSampleSize && healthyMs >= minTestMs;
 }
 
-/**
- * Without enough work to test it, a change stops being a possible suspect at the end of its watch. An app that counts
- * no requests only has to stay up for a minute, because more evidence will never come.
- */
-function hasOutlastedWait({ at, isPending, restartedAt }: UntestedChange, context: AppContext): boolean {
-  const { processes, now } = context;
-  if (isPending) return false;
-  const ageMs = now - (restartedAt ?? at);
-  if (ageMs >= watchMs) return true;
-  const isStarting = processes.some(({ isConnected, hasProblem }) => isConnected && hasProblem);
-  return ageMs >= minTestMs && !isStarting && !countsRequests(context);
+/** An app that counts no requests only has to stay up, because more evidence will never come. */
+const isUpWithoutCounts = (context: AppContext): boolean =>
+  !countsRequests(context) && !context.processes.some(({ isConnected, hasProblem }) => isConnected && hasProblem);
+
+/** A change that got too little work stops being a possible suspect, unless further processes have yet to try it. */
+function endWatch(change: UntestedChange, { processes, now }: AppContext): UntestedChange | [] {
+  const isLacking = processes.some((process) => process.isConnected && !hasChange(valuesOf(process, now), change));
+  return isLacking && change.restartedAt !== undefined ? { ...change, isPending: true, restartedAt: undefined } : [];
 }
 
 /** When a window closes, only the changes that wait for a restart remain untested. */

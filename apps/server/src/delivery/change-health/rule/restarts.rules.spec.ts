@@ -194,6 +194,15 @@ describe('a restart', () => {
     expect(statesOf(bad)).toEqual(['recovered']);
   });
 
+  it('of an idle instance leaves the change untested for the next one', () => {
+    const bad = publish('bad', 700);
+    project.restart(a, { isIdle: true });
+    project.run(1_400);
+    project.restart(b, { shares: { errors: 1 } });
+    project.run(60);
+    expect(statesOf(bad)).toEqual(['worse']);
+  });
+
   it('is needed for an undo too', () => {
     const bad = publish('bad', 700);
     const broken = project.restart(a, { shares: { errors: 1 } });
@@ -274,7 +283,7 @@ describe('a restart', () => {
     });
   });
 
-  it('stops watching an idle app that keeps starting processes', () => {
+  it('keeps the log bounded while an idle app keeps starting processes', () => {
     publish('new', 700);
     for (let round = 0; round < 40; round++) {
       const process = project.start(`job-${round}`, { startupContent: 'new', isIdle: true });
@@ -282,6 +291,6 @@ describe('a restart', () => {
       project.end(process, { hasLeft: true });
       project.run(90);
     }
-    expect([project.windows.size, project.ledger]).toEqual([2, undefined]);
+    expect(project.writeCount).toBeLessThan(80);
   });
 });

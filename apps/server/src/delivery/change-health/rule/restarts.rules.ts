@@ -123,11 +123,12 @@ export function withRestarts(window: HealthWindow, found: readonly Restart[]): H
   return withMarks({ ...window, restarts });
 }
 
-/** Marks each new restart (see `RestartMark`), so that its change can be traced to it after the window has closed. */
+/** Updates the marks (see `RestartMark`), so that a change can be traced to its restart after the window has closed. */
 function withMarks(window: HealthWindow): HealthWindow {
   const { id: windowId, restarts = [], restartMarks = [] } = window;
-  const added = restarts
-    .filter((restart) => !restartMarks.some((mark) => isMarkOf(mark, restart)))
-    .map(({ app, change }) => ({ app, index: change.index, windowId }));
-  return { ...window, restartMarks: [...restartMarks, ...added].slice(-maxMarks) };
+  // A restart from before a roll-over keeps the mark of the window in which its watch began.
+  const own = restarts.filter(({ at }) => at >= window.startedAt);
+  const earlier = restartMarks.filter((mark) => !own.some((restart) => isMarkOf(mark, restart)));
+  const current = own.map(({ app, change }) => ({ app, index: change.index, windowId }));
+  return { ...window, restartMarks: [...earlier, ...current].slice(-maxMarks) };
 }

@@ -69,7 +69,7 @@ export interface Restart {
 export interface RestartMark extends Pick<Restart, 'app'> {
   /** The log index of the change. */
   readonly index: number;
-  /** The window in which the change's restart in this app began to be watched. */
+  /** The window in which the change's latest restart in this app began to be watched. */
   readonly windowId: number;
 }
 

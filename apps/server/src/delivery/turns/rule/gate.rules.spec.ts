@@ -87,6 +87,11 @@ describe('an app that is worse after its first restart', () => {
     app.ask('b');
   });
 
+  it('does not give the failing values to an instance that fails for another reason', () => {
+    setTrouble('worse', 'ab');
+    expect(app.ask('b')).toBe('stopped');
+  });
+
   it('stops the restarts, and says why', () => {
     expect(app.ask('b')).toBe('stopped');
     expect(describeApp()).toMatchObject({

@@ -72,11 +72,10 @@ export function findStoppingOutage({ turns, round }: AppTurns, keys: readonly st
   return outage.changes.some(({ key }) => keys.includes(key)) ? outage : undefined;
 }
 
-/** A rollout judges its candidates. It may replace the failing value, but must not spread that value along with them. */
-function isJudgedByRollout({ changes }: GateAsk, round: Round): boolean {
-  const candidates = changes.filter((change) => !isPublished(change));
-  const replacesLatestValue = candidates.some(({ key }) => round.changes.some((change) => change.key === key));
-  return replacesLatestValue || (candidates.length > 0 && candidates.length === changes.length);
+/** A rollout judges its candidates. They may replace a failing value, but must not take an unproven one along. */
+function isJudgedByRollout({ changes }: GateAsk, { provenIndex = 0 }: AppWork): boolean {
+  const published = changes.filter(isPublished);
+  return published.length < changes.length && published.every(({ index }) => index <= provenIndex);
 }
 
 /** An instance restarts with the latest values, so it can be the first with a change that came after its turn began. */
@@ -98,7 +97,7 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   if (ask.isKnownGood || (mayBeFix && isFailing(work, ask.instance))) return undefined;
   const trial = findUnplannedTrial(round, ask) ?? round.trial;
   const trialHold = !ask.isUndo && isOnTrial({ trial }, work, now) ? 'waiting' : undefined;
-  if (isJudgedByRollout(ask, round)) return trialHold;
+  if (isJudgedByRollout(ask, work)) return trialHold;
   if (!trouble) {
     // Change health stops watching an app that does not recover, which is no reason to continue.
     const hasFailed = (change: Change): boolean =>
@@ -123,7 +122,7 @@ export function recordOutage(app: AppTurns, ask: GateAsk, { trouble }: AppWork, 
   const changes = [...(known?.changes ?? []), ...added];
   const isCurrent = known !== undefined && known.at >= (app.round.lastFinishedAt ?? 0);
   if (changes.length === 0 || (isCurrent && added.length === 0)) return app;
-  const instance = trouble?.failingInstances[0] ?? known?.instance;
+  const instance = trouble?.failingInstances[0] ?? known?.instance ?? app.round.lastStart?.instance ?? ask.instance;
   const onsetAt = trouble?.since ?? known?.onsetAt ?? now;
   return { ...app, round: { ...app.round, outage: { changes, instance, onsetAt, at: now } } };
 }

@@ -84,7 +84,7 @@ const describeFailedTurn = ({ instance }: Turn, stop: Stop, counts: Counts): Sta
 const describeOutage = ({ instance, at }: Outage, counts: Counts): Status => ({
   state: 'stopped',
   stop: { instance, kind: 'worse', at: new Date(at).toISOString() },
-  text: describeStop(`requests or jobs are failing${instance === undefined ? '' : ` on ${instance}`}`, counts),
+  text: describeStop(`requests or jobs are failing on ${instance}`, counts),
 });
 
 function describeStop(cause: string, { waitingCount, totalCount }: Counts): string {

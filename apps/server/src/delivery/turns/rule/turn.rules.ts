@@ -91,8 +91,8 @@ export interface Trial {
 export interface Outage {
   /** The published values that the waiting instances have asked for. */
   readonly changes: readonly Change[];
-  /** An instance that was failing. */
-  readonly instance?: string | undefined;
+  /** An instance that was failing. If none mostly failed, it is the last one that has restarted. */
+  readonly instance: string;
   readonly onsetAt: number;
   /** When it last stopped the restarts. */
   readonly at: number;
