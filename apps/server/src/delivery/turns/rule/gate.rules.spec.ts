@@ -158,7 +158,7 @@ describe('an app that is worse after its first restart', () => {
     const keys = ['env', 'other'];
     const [candidate] = app.startRollout();
     expect(app.ask('b', { keys, candidates: [{ ...candidate!, key: 'other' }] })).toBe('stopped');
-    expect(app.ask('c', { keys, candidates: [candidate!] })).toBe('granted');
+    expect(app.ask('c', { keys: ['env'], candidates: [candidate!] })).toBe('granted');
   });
 
   it('stays stopped when change health no longer watches, until the value is replaced', () => {
