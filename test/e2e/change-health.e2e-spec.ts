@@ -69,27 +69,12 @@ it('gives a pending change no verdict until a restart, and then finds it long af
   expect(await suite.healthOf(index)).toMatchObject({ state: 'recovered' });
 });
 
-it('suspects the pending changes of a process that this node has only just met, except an undone one', async () => {
-  const { world, fixture } = suite;
-  skipSeconds(60);
-  const bad = await fixture.update('menu', 'bad');
-  await fixture.update('menu', 'a mistake');
-  await fixture.update('menu', 'bad');
-  const harmless = await fixture.update('menu', 'bad and more');
-  skipSeconds(3_600);
-  const moved = await suite.connect({ instance: 'a' });
-  const pending = { index: harmless.modIndex, unreadKeys: ['menu'], uptimeMs: 3_630_000 };
-  expect(await moved.post('applied', pending)).toBe(204);
+it('asks the service of an agent to report, even if it loads none of the changed configs', async () => {
+  await suite.connect({ instance: 'a', takesTurns: true });
+  const service = await suite.connect({ instance: 'a', keys: 'other' });
+  await suite.publish(2);
   await suite.run(10, 'good');
-
-  await suite.crash([moved]);
-  const restarted = await suite.connect({ instance: 'a' });
-  restarted.uptimeMs = 0;
-  await suite.run(10, 'bad');
-  await eventually(() => restarted.window ?? undefined);
-  await suite.run(40, 'bad');
-  const { body } = await world.asAdmin('get', '/v1/activity?worse=true').expect(200);
-  expect(body.items).toMatchObject([{ index: harmless.modIndex }, { index: bad.modIndex }]);
+  expect((await eventually(() => service.window ?? undefined)).keys).toEqual([]);
 });
 
 it('keeps a limited API key from learning of other configs, and from blaming them', async () => {

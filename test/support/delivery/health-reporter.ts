@@ -5,6 +5,8 @@ import { inSeconds } from '../common/frozen-clock';
 import { EventStream } from './event-stream';
 
 export interface ReporterOptions {
+  /** The configs that it loads, separated by commas. By default, it loads all. */
+  readonly keys?: string;
   readonly app?: string;
   readonly instance: string;
   readonly takesTurns?: boolean;
@@ -31,7 +33,7 @@ export class HealthReporter {
   static async connect(
     url: string,
     apiKey: string,
-    { app = 'web', instance, takesTurns }: ReporterOptions,
+    { app = 'web', instance, takesTurns, keys }: ReporterOptions,
   ): Promise<HealthReporter> {
     const client = randomBytes(8).toString('hex');
     const headers = {
@@ -43,7 +45,7 @@ export class HealthReporter {
       'X-Config-Health': '1',
       ...(takesTurns && { 'X-Config-Turns': '1' }),
     };
-    const stream = await EventStream.open(`${url}/v1/watch`, { headers });
+    const stream = await EventStream.open(`${url}/v1/watch${keys ? `?keys=${keys}` : ''}`, { headers });
     await stream.until('the first heartbeat', () => stream.comments.length > 1);
     return new HealthReporter(url, apiKey, { app, instance, client }, stream);
   }

@@ -6,7 +6,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { findConsumers, qualifyApp } from '../../instances/consumers.rules';
 import type { Consumer } from '../../instances/consumers.rules';
 import { LoggedWindows } from '../log/logged-windows';
-import { findLastGoodIndexes } from '../rule/last-good.rules';
+import { findSuspectKeys } from '../rule/last-good.rules';
 import { findRestorableApps, findRestoreIndexes } from '../rule/restore.rules';
 
 /** Reports to the restore of the last good values which apps are worse, from the logged windows alone. */
@@ -31,8 +31,8 @@ export class WorseAppsProvider implements OnModuleInit {
     const window = this.windows.openIn(readerId);
     if (!window) return { names: [], indexes: [] };
     const counts = (key: string): boolean => consumer?.keys.includes(key) ?? true;
-    const apps = findRestorableApps(window).filter((app) => [...findLastGoodIndexes(window, app).keys()].some(counts));
-    const indexes = Array.from(findRestoreIndexes(window), ([key, index]) => ({ key, index, readerId }));
+    const apps = findRestorableApps(window).filter((app) => findSuspectKeys(window, app).some(counts));
+    const indexes = Array.from(findRestoreIndexes(window, apps), ([key, index]) => ({ key, index, readerId }));
     return {
       names: apps.map((app) => qualifyApp(consumer?.name, app)),
       indexes: indexes.filter(({ key }) => counts(key)),

@@ -73,7 +73,7 @@ export class WatchedProcesses {
     });
   }
 
-  /** Omits the processes that are known to follow none of the configs. */
+  /** Omits the processes that are known to follow none of the configs, unless they were asked to report. */
   list(projectId: string, keys: readonly string[]): readonly ProcessView[] {
     const { now } = this.registry;
     const watched = this.registry.list(projectId).filter((process) => this.#isWatched(process, keys));
@@ -94,7 +94,10 @@ export class WatchedProcesses {
     if (process.presence === 'remote') return this.#reports.has(process);
     const stream = this.#streamOf(process);
     // A stream of the whole project (`keys` is null) is watched even if the list of configs is empty.
-    return stream !== undefined && (stream.follower.keys === null || follows(stream.follower, keys));
+    return (
+      stream !== undefined &&
+      (stream.placedAt !== null || stream.follower.keys === null || follows(stream.follower, keys))
+    );
   }
 
   #toView(process: KnownProcess, changedKeys: readonly string[], now: number): ProcessView {

@@ -44,6 +44,8 @@ interface Offer {
   readonly keys: readonly string[];
   /** The keys that have changed or been added since the project's previous offer. */
   readonly newKeys: readonly string[];
+  /** The apps that take turns. Their services get the changed configs from an agent, and need not follow them. */
+  readonly turnApps: readonly string[];
 }
 
 /** The streams of one project on this node. */
@@ -160,7 +162,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
    * refresh.
    */
   #hasRoomFor(stream: HealthStream, offer: Offer): boolean {
-    if (!follows(stream.follower, offer.keys) || this.#reporters.size >= this.#limits.total) return false;
+    if (!isAffected(stream, offer) || this.#reporters.size >= this.#limits.total) return false;
     const others = [...this.#reporters.keys()].filter(({ grant }) => grant.projectId === stream.grant.projectId);
     if (others.length >= this.#limits.perWindow) return false;
     // The selection grows only if the stream also fits into its app's limit, without displacing a reporter.
@@ -195,13 +197,15 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   #select(projectId: string, audience: Audience): readonly HealthStream[] {
     const previous = audience.offer;
     const offer = this.#buildOffer(projectId, previous);
-    const hasMoreKeys = offer !== undefined && addedKeysOf(offer.keys, previous).length > 0;
+    const hasGrown =
+      offer !== undefined &&
+      (addedKeysOf(offer.keys, previous).length > 0 || offer.turnApps.length !== previous?.turnApps.length);
     const hasOtherWindowOrChange = offer?.id !== previous?.id || offer?.change.index !== previous?.change.index;
     // An unchanged offer keeps its identity, which `needsEvent` compares.
-    if (hasMoreKeys || hasOtherWindowOrChange) audience.offer = offer;
+    if (hasGrown || hasOtherWindowOrChange) audience.offer = offer;
     if (!offer) return [];
-    if (!audience.selected || hasMoreKeys) {
-      const followers = [...audience.streams.keys()].filter(({ follower }) => follows(follower, offer.keys));
+    if (!audience.selected || hasGrown) {
+      const followers = [...audience.streams.keys()].filter((stream) => isAffected(stream, offer));
       audience.selected = this.#selectReporters(projectId, followers, offer);
     }
     return audience.selected;
@@ -218,6 +222,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
       startedAt: window.startedAt,
       change: changes.at(-1) ?? window.lastChange,
       keys,
+      turnApps: window.apps.filter(({ gate }) => gate !== undefined).map(({ app }) => app),
       newKeys: [...offeredKeysOf(newChanges), ...addedKeysOf(keys, previous)],
     };
   }
@@ -249,6 +254,9 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     };
   }
 }
+
+const isAffected = ({ follower }: HealthStream, { keys, turnApps }: Offer): boolean =>
+  follows(follower, keys) || turnApps.includes(follower.app);
 
 /** A restart adds configs to a window without a new change. */
 function addedKeysOf(keys: readonly string[], previous: Offer | undefined): readonly string[] {

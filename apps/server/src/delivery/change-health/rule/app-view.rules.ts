@@ -20,8 +20,8 @@ import { reportMs, watchMs } from './window.rules';
 import type { HealthWindow, NotedChange } from './window.rules';
 
 /** A service that its agent stops may send no goodbye. An agent sends one even if its service has crashed. */
-export const hasLeftCleanly = ({ hasLeft, wasStopped, failures }: WatchedProcess): boolean =>
-  wasStopped ?? (hasLeft && !failures.some(({ kind }) => kind === 'crash'));
+export const hasLeftCleanly = ({ hasLeft, wasStopped, loads, failures }: WatchedProcess): boolean =>
+  Boolean(wasStopped && loads) || (hasLeft && !failures.some(({ kind }) => kind === 'crash'));
 
 /** Returns the last sign of life. A reporter must send reports, whereas other processes need only be connected. */
 function heardAtOf({ report, placedAt, lastSeenAt }: WatchedProcess, window: HealthWindow): number {
@@ -85,7 +85,7 @@ function toObserved(process: AppProcess, context: AppContext): ObservedProcess {
     lastSeenAt,
     isConnected,
     hasLeft: hasLeftCleanly(process),
-    wasStopped,
+    wasStopped: hasLeftCleanly(process) ? wasStopped : undefined,
     role,
     roleSince,
     triesOtherChange: false,

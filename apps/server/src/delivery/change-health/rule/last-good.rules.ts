@@ -90,6 +90,7 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   const keepUntested = (change: UntestedChange): UntestedChange | [] => {
     if (isSuspectIn(app, change)) return change;
     if (change.index <= fixIndex && !change.isPending) return [];
+    if (awaitsSuccessor(change, context)) return change;
     if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
     if (signsSince !== undefined || change.isPending) return change;
     const ageMs = now - (change.restartedAt ?? change.at);
@@ -103,6 +104,17 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
     index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
     untested: addUntested(untested, unlisted).flatMap(keepUntested),
   };
+}
+
+/** A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it. */
+function awaitsSuccessor({ index, keys }: UntestedChange, { window, app, untested }: AppContext): boolean {
+  const wasSuspect = app.failures.some(({ suspects }) => suspects.includes(index));
+  const successor = untested.find((later) => later.index > index && later.keys.some((key) => keys.includes(key)));
+  if (!successor) return false;
+  const wasReplacedDuringSigns = window.keys.some(
+    ({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at,
+  );
+  return wasSuspect || wasReplacedDuringSigns;
 }
 
 function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: number): boolean {
@@ -126,4 +138,11 @@ export function carryOverLastGood({ lastGood = [] }: HealthWindow): readonly Las
     .map((entry) => ({ ...entry, untested: entry.untested.filter(({ isPending }) => isPending) }))
     .filter(({ untested }) => untested.length > 0);
   return waiting.length > 0 ? waiting : undefined;
+}
+
+/** Returns the configs that the suspects of the app's ongoing failures have changed. */
+export function findSuspectKeys(window: HealthWindow, app: string): readonly string[] {
+  const watched = window.apps.find((other) => other.app === app);
+  const suspects = lastGoodOf(window, app).untested.filter((change) => watched && isSuspectIn(watched, change));
+  return suspects.flatMap(({ keys }) => keys);
 }

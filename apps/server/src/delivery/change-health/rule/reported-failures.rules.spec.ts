@@ -1,4 +1,5 @@
 import { WatchedProject } from '../../../../../../test/support/change-health/watched-project';
+import { findLastGoodIndexes } from './last-good.rules';
 
 let project: WatchedProject;
 beforeEach(() => {
@@ -29,6 +30,15 @@ describe('reported failures', () => {
     project.processes[0]!.failures = [];
     project.run(10);
     expect(statesOf(bad)).toEqual(['recovered']);
+  });
+
+  it('restores no value that could not be parsed, if its fix fails too', () => {
+    const unparsed = project.publish();
+    project.processes[0]!.failures = [{ key: 'checkout', kind: 'parse', at: project.now }];
+    project.run(120);
+    project.processes[0]!.failures = [];
+    publishWithErrors(1, 40);
+    expect([...findLastGoodIndexes(project.window, 'web')]).toEqual([['checkout', unparsed - 1]]);
   });
 
   it('blames a change for services that turn unhealthy only if they are a fifth of the app', () => {

@@ -11,9 +11,12 @@ export const findRestorableApps = ({ closedAt, apps }: HealthWindow): readonly s
  * Returns the log index to which each config must return. If the apps disagree about a config, the oldest index
  * counts, because the newer value is a suspect in one of them.
  */
-export function findRestoreIndexes(window: HealthWindow): ReadonlyMap<string, number> {
+export function findRestoreIndexes(
+  window: HealthWindow,
+  apps = findRestorableApps(window),
+): ReadonlyMap<string, number> {
   const indexes = new Map<string, number>();
-  for (const app of findRestorableApps(window))
+  for (const app of apps)
     for (const [key, index] of findLastGoodIndexes(window, app))
       indexes.set(key, Math.min(index, indexes.get(key) ?? index));
   return indexes;

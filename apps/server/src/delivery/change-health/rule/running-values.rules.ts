@@ -48,9 +48,10 @@ export function toAppProcesses(
     const pendingKeys = [...new Set([...ownKeys, ...instanceKeys])];
     // A pending worker has inherited what its supervisor read.
     const since = (pool ? poolStarts.get(pool) : undefined) ?? startedAt;
-    // A config that is pending although it has not changed since was loaded with an older value, as from a cache.
+    // A config that is pending although it has not changed since was loaded with an older value, as from a cache,
+    // unless a rollout's candidate has made it pending.
     const hasChangedSince = (key: string): boolean => changes.some(({ at, keys }) => at > since && keys.includes(key));
-    const readAt = pendingKeys.every(hasChangedSince) ? since : -Infinity;
+    const readAt = process.heldCandidateAt !== null || pendingKeys.every(hasChangedSince) ? since : -Infinity;
     return { ...process, agent: agents.get(instance), pendingKeys, readAt };
   });
 }

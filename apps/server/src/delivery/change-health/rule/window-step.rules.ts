@@ -389,7 +389,9 @@ function addGap(gaps: readonly Period[], gap: Period): readonly Period[] {
 
 function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-over' | 'close' {
   const { observedUntil: now, startedAt, lastChange, apps, restarts = [], lastGood = [] } = window;
-  const awaitsRecovery = worseAppsOf(window).length > 0 && now - startedAt < maxOpenMs;
+  // A failure that is not announced still stops the turns, until its recovery is seen.
+  const stopsTurns = apps.some(({ gate, failures }) => gate !== undefined && failures.some(isOngoing));
+  const awaitsRecovery = (worseAppsOf(window).length > 0 || stopsTurns) && now - startedAt < maxOpenMs;
   const isLeaderNew = now - watchedSince < newLeaderWatchMs;
   // The window must stay open to see a recovery, and until a new leader has had the time to find failures again.
   if (awaitsRecovery || isLeaderNew) return 'continue';

@@ -108,7 +108,9 @@ export function toGate(context: AppContext, { failingInstances }: LatestWork, is
 /** One index stands for all changes up to it, so it stops before the first that is unproven. */
 function findProvenIndex(known: number, context: AppContext): number {
   const { app, processes, untested } = context;
-  const needsNoWork = processes.some(({ report }) => report !== null) && !countsRequests(context);
+  // A service that does not load its agent's configs is asked to report only once the app has a gate.
+  const haveAllReported = app.gate !== undefined && processes.some(({ report }) => report !== null);
+  const needsNoWork = haveAllReported && !countsRequests(context);
   const isProven = (change: UntestedChange): boolean => {
     const { count, healthyMs } = sumCountedWork(app.work, change, { from: change.at, to: Infinity });
     return needsNoWork || (count >= minSampleSize && healthyMs >= minProofMs);

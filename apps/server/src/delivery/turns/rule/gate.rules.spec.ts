@@ -92,6 +92,10 @@ describe('an app that is worse after its first restart', () => {
     expect(app.ask('b')).toBe('stopped');
   });
 
+  it('does not return the holders of a halted fix to the failing value', () => {
+    expect(app.ask('c', { kind: 'known-good' })).toBe('stopped');
+  });
+
   it('stops the restarts, and says why', () => {
     expect(app.ask('b')).toBe('stopped');
     expect(describeApp()).toMatchObject({

@@ -94,16 +94,15 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   const { trouble } = work;
   // Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value.
   const mayBeFix = ask.changedAt > (trouble?.since ?? Infinity) || ask.isUndo || ask.hasForeignChanges;
-  if (ask.isKnownGood || (mayBeFix && isFailing(work, ask.instance))) return undefined;
+  if (mayBeFix && isFailing(work, ask.instance)) return undefined;
+  const hasFailed = ask.changes.some((change) => round.outage?.changes.some((it) => isSameChange(it, change)));
+  // The value that a withdrawn candidate had replaced can be the one that fails.
+  if (ask.isKnownGood) return hasFailed ? 'stopped' : undefined;
   const trial = findUnplannedTrial(round, ask) ?? round.trial;
   const trialHold = !ask.isUndo && isOnTrial({ trial }, work, now) ? 'waiting' : undefined;
   if (isJudgedByRollout(ask, work)) return trialHold;
-  if (!trouble) {
-    // Change health stops watching an app that does not recover, which is no reason to continue.
-    const hasFailed = (change: Change): boolean =>
-      round.outage?.changes.some((it) => isSameChange(it, change)) ?? false;
-    return ask.changes.some(hasFailed) ? 'stopped' : trialHold;
-  }
+  // Change health stops watching an app that does not recover, which is no reason to continue.
+  if (!trouble) return hasFailed ? 'stopped' : trialHold;
 
   const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
   if (!mayBeFix) return troubleHold;
