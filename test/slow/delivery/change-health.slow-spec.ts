@@ -112,7 +112,7 @@ it('calls no app working while its holder fails, nor while that keeps the halted
     await suite.run(5, 'good');
     const counters = {
       before: { seconds: 600, responses: { all: 6_000, bad: 0 } },
-      since: { seconds, responses: { all: 10 * seconds, bad: 10 * seconds } },
+      since: { seconds, responses: { all: 10 * seconds, bad: 6 * seconds } },
     };
     const times = { uptimeMs: holder.uptimeMs, healthyMs: seconds * 1_000 };
     await holder.post('health', { rollout: id, attempt, status: 'healthy', used: true, counters, ...times });
