@@ -29,6 +29,8 @@ interface RestartResult {
   readonly scenario: RestartScenario;
   /** Whether the change was `no-harm-seen`, or had a minute of healthy time, before the first app had tried it. */
   readonly wasGreenUntried: boolean;
+  /** Whether an incident had begun shortly before the first use, which makes the change look like an attempted fix. */
+  readonly wasAlreadyFailing: boolean;
   readonly health: ChangeHealth | undefined;
   /** The time from the first use of the change to the alarm that names it, if there was one. */
   readonly alarmMs: number | undefined;
@@ -120,8 +122,11 @@ function simulateRestart(scenario: RestartScenario): RestartResult {
     // Other apps read on every request, and the other kinds count their false alarms.
     const hasAlarm = step.transitions.some(({ app }) => app === 'app-0');
     const isOver = damage ? now - triedAt > aftermathMs / 2 : now > restartAt + aftermathMs;
-    if (hasAlarm || isOver || now > restartAt + 2 * aftermathMs)
-      return { scenario, wasGreenUntried, health, alarmMs: hasAlarm ? now - triedAt : undefined };
+    if (!hasAlarm && !isOver && now <= restartAt + 2 * aftermathMs) continue;
+    const wasAlreadyFailing = scenario.apps[0]!.events.some(
+      (event) => event.kind === 'incident' && event.at < triedAt && triedAt < event.at + event.durationMs + 20_000,
+    );
+    return { scenario, wasGreenUntried, wasAlreadyFailing, health, alarmMs: hasAlarm ? now - triedAt : undefined };
   }
 }
 
@@ -137,6 +142,7 @@ const goals: readonly Goal<RestartResult>[] = [
   {
     name: 'startup, bad: not named after the restart',
     selects: (scenario) => !isGood(scenario),
+    appliesTo: ({ wasAlreadyFailing }) => !wasAlreadyFailing,
     maxPercent: 1,
     isWrong: ({ alarmMs }) => alarmMs === undefined,
   },
