@@ -56,6 +56,8 @@ interface Participation {
 
 /** How often a recovery is checked. Editing or withdrawing the halted rollout ends it, but emits no event. */
 const recoveryCheckMs = 1_000;
+/** A process reports a pending config within this time. */
+const pendingReportMs = 15_000;
 
 /** `projectId` is the project of the streams, which may be a consumer. */
 type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;
@@ -72,7 +74,7 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
   /** Has only the streams that support rollouts. */
   readonly #participations = new WeakMap<Follower, Participation>();
   /** See `haltedKeysOf`. */
-  readonly #haltedKeys = new WeakMap<KnownProcess, readonly string[]>();
+  readonly #haltedKeys = new WeakMap<KnownProcess, { readonly keys: readonly string[]; readonly haltedAt: number }>();
   readonly #recoveryTimers = new Map<string, NodeJS.Timeout>();
 
   constructor(
@@ -122,9 +124,16 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     return holding.state === 'holding' ? lastSeenAt : holding.at;
   }
 
-  /** Returns the configs whose candidates the process started with, in rollouts that were then halted. */
+  /**
+   * Returns the configs whose candidates the process may have started with, in rollouts that were then halted. It
+   * forgets those that the halt has not made pending, so that a later change does not look like a kept candidate.
+   */
   haltedKeysOf(process: KnownProcess): readonly string[] | undefined {
-    return this.#haltedKeys.get(process);
+    const halted = this.#haltedKeys.get(process);
+    if (!halted || this.now - halted.haltedAt < pendingReportMs) return halted?.keys;
+    const keys = halted.keys.filter((key) => process.unreadKeys?.includes(key));
+    this.#haltedKeys.set(process, { ...halted, keys });
+    return keys;
   }
 
   /** Sorts this node's streams by whether a rollout of these configs can reach them. */
@@ -302,7 +311,10 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
     const haltedAttempts = rows.filter(({ state }) => state === 'halted').map(({ attempt }) => attempt);
     for (const records of previous.filter(({ attempt }) => haltedAttempts.includes(attempt)))
       for (const process of records.listStartedAsHolders())
-        this.#haltedKeys.set(process, [...(this.haltedKeysOf(process) ?? []), ...records.keys]);
+        this.#haltedKeys.set(process, {
+          keys: [...(this.haltedKeysOf(process) ?? []), ...records.keys],
+          haltedAt: this.now,
+        });
   }
 
   /** Updates the project's records and roles from its rollouts in the log, and returns the records. */
