@@ -43,7 +43,7 @@ export class WatchedProject {
   now = 0;
   errorShare = 0;
   hasCandidate = false;
-  stageStartedAt: number | undefined;
+  rolloutStartedAt: number | undefined;
   hasGap = false;
   failedRestarts: readonly FailedRestart[] = [];
   ledger: WindowLedger | undefined;
@@ -177,9 +177,9 @@ export class WatchedProject {
   }
 
   #step(): void {
-    const { now, window, ledger, hasGap, failedRestarts, stageStartedAt } = this;
+    const { now, window, ledger, hasGap, failedRestarts, rolloutStartedAt } = this;
     const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
-    const evidence = { now, processes, hasGap, failedRestarts, stageStartedAt };
+    const evidence = { now, processes, hasGap, failedRestarts, rolloutStartedAt };
     const changes = this.noted.list(now);
     const step = stepWindow({ window, ledger, changes, appliedIndex: this.#appliedIndex, evidence });
     this.#appliedIndex += step.writes.length;

@@ -122,13 +122,13 @@ export class WindowSurvey implements OnModuleInit {
     return { now, processes: merged, hasGap: hasGap || rest.hasGap, ...logged };
   }
 
-  #loadLoggedEvidence(projectId: string): Pick<WindowEvidence, 'failedRestarts' | 'stageStartedAt'> {
+  #loadLoggedEvidence(projectId: string): Pick<WindowEvidence, 'failedRestarts' | 'rolloutStartedAt'> {
     const { state } = this.consensus;
     const running = listParts(state, projectId).filter(({ rollout }) => isActive(rollout));
-    const stageStarts = running.map(({ rollout }) => Date.parse(rollout.stageStartedAt));
+    const startTimes = running.map(({ rollout }) => Date.parse(rollout.startedAt));
     return {
       failedRestarts: findFailedRestarts(loadProjectTurns(state, projectId)),
-      stageStartedAt: running.length > 0 ? Math.max(...stageStarts) : undefined,
+      rolloutStartedAt: running.length > 0 ? Math.max(...startTimes) : undefined,
     };
   }
 

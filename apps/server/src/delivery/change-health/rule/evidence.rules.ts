@@ -68,8 +68,8 @@ export interface WindowEvidence {
   /** The connected processes that can report, and those that ended in the last ten minutes, even before the window. */
   readonly processes: readonly WatchedProcess[];
   readonly failedRestarts?: readonly FailedRestart[];
-  /** When the newest stage of the project's running rollouts began. Undefined if none is running. */
-  readonly stageStartedAt?: number | undefined;
+  /** When the newest of the project's running rollouts began. Undefined if none is running. */
+  readonly rolloutStartedAt?: number | undefined;
   /** Whether reports may be missing, as when a node is unreachable or the leader is new. */
   readonly hasGap: boolean;
 }

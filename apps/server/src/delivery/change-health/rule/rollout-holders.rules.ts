@@ -37,14 +37,17 @@ export function isInRollout(process: WatchedProcess, at: number): boolean {
   return sinceCandidateMs < candidateAftermathMs || mayStillBeStarting || keepsCandidate(process);
 }
 
-/** Returns whether a published change has reached the app since a running rollout last gave out its candidates. */
-export const hasFollowedStage = (untested: readonly UntestedChange[], stageStartedAt = Infinity): boolean =>
-  untested.some(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > stageStartedAt);
+/** Returns whether a published change has reached the app since a running rollout began. */
+export const hasFollowedRollout = (untested: readonly UntestedChange[], rolloutStartedAt = Infinity): boolean =>
+  untested.some(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt);
 
 /** Presents a holder of a running rollout as a process that has only published values. */
-export function withoutCandidate<Process extends WatchedProcess>(process: Process, stageStartedAt = Infinity): Process {
+export function withoutCandidate<Process extends WatchedProcess>(
+  process: Process,
+  rolloutStartedAt = Infinity,
+): Process {
   const { heldCandidateAt, loads, lastSeenAt } = process;
-  if (lastSeenAt < stageStartedAt) return process;
+  if (lastSeenAt < rolloutStartedAt) return process;
   const isHolder = heldCandidateAt !== null && lastSeenAt - heldCandidateAt < clockToleranceMs;
   return {
     ...process,

@@ -308,7 +308,7 @@ describe('rollouts', () => {
 
   it('blames a change that is published while all instances hold a candidate', () => {
     project.hasCandidate = true;
-    project.stageStartedAt = project.now;
+    project.rolloutStartedAt = project.now;
     project.run(60);
     expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
   });

@@ -15,7 +15,7 @@ import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { updatePoolStarts } from './pool-starts.rules';
 import type { PoolStarts } from './pool-starts.rules';
 import { followRestarts, followTurns, withRestarts } from './restarts.rules';
-import { hasFollowedStage, withoutCandidate } from './rollout-holders.rules';
+import { hasFollowedRollout, withoutCandidate } from './rollout-holders.rules';
 import { toAppProcesses } from './running-values.rules';
 import { indexesOf } from './suspects.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
@@ -300,10 +300,10 @@ function followApp(
   const processes = toAppProcesses(own, [...untested, ...changes], poolStarts);
   const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app) ?? [];
   // A start with a candidate is also a start with the published values of all other configs.
-  const starters = processes.map((process) => withoutCandidate(process, evidence.stageStartedAt));
+  const starters = processes.map((process) => withoutCandidate(process, evidence.rolloutStartedAt));
   const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
   // Holders also show whether a failure has ended.
-  const judged = isFailing || hasFollowedStage(followed.untested, evidence.stageStartedAt) ? starters : processes;
+  const judged = isFailing || hasFollowedRollout(followed.untested, evidence.rolloutStartedAt) ? starters : processes;
   return { ...followed, processes: judged, failedRestarts, poolStarts };
 }
 
