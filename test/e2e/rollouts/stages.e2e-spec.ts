@@ -149,7 +149,7 @@ describe('a bad rollout', () => {
     for (const [n, instance] of rollouts.instances.entries())
       instance.failures = { with: n < 2 ? 2 : 0, without: 0, after: 0 };
     const waitingFor = expect.stringMatching(
-      /^shop \(eu\/1\): \d+ of \d+ responses failed with the change, 0 of \d+ without/,
+      /^shop \(eu\/1\): [\d,]+ of [\d,]+ responses failed with the change, 0 of [\d,]+ without/,
     );
     const { apps } = await rollouts.waitFor(id, { waitingFor });
     const states = apps[0].instances.map(({ state }: { state: string }) => state);

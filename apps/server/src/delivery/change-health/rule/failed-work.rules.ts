@@ -24,6 +24,7 @@ import type { AppView } from '../../judging/trial.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
 import { listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
+import { sumCountedWork } from './counted-work.rules';
 import { isInRollout } from './rollout-holders.rules';
 import { mayHaveChange } from './running-values.rules';
 import { samplesIn } from './samples.rules';
@@ -84,8 +85,11 @@ export function findPriorFailures(context: AppContext): readonly PriorFailure[] 
   // a failure that is over.
   const followsRecovery = ({ at }: NotedChange): boolean =>
     app.clearedAt !== undefined && at - recentMs < app.clearedAt;
+  // So does a failure that good work has followed, such as a cold start. It must not date a later one.
+  const hasWorkedSince = ({ index, at }: NotedChange): boolean =>
+    sumCountedWork(app.work, { index, keys: [] }, { from: at, to: Infinity }).healthyMs >= recentMs;
   return changes
-    .filter((change) => reportedIndexes.has(change.index) && !followsRecovery(change))
+    .filter((change) => reportedIndexes.has(change.index) && !followsRecovery(change) && !hasWorkedSince(change))
     .flatMap((change) => findFailuresBefore(change, context));
 }
 

@@ -70,6 +70,19 @@ describe('a change that agents apply', () => {
     expect(project.transitions).toMatchObject([{ failure: { suspects: [index] } }]);
   });
 
+  it('is a suspect although the holder of a rollout had a cold start just before its publication', () => {
+    project.publish('banner');
+    project.hasCandidate = true;
+    project.rolloutStartedAt = project.now;
+    project.errorShare = 1;
+    project.run(15);
+    project.errorShare = 0;
+    const index = publish(45);
+    restart(instances[0], index, 1);
+    project.run(30);
+    expect(project.healthOf(index)?.state).toBe('worse');
+  });
+
   it('is the only suspect after one that has worked, and the only one that Restore undoes', () => {
     const harmless = publish(5);
     restart(instances[0], harmless);
