@@ -50,8 +50,7 @@ export const unboundedStaleness: BuildMutation = {
 export const changesetsItemByItem: BuildMutation = {
   name: 'changesets-item-by-item',
   file: 'apps/server/src/changes/changesets/changeset-writer.js',
-  original:
-    'return (0, _validateandpropose.validateAndPropose)(this.consensus, _applychangesetcommand.applyChangeset, prepare, context);',
+  original: 'return (0, _validateandpropose.validateAndPropose)(this.consensus, command, prepare, context);',
   mutated: `{
     const { items: all, ...shared } = await prepare();
     const done = [];
