@@ -351,7 +351,7 @@ it('delete, apply --prune, promote and new-key report how many instances are aff
     });
     expect(await shell.cg('delete', 'web', ...flags)).toMatchObject({
       code: 2,
-      err: like(/Delivered to \d process/),
+      err: like(/Delivered to 1 running instance/),
     });
     expect(await shell.cg('project', 'new-key', project.name)).toMatchObject({
       code: 2,
@@ -364,7 +364,7 @@ it('delete, apply --prune, promote and new-key report how many instances are aff
     expect(pruned).toMatchObject({
       code: 0,
       out: like(/^- mail/),
-      err: like(/^mail will be deleted from .*, but is delivered to \d process/),
+      err: like(/^mail will be deleted from .*, but is delivered to 1 running instance/),
     });
   } finally {
     await Promise.all(services.map((service) => service.close()));
