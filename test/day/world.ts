@@ -220,7 +220,7 @@ export interface Announcement {
 
 export interface Observation {
   readonly at: number;
-  /** What happened since the previous observation. */
+  /** The events since the previous observation. */
   readonly truth: Truth;
   readonly announcements: readonly Announcement[];
   /** Absent while no node responds. */

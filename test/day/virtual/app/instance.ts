@@ -15,7 +15,7 @@ const programs: Readonly<Record<SetupName, StartProgram>> = {
   starter: (host) => new StarterService(host),
 };
 
-/** What all instances share. */
+/** The state that all instances share. */
 export interface Environment {
   readonly scheduler: Scheduler;
   readonly plan: Plan;

@@ -22,7 +22,7 @@ export function toValues(...configs: readonly ConfigValue[]): Values {
 
 type Step<Event> = Event extends InstanceEvent ? Omit<Event, 'at' | 'instance'> : never;
 
-/** What an instance gives to the program that its supervisor starts. */
+/** The services of an instance for the program that its supervisor starts. */
 export interface Host {
   readonly scheduler: Scheduler;
   readonly plan: Plan;

@@ -24,7 +24,7 @@ export class Timer {
  */
 export class VirtualProcess {
   readonly startedAt: number;
-  /** What the process has passed to `process.on`. */
+  /** The listeners that the process has passed to `process.on`. */
   readonly listeners = new Map<string | symbol, (value: string) => void>();
   readonly #exitListeners = new Set<() => void>();
   #hasExited = false;

@@ -89,7 +89,7 @@ export interface LastGood {
   readonly untested: readonly UntestedChange[];
 }
 
-/** What the restart turns of an app need to know about its work. */
+/** Summarizes the work of an app for its restart turns. */
 export interface Gate {
   /** The published values up to this log index have worked in the first instance that restarted with them. */
   readonly provenIndex: number;

@@ -23,7 +23,7 @@ interface InstanceFailure {
   readonly isDown?: true;
 }
 
-/** What the leader remembers about an app's latest work. It includes the instances that hold a rollout's candidate. */
+/** An app's latest work, kept in the leader's memory. It includes the instances that hold a rollout's candidate. */
 export interface LatestWork {
   readonly failingInstances: ReadonlyMap<string, InstanceFailure>;
   /** The successful requests and jobs with the newest running values, since an instance last failed. */

@@ -63,7 +63,7 @@ export function findChanges(keys: readonly string[], values: Values, current: Cu
   };
 }
 
-/** What is known about a change besides its identity. */
+/** When and why a change was made. */
 export interface ChangeOrigin {
   readonly madeAt: number;
   /** `known-good` is a restore of the last good values, or the value that a withdrawn candidate had replaced. */
