@@ -1,3 +1,4 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -16,10 +17,11 @@ import type { OpenWorld, Plan } from './world';
 
 const maxMutantDays = 60;
 
-const usage = `npm run day -- [--days 2000] [--first 1000000] [--setup NAME] [--minutes ${defaultMinutes}] [--trace]
+const usage = `npm run day -- [--days 2000] [--first 1000000] [--setup NAME] [--minutes ${defaultMinutes}] [--trace] [--out DIR]
        npm run day -- --mutants [--only TEXT]
   --setup    one of ${setupNames.join(', ')}. Otherwise, the seeds take them in turn
   --trace    prints the timeline of each day. The default is then one day
+  --out      saves the timeline of each day that violates an invariant in this directory
   --mutants  removes each rule in turn, and plays days until an invariant fails, ${maxMutantDays} at most
 npm run day -- --real --help  describes the day with real processes, and its replay
 Tune the rules on seeds below 100000, so that the default ones remain a fair test.`;
@@ -36,15 +38,21 @@ const loadRealDay = (): typeof import('./real/real-day') => createRequire(__file
 interface Options {
   readonly minutes: number;
   readonly isTraced?: boolean | undefined;
+  readonly outDirectory?: string | undefined;
 }
 
-async function runDay(openWorld: OpenWorld, plan: Plan, { minutes, isTraced }: Options): Promise<DayFinding[]> {
+async function runDay(openWorld: OpenWorld, plan: Plan, options: Options): Promise<DayFinding[]> {
+  const { minutes, isTraced, outDirectory } = options;
   const { seed, setup } = plan;
   const history = await playDay(openWorld, plan, minutes).catch((cause: unknown) => {
     throw new Error(`The day of seed ${seed} (${setup}) could not be played.`, { cause });
   });
   const findings = judgeDay(history);
   if (isTraced) console.log(traceDay(history, findings));
+  if (outDirectory && findings.some(({ violation }) => violation !== undefined)) {
+    mkdirSync(outDirectory, { recursive: true });
+    writeFileSync(join(outDirectory, `${seed}-${setup}.txt`), `${traceDay(history, findings)}\n`);
+  }
   return findings.map((finding) => ({ ...finding, seed, setup }));
 }
 
@@ -79,7 +87,7 @@ async function main(): Promise<number> {
   if (process.argv.some((argument) => /^--(real|replay)\b/.test(argument))) return loadRealDay().runRealDay();
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
   const { values } = parseArgs({
-    options: { days: text, first: text, setup: text, minutes: text, only: text, trace: flag, mutants: flag },
+    options: { days: text, first: text, setup: text, minutes: text, only: text, out: text, trace: flag, mutants: flag },
   });
   const days = Number(values.days ?? (values.trace ? 1 : 2_000));
   const first = Number(values.first ?? 1_000_000);
@@ -94,7 +102,7 @@ async function main(): Promise<number> {
     return 2;
   }
   const seeds = Array.from({ length: days }, (_, n) => first + n);
-  const options = { minutes, isTraced: values.trace };
+  const options = { minutes, isTraced: values.trace, outDirectory: values.out };
   const results: boolean[] = [];
   if (values.mutants) for (const mutant of mutants) results.push(await isCaught(mutant, options));
   else

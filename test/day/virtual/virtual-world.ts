@@ -13,7 +13,7 @@ import { adminId } from './cluster/virtual-node';
 import { LogFollower } from './log-follower';
 import { Operator, Refusal } from './operator';
 import { StatementReader } from './statement-reader';
-import { createIntercept, interceptRuntime } from './system/node-runtime';
+import { createIntercept, interceptDates, interceptRuntime } from './system/node-runtime';
 import { Replacements } from './system/replacements';
 import { Scheduler } from './system/scheduler';
 
@@ -35,6 +35,7 @@ export const openVirtualWorld: OpenWorld = async (plan) => {
   const replacements = new Replacements();
   const intercept = createIntercept(scheduler, replacements);
   interceptRuntime(scheduler, intercept);
+  interceptDates(replacements);
   interceptClientRequests(cluster, intercept);
   interceptAgentSystem(intercept);
   try {

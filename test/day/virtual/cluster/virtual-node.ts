@@ -40,7 +40,8 @@ const judgingModules = [InstancesModule, TurnsModule, RolloutsModule, ChangeHeal
 const modules = listModules([...judgingModules, ChangesetApiModule, UndoModule, ProjectCreationModule, LimitsModule]);
 const routes = listRoutes(modules.controllers);
 const clientRoutes = new Map<string, Route>();
-const settings = parseSettings({});
+/** Without this secret, the first day in a checkout would generate and store one, and so use up other random numbers. */
+const settings = parseSettings({ JWT_SECRETS: `day:${'0'.repeat(32)}` });
 
 /** The real validator uses threads, which take real time. A day's only schema allows everything. */
 const lenientValidator: Pick<SchemaValidator, 'inspect' | 'validate'> = {

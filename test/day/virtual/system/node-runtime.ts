@@ -25,6 +25,13 @@ export const createIntercept =
     });
   };
 
+/** `new Date()` does not call `Date.now`. The order of an instance's processes depends on such dates. */
+export function interceptDates(replacements: Replacements): void {
+  const construct = (RealDate: DateConstructor, parameters: unknown[]): Date =>
+    Reflect.construct(RealDate, parameters.length > 0 ? parameters : [RealDate.now()]) as Date;
+  replacements.set(globalThis, 'Date', new Proxy(Date, { construct }));
+}
+
 export function interceptRuntime(scheduler: Scheduler, intercept: Intercept): void {
   interceptTime(scheduler, intercept);
   interceptRandomness(scheduler, intercept);
