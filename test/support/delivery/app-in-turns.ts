@@ -1,9 +1,11 @@
 // Drives the pure rules of restart turns, for their unit tests.
+import type { AppRestartsDto } from '../../../apps/server/src/delivery/instances/app-restarts.dto';
 import type { HeldCandidate } from '../../../apps/server/src/delivery/instances/loads.rules';
 import type { AppWork } from '../../../apps/server/src/delivery/turns/rule/gate.rules';
 import { classifyChanges, decide, findChanges } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
 import type { Ask, ChangeOrigin, Decision } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
 import { HolderWatch } from '../../../apps/server/src/delivery/turns/rule/holder-watch';
+import { describeRestarts } from '../../../apps/server/src/delivery/turns/rule/progress.rules';
 import type { ListedInstance } from '../../../apps/server/src/delivery/turns/rule/progress.rules';
 import { recordGoodbye, recordResult } from '../../../apps/server/src/delivery/turns/rule/result.rules';
 import type { Result } from '../../../apps/server/src/delivery/turns/rule/result.rules';
@@ -93,6 +95,10 @@ export class App implements CurrentValues {
     this.#state = this.#watch.step(this.state, connected, this.now);
     this.now += seconds * 1_000;
     this.#state = this.#watch.step(this.state, connected, this.now);
+  }
+
+  describe(connected: readonly ListedInstance[]): AppRestartsDto | undefined {
+    return describeRestarts('web', this.state, connected, { work: this.work, now: this.now, current: this });
   }
 
   /** Lets `a` restart with the current values. */

@@ -11,17 +11,22 @@ import type { Failure, WatchedApp } from './window.rules';
 const isFailedWork = (failure: Failure): boolean => failure.key === undefined && !hasEndedProcesses(failure);
 
 function findTrouble({ failures, gate, suspectedSince = Infinity }: WatchedApp): Trouble | undefined {
-  const failingInstances = gate?.failingInstances ?? [];
+  const affectedInstances = gate?.affectedInstances;
   const ongoing = failures.filter(isFailedWork).filter(isOngoing);
   if (ongoing.length === 0)
-    return gate?.isSuspected ? { state: 'suspected', since: suspectedSince, failingInstances } : undefined;
+    return gate?.isSuspected ? { state: 'suspected', since: suspectedSince, affectedInstances } : undefined;
   const isRecovering = ongoing.every(({ recoveringSince }) => recoveringSince !== undefined);
   const since = Math.min(...ongoing.map(({ onsetAt }) => onsetAt));
-  return { state: isRecovering ? 'recovering' : 'worse', since, failingInstances };
+  return { state: isRecovering ? 'recovering' : 'worse', since, affectedInstances };
 }
 
 export function toAppWork(app: WatchedApp | undefined): AppWork {
   if (!app) return {};
   const recoveries = app.failures.filter(isFailedWork).flatMap(({ recoveredAt }) => recoveredAt ?? []);
-  return { provenIndex: app.gate?.provenIndex, trouble: findTrouble(app), recoveredAt: Math.max(0, ...recoveries) };
+  return {
+    provenIndex: app.gate?.provenIndex,
+    failingInstances: app.gate?.failingInstances,
+    trouble: findTrouble(app),
+    recoveredAt: Math.max(0, ...recoveries),
+  };
 }

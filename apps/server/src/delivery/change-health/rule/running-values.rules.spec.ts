@@ -70,6 +70,23 @@ describe('a change that agents apply', () => {
     expect(project.transitions).toMatchObject([{ failure: { suspects: [index] } }]);
   });
 
+  it('names the instance that it fails in part, and not one with fewer failures', () => {
+    const index = publish(10);
+    restart(instances[0], index, 0.4);
+    instances[1].service.shares = { errors: 0.02 };
+    project.run(60);
+    expect(gateOf()).toMatchObject({ failingInstances: [], affectedInstances: ['a'] });
+  });
+
+  it('names the first instance after the suspicion has lapsed, if its last requests failed', () => {
+    const index = publish(10);
+    restart(instances[0], index, 1);
+    project.run(6);
+    instances[0].service.isIdle = true;
+    project.run(35);
+    expect(gateOf()).toEqual({ provenIndex: expect.any(Number), failingInstances: ['a'] });
+  });
+
   it('is a suspect although the holder of a rollout had a cold start just before its publication', () => {
     project.publish('banner');
     project.hasCandidate = true;

@@ -10,6 +10,8 @@
 import { isSuspicious } from '../../judging/failures.rules';
 import { findOutlier } from '../../judging/outlier.rules';
 import type { AppView } from '../../judging/trial.rules';
+import { stepRecentCounts } from './affected-instances.rules';
+import type { RecentCounts } from './affected-instances.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { toAppView } from './app-view.rules';
 import { withBaseline } from './baseline.rules';
@@ -57,6 +59,7 @@ export interface AppLedger {
   /** The log indexes of the untested changes that some process runs. */
   readonly runningIndexes: readonly number[];
   readonly latestWork: LatestWork;
+  readonly recentCounts: RecentCounts;
 }
 
 export const newAppLedger: AppLedger = {
@@ -66,6 +69,7 @@ export const newAppLedger: AppLedger = {
   poolStarts: new Map(),
   runningIndexes: [],
   latestWork: noLatestWork,
+  recentCounts: new Map(),
 };
 
 export interface JudgedApp {
@@ -91,6 +95,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
     hasNewChange: runningIndexes.some((index) => !previous.runningIndexes.includes(index)),
   };
   const latestWork = stepLatestWork(previous.latestWork, step.newWork, context);
+  const recentCounts = stepRecentCounts(previous.recentCounts, step.newWork, context);
   const allTracks = stepTracks(previous.tracks, context, view, step);
   // The good work of the other instances proves no recovery while one still fails, or is down.
   const hasFailingInstance = [...latestWork.failingInstances.keys()].some((name) => name !== context.app.outlier);
@@ -113,9 +118,9 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
     ...tracks.map((track) => ongoingOnsetOf(track, context.now)),
   ]);
   return {
-    app: { ...next.app, gate: toGate(next, latestWork, isSuspected) },
+    app: { ...next.app, gate: toGate(next, latestWork, recentCounts, isSuspected) },
     lastGood: advanceLastGood(next, signsSince),
-    ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork },
+    ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork, recentCounts },
   };
 }
 

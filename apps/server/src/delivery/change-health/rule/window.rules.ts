@@ -95,8 +95,10 @@ export interface Gate {
   readonly provenIndex: number;
   /** Set while its work is failing, whether or not that has lasted long enough for a verdict. */
   readonly isSuspected?: true | undefined;
-  /** The connected instances whose latest work mostly failed. */
+  /** The connected instances whose latest work mostly failed. Set while the app fails, or has unproven values. */
   readonly failingInstances?: readonly string[] | undefined;
+  /** If the app fails although no instance mostly does, the instances that fail most. */
+  readonly affectedInstances?: readonly string[] | undefined;
 }
 
 export interface Period {

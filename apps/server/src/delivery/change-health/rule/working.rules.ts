@@ -7,6 +7,8 @@ import { replacementMs } from '../../judging/losses.rules';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
+import { findAffectedInstances } from './affected-instances.rules';
+import type { RecentCounts } from './affected-instances.rules';
 import type { AppContext } from './app-context.rules';
 import { hasLeftCleanly } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
@@ -95,14 +97,25 @@ function stepFailingInstances(
 }
 
 /** Returns undefined unless the app takes turns. `context.app` already has the work of this step. */
-export function toGate(context: AppContext, { failingInstances }: LatestWork, isSuspected: boolean): Gate | undefined {
-  const { app, processes } = context;
+export function toGate(
+  context: AppContext,
+  latestWork: LatestWork,
+  recentCounts: RecentCounts,
+  isSuspected: boolean,
+): Gate | undefined {
+  const { app, processes, untested } = context;
   if (!processes.some(({ takesTurns }) => takesTurns)) return undefined;
   const known = app.gate?.provenIndex ?? 0;
-  if (!isSuspected && !app.failures.some(isOngoing)) return { provenIndex: findProvenIndex(known, context) };
-  const connected = processes.filter(({ isConnected, instance }) => isConnected && failingInstances.has(instance));
-  const names = instancesOf(connected).toSorted();
-  return { provenIndex: known, isSuspected: isSuspected || undefined, failingInstances: names };
+  const failing = processes.filter((it) => it.isConnected && latestWork.failingInstances.has(it.instance));
+  const failingInstances = instancesOf(failing).toSorted();
+  if (isSuspected || app.failures.some(isOngoing)) {
+    const affectedInstances = failing.length === 0 ? findAffectedInstances(recentCounts) : undefined;
+    return { provenIndex: known, isSuspected: isSuspected || undefined, failingInstances, affectedInstances };
+  }
+  const provenIndex = findProvenIndex(known, context);
+  // Each change of the gate is written to the log, so single failures are listed only while a trial can need them.
+  const mayHaveTrial = untested.some(({ index }) => index > provenIndex);
+  return mayHaveTrial && failing.length > 0 ? { provenIndex, failingInstances } : { provenIndex };
 }
 
 /** One index stands for all changes up to it, so it stops before the first that is unproven. */

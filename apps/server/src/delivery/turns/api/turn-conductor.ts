@@ -5,7 +5,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { recordTurns } from '../log/record-turns.command';
-import { loadProjectTurns, loadTurns, toPayload } from '../log/stored-turns.rules';
+import { currentValuesOf, loadProjectTurns, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
 import { describeRestarts } from '../rule/progress.rules';
@@ -75,9 +75,8 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
     const watched = this.#holders.step(logged, connected, now);
     const { app: next, isNews } = announceStops(watched, now);
     if (next === logged) return;
-    const stop = isNews
-      ? JSON.stringify(describeRestarts(name.app, next, connected, { work: this.works.of(name), now }))
-      : null;
+    const situation = { work: this.works.of(name), now, current: currentValuesOf(state, name.projectId) };
+    const stop = isNews ? JSON.stringify(describeRestarts(name.app, next, connected, situation)) : null;
     await this.consensus.executeAsSystem(recordTurns, { ...toPayload(state, name, next), stop });
   }
 }

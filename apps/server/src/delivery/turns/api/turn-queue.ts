@@ -4,7 +4,7 @@ import { maxTurnsPerProject, recordTurns } from '../log/record-turns.command';
 import { currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
-import { isFailing, isOnTrial } from '../rule/gate.rules';
+import { findTrial, findTroubledInstances, isOnTrial } from '../rule/gate.rules';
 import type { AppWork } from '../rule/gate.rules';
 import { decide } from '../rule/grant.rules';
 import type { Ask, Conditions, Decision } from '../rule/grant.rules';
@@ -113,7 +113,9 @@ export class TurnQueue {
     const afterResults = results.reduce((app, { record }) => record(app, values, now), logged);
     const work = this.dependencies.findWork();
     const { next, decisions } = this.#decideAll(afterResults, { instanceCount, work, now });
-    if (this.#waiters.size > 0 && isOnTrial(next.round, work, now)) this.#wakeSoon();
+    const asks = new Set(decisions.map(({ ask }) => ask));
+    const trials = Array.from(asks, ({ changes }) => findTrial(next.round, changes));
+    if (trials.some((trial) => isOnTrial({ trial }, work, now))) this.#wakeSoon();
     if (next !== logged) {
       const { result } = await consensus.executeAsSystem(recordTurns, toPayload(state, this.name, next));
       // Another node has written first, and this one has now applied that.
@@ -135,10 +137,11 @@ export class TurnQueue {
     const maxTurns = app.turns.length + maxTurnsPerProject - projectTurnCount;
     const decisions: { waiter: Waiter; status: Decision['status']; ask: Ask }[] = [];
     const refusals = new Map<string, { status: Decision['status']; ask: Ask }>();
+    const troubled = new Set(findTroubledInstances(conditions.work));
     let next = app;
     for (const waiter of this.#waiters) {
       const isHolder = holders.has(waiter.instance);
-      const kind = `${isFailing(conditions.work, waiter.instance)} ${waiter.kind}`;
+      const kind = `${troubled.has(waiter.instance)} ${waiter.kind}`;
       const refusal = refusals.get(kind);
       if (!isHolder && next.turns.length >= maxTurns) continue;
       if (!isHolder && refusal) {

@@ -4,7 +4,7 @@ import { groupBy } from '../../../common/group-by';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
 import { InstancesService } from '../../instances/instances.service';
-import { loadProjectTurns } from '../log/stored-turns.rules';
+import { currentValuesOf, loadProjectTurns } from '../log/stored-turns.rules';
 import { describeRestarts, selectTakingTurns } from '../rule/progress.rules';
 import type { ListedInstance } from '../rule/progress.rules';
 import { noTurns } from '../rule/turn.rules';
@@ -36,8 +36,9 @@ export class TurnTakers implements OnModuleInit {
   #describe(projectId: string, instances: readonly ListedInstance[], keys?: readonly string[]): AppRestartsDto[] {
     const takers = groupTakers(instances);
     const turns = loadProjectTurns(this.consensus.state, projectId);
+    const current = currentValuesOf(this.consensus.state, projectId);
     const describe = (app: string): AppRestartsDto | undefined => {
-      const conditions = { work: this.works.of({ projectId, app }), now: this.consensus.now };
+      const conditions = { work: this.works.of({ projectId, app }), now: this.consensus.now, current };
       return describeRestarts(app, turns.get(app) ?? noTurns, takers.get(app) ?? [], conditions);
     };
     return [...new Set([...turns.keys(), ...takers.keys()])]

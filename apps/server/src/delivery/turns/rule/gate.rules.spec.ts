@@ -1,7 +1,6 @@
 import { App, listed } from '../../../../../../test/support/delivery/app-in-turns';
 import { findFirstInstances } from './gate.rules';
 import type { Trouble } from './gate.rules';
-import { describeRestarts } from './progress.rules';
 
 let app: App;
 beforeEach(() => {
@@ -9,11 +8,12 @@ beforeEach(() => {
   app.work = { provenIndex: 0 };
 });
 
-const describeApp = () => describeRestarts('web', app.state, [listed('a'), listed('b', ['env'])], app);
+const describeApp = () => app.describe([listed('a'), listed('b', ['env'])]);
 
-function setTrouble(state: Trouble['state'], failingInstances: string): void {
+function setTrouble(state: Trouble['state'], failing: string, affected = ''): void {
   const since = app.work.trouble?.since ?? ++app.now;
-  app.work = { provenIndex: 0, trouble: { state, since, failingInstances: Array.from(failingInstances) } };
+  const trouble = { state, since, affectedInstances: Array.from(affected) };
+  app.work = { provenIndex: 0, failingInstances: Array.from(failing), trouble };
 }
 
 describe('the trial of new values', () => {
@@ -26,6 +26,17 @@ describe('the trial of new values', () => {
   ])('if %s (index %s), after %i s permits %i turns', (_name, provenIndex, seconds, count) => {
     app.prove();
     app.work = { provenIndex };
+    app.now += seconds * 1_000;
+    expect(app.askAll('bcd')).toHaveLength(count);
+  });
+
+  it.each([
+    ['a', 119, 0],
+    ['a', 120, 2],
+    ['h', 30, 2],
+  ])('if the latest requests of %s failed without a suspicion, after %i s permits %i turns', (name, seconds, count) => {
+    app.prove();
+    app.work = { provenIndex: 0, failingInstances: [name] };
     app.now += seconds * 1_000;
     expect(app.askAll('bcd')).toHaveLength(count);
   });
@@ -124,6 +135,14 @@ describe('an app that is worse after its first restart', () => {
     expect([app.ask('b', { keys }), describeApp()?.state]).toEqual(['stopped', 'stopped']);
   });
 
+  it('only pauses a fix that works on its first instance while another one fails', () => {
+    app.publish('env');
+    app.prove();
+    app.now += 30_000;
+    setTrouble('worse', 'z');
+    expect(app.ask('b')).toBe('waiting');
+  });
+
   it('gives a fix to half of the failing instances, once one has started with it', () => {
     setTrouble('worse', 'abcdef');
     app.publish('env');
@@ -141,6 +160,22 @@ describe('an app that is worse after its first restart', () => {
     expect(app.askAll('cd')).toEqual([]);
     app.now += 30_000;
     expect(app.askAll('cd')).toEqual(['c', 'd']);
+  });
+
+  it('gives newer values only to the instances that a partial failure affects, each after a trial', () => {
+    setTrouble('worse', '', 'ac');
+    app.publish('env');
+    expect(app.askAll('bac')).toEqual(['a']);
+    app.report('a', 'healthy');
+    expect(app.askAll('bc')).toEqual([]);
+    app.now += 30_000;
+    expect([app.ask('b'), app.ask('c')]).toEqual(['stopped', 'granted']);
+  });
+
+  it('does not let a failing instance wait for the turn of a working one', () => {
+    setTrouble('worse', 'ac');
+    app.publish('env');
+    expect(app.askAll('bdac', { kind: 'known-good' })).toEqual(['b', 'a']);
   });
 
   it('lets any instance restart for a restore', () => {
@@ -168,6 +203,7 @@ describe('an app that is worse after its first restart', () => {
   it('stays stopped when change health no longer watches, until the value is replaced', () => {
     app.work = {};
     expect(app.ask('b')).toBe('stopped');
+    expect(describeApp()?.text).toMatch(/no recovery was seen\..* To continue, publish a new version of env\.$/);
     app.publish('env');
     expect(app.askAll('bcd')).toEqual(['b']);
   });

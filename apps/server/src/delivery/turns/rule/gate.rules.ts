@@ -11,13 +11,15 @@ export interface Trouble {
   readonly state: 'suspected' | 'worse' | 'recovering';
   /** Its onset, or Infinity while that is unknown. */
   readonly since: number;
-  /** The connected instances whose latest work mostly failed. */
-  readonly failingInstances: readonly string[];
+  /** If no instance mostly fails, those that fail most. */
+  readonly affectedInstances?: readonly string[] | undefined;
 }
 
 export interface AppWork {
   /** The published values up to this log index have worked. Undefined if change health does not watch the app. */
   readonly provenIndex?: number | undefined;
+  /** The connected instances whose latest work mostly failed. That can be too little work for a suspicion. */
+  readonly failingInstances?: readonly string[] | undefined;
   readonly trouble?: Trouble | undefined;
   /** When the app last recovered from failing work. */
   readonly recoveredAt?: number | undefined;
@@ -39,17 +41,21 @@ export interface GateAsk {
 
 /** A trial ends after this time even without proof, so that missing reports cannot block the restarts. */
 export const maxTrialMs = 30_000;
+/** The limit if the first instance's latest requests failed. A balancer may have ejected it, and will try it again. */
+const maxFailingTrialMs = 120_000;
 /** Change health begins to watch an app within this time, if it ever does. */
 const unwatchedTrialMs = 10_000;
 
 /** Returns whether the first instance with new values has yet to show that they work. */
-export function isOnTrial({ trial }: Pick<Round, 'trial'>, { provenIndex }: AppWork, now: number): boolean {
+export function isOnTrial({ trial }: Pick<Round, 'trial'>, work: AppWork, now: number): boolean {
   if (!trial) return false;
+  const { provenIndex, failingInstances = [], trouble } = work;
   const elapsedMs = now - trial.at;
   // A rollout has no verdict for one instance, but halts within this time if its requests fail.
   if (trial.index === undefined) return elapsedMs < maxTrialMs;
   if (provenIndex === undefined) return elapsedMs < unwatchedTrialMs;
-  return provenIndex < trial.index && elapsedMs < maxTrialMs;
+  const awaitsEvidence = !trouble && failingInstances.includes(trial.instance);
+  return provenIndex < trial.index && elapsedMs < (awaitsEvidence ? maxFailingTrialMs : maxTrialMs);
 }
 
 /** Returns whether an instance has started healthy with all the changes. */
@@ -62,8 +68,12 @@ export function findFirstInstances({ turns, round }: AppTurns): readonly string[
   return [...firstTurns, ...(round.trial ? [round.trial] : [])].map(({ instance }) => instance);
 }
 
-export const isFailing = ({ trouble }: AppWork, instance: string): boolean =>
-  trouble?.failingInstances.includes(instance) ?? false;
+export const isFailing = ({ trouble, failingInstances = [] }: AppWork, instance: string): boolean =>
+  trouble !== undefined && failingInstances.includes(instance);
+
+/** Returns the instances that are the first to try a possible fix. */
+export const findTroubledInstances = ({ trouble, failingInstances = [] }: AppWork): readonly string[] =>
+  trouble ? [...failingInstances, ...(trouble.affectedInstances ?? [])] : [];
 
 /** Returns the outage that stops the restarts for these configs, unless an instance has restarted since, as with a fix. */
 export function findStoppingOutage({ turns, round }: AppTurns, keys: readonly string[]): Outage | undefined {
@@ -78,13 +88,16 @@ function isJudgedByRollout({ changes }: GateAsk, { provenIndex = 0 }: AppWork): 
   return published.length < changes.length && published.every(({ index }) => index <= provenIndex);
 }
 
-/** An instance restarts with the latest values, so it can be the first with a change that came after its turn began. */
-function findUnplannedTrial(round: Round, { changes }: GateAsk): Trial | undefined {
+/**
+ * Returns the trial that holds these changes. An instance restarts with the latest values, so it can also be the first
+ * with a change that came after its turn began.
+ */
+export function findTrial(round: Round, changes: readonly Change[]): Trial | undefined {
   const { lastStart } = round;
   const unplanned = changes.filter(
     (change) => isPublished(change) && change.index <= (lastStart?.index ?? 0) && !hasStartedWith(round, [change]),
   );
-  if (!lastStart || unplanned.length === 0) return undefined;
+  if (!lastStart || unplanned.length === 0) return round.trial;
   return { ...lastStart, index: Math.max(...unplanned.map(({ index }) => index)) };
 }
 
@@ -98,7 +111,7 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   const hasFailed = ask.changes.some((change) => round.outage?.changes.some((it) => isSameChange(it, change)));
   // The value that a withdrawn candidate had replaced can be the one that fails.
   if (ask.isKnownGood) return hasFailed ? 'stopped' : undefined;
-  const trial = findUnplannedTrial(round, ask) ?? round.trial;
+  const trial = findTrial(round, ask.changes);
   const trialHold = !ask.isUndo && isOnTrial({ trial }, work, now) ? 'waiting' : undefined;
   if (isJudgedByRollout(ask, work)) return trialHold;
   // Change health stops watching an app that does not recover, which is no reason to continue.
@@ -107,13 +120,16 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
   if (!mayBeFix) return troubleHold;
   // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
-  if (trouble.failingInstances.length === 0) return trialHold;
-  const hasFixFailed = app.turns.length === 0 && !isOnTrial(round, work, now) && hasStartedWith(round, ask.changes);
+  const troubled = findTroubledInstances(work);
+  if (troubled.length === 0 || troubled.includes(ask.instance)) return trialHold;
+  const wasFixTried = app.turns.length === 0 && !isOnTrial(round, work, now) && hasStartedWith(round, ask.changes);
+  // If the fix works where it was tried, other failures, such as the cold starts of new instances, only pause it.
+  const hasFixFailed = wasFixTried && troubled.some((instance) => instance === round.trial?.instance);
   return hasFixFailed ? troubleHold : 'waiting';
 }
 
 /** Records that an outage has stopped the restarts for these changes. Returns the same object if that is known. */
-export function recordOutage(app: AppTurns, ask: GateAsk, { trouble }: AppWork, now: number): AppTurns {
+export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: number): AppTurns {
   const known = app.round.outage;
   const added = ask.changes.filter(
     (change) => isPublished(change) && !known?.changes.some((other) => isSameChange(other, change)),
@@ -121,8 +137,8 @@ export function recordOutage(app: AppTurns, ask: GateAsk, { trouble }: AppWork, 
   const changes = [...(known?.changes ?? []), ...added];
   const isCurrent = known !== undefined && known.at >= (app.round.lastFinishedAt ?? 0);
   if (changes.length === 0 || (isCurrent && added.length === 0)) return app;
-  const instance = trouble?.failingInstances[0] ?? known?.instance ?? app.round.lastStart?.instance ?? ask.instance;
-  const onsetAt = trouble?.since ?? known?.onsetAt ?? now;
+  const instance = findTroubledInstances(work)[0] ?? known?.instance ?? app.round.lastStart?.instance ?? ask.instance;
+  const onsetAt = work.trouble?.since ?? known?.onsetAt ?? now;
   return { ...app, round: { ...app.round, outage: { changes, instance, onsetAt, at: now } } };
 }
 

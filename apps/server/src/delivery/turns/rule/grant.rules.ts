@@ -10,11 +10,12 @@ import {
   hasReportedFailure,
   haveSameChanges,
   includesChange,
+  isPublished,
   isSameClient,
   replaceTurn,
   withoutTurn,
 } from './turn.rules';
-import type { AppTurns, Change, Client, CurrentValues, Turn, Values } from './turn.rules';
+import type { AppTurns, Change, Client, CurrentValues, Round, Turn, Values } from './turn.rules';
 
 export interface AskedChanges extends Pick<GateAsk, 'changes' | 'hasForeignChanges'> {
   /** Set if the instance has yet to receive the latest value of one of these configs, such as an undo. */
@@ -104,9 +105,10 @@ function maxTurnsOf(app: AppTurns, ask: Ask, instanceCount: number): number {
   return ask.isRecovery ? Math.max(limit, toInstanceCount('50%', instanceCount)) : limit;
 }
 
+const isUrgent = (ask: Ask, work: AppWork): boolean => ask.isRecovery && isFailing(work, ask.instance);
+
 /** A recovery skips the drain, unless it is a new value for an instance that may be serving well. */
-export const needsDrain = (ask: Ask, work: AppWork): boolean =>
-  !ask.isUndo && !(ask.isRecovery && isFailing(work, ask.instance));
+export const needsDrain = (ask: Ask, work: AppWork): boolean => !ask.isUndo && !isUrgent(ask, work);
 
 /**
  * A stopped turn does not block a rollout's candidate for the config that failed, unless that candidate failed itself.
@@ -141,6 +143,17 @@ function stopAsLoop(app: AppTurns, turn: Turn, now: number): AppTurns {
   return replaceTurn(app, turn, { ...turn, stop: { kind: 'loop', at: now } });
 }
 
+/** The turns of the previous round count if their holders have picked up these changes too. */
+function openRound(previous: Round, changes: readonly Change[]): Round {
+  const newestIndex = Math.max(...changes.map(({ index }) => index));
+  // A log index does not show whether a holder had a candidate, or has dropped one.
+  const isReturn = previous.changes.some(({ index }) => index > newestIndex);
+  const isCandidate = changes.some((change) => change.index === newestIndex && !isPublished(change));
+  const earlier = changes.length === 0 || isReturn || isCandidate ? [] : (previous.finishedIndexes ?? []);
+  const finishedIndexes = earlier.filter((index) => index >= newestIndex);
+  return { ...previous, changes, finishedCount: finishedIndexes.length, finishedIndexes };
+}
+
 export function decide(stored: AppTurns, ask: Ask, { instanceCount, work, now }: Conditions): Decision {
   // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
   if (ask.isOutdated) return { status: 'waiting', app: stored };
@@ -157,7 +170,9 @@ export function decide(stored: AppTurns, ask: Ask, { instanceCount, work, now }:
   if (taken.some(({ stop }) => stop !== undefined)) return { status: 'stopped', app };
   const hold = findHold(app, ask, work, now);
   if (hold) return { status: hold, app: hold === 'stopped' ? recordOutage(app, ask, work, now) : app };
-  if (taken.length >= maxTurnsOf(app, ask, instanceCount)) return { status: 'waiting', app };
+  // The restart of a failing instance costs no capacity, so it does not queue behind the turns of working ones.
+  const competing = isUrgent(ask, work) ? taken.filter((turn) => turn.isUrgent) : taken;
+  if (competing.length >= maxTurnsOf(app, ask, instanceCount)) return { status: 'waiting', app };
 
   const { instance, client, command, changes, exits } = ask;
   const turn: Turn = {
@@ -168,9 +183,10 @@ export function decide(stored: AppTurns, ask: Ask, { instanceCount, work, now }:
     grantedAt: now,
     exits: exits || undefined,
     isRetry: isRetry || undefined,
+    isUrgent: isUrgent(ask, work) || undefined,
   };
   // The first turn for unproven values opens a new round.
-  const opensRound = taken.length === 0 && !isProven(app, ask);
-  const round = opensRound ? { ...app.round, changes, finishedCount: 0 } : app.round;
+  const opensRound = competing.length === 0 && !isProven(app, ask);
+  const round = opensRound ? openRound(app.round, changes) : app.round;
   return { status: 'granted', app: { turns: [...app.turns, turn], round } };
 }

@@ -5,11 +5,11 @@
 import { formatCount } from '@config-guardian/values';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
-import { findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
+import { findStoppingOutage, findTrial, isOnTrial, withoutEndedOutage } from './gate.rules';
 import type { AppWork } from './gate.rules';
 import type { Conditions } from './grant.rules';
 import { isPublished } from './turn.rules';
-import type { AppTurns, Outage, Round, Stop, Turn } from './turn.rules';
+import type { AppTurns, Change, CurrentValues, Outage, Round, Stop, Turn } from './turn.rules';
 
 export type { ListedInstance };
 
@@ -32,12 +32,22 @@ export const countInstances = (connected: readonly ListedInstance[]): number => 
 type Counts = Pick<AppRestartsDto, 'doneCount' | 'waitingCount' | 'totalCount'>;
 type Status = Pick<AppRestartsDto, 'state' | 'stop' | 'text'>;
 
+interface Situation extends Pick<Conditions, 'work' | 'now'> {
+  readonly current: CurrentValues;
+}
+
+/** Counts the finished turns, except those from before a change that instances now restart for. */
+function countFinished({ finishedCount, finishedIndexes = [] }: Round, published: readonly Change[]): number {
+  const upToDate = finishedIndexes.filter((finished) => published.every(({ index }) => index <= finished));
+  return upToDate.length < finishedIndexes.length ? upToDate.length : finishedCount;
+}
+
 /** Returns undefined unless an instance restarts, or waits to. `connected` has the app's instances that take turns. */
 export function describeRestarts(
   app: string,
   stored: AppTurns,
   connected: readonly ListedInstance[],
-  { work, now }: Pick<Conditions, 'work' | 'now'>,
+  { work, now, current }: Situation,
 ): AppRestartsDto | undefined {
   const appTurns = withoutEndedOutage(stored, work);
   const { turns, round } = appTurns;
@@ -46,11 +56,13 @@ export function describeRestarts(
   const waitingCount = namesOf(waiting).length;
   if (inTurn.length + waitingCount === 0) return undefined;
 
+  const waitingKeys = [...new Set(waiting.flatMap(({ unreadKeys = [] }) => unreadKeys))];
+  const turnKeys = turns.flatMap((turn) => turn.changes.map(({ key }) => key));
+  const published = [...new Set([...turnKeys, ...waitingKeys])].flatMap((key) => current.changeOf(key, []) ?? []);
   // An instance keeps its `unreadKeys` briefly after its turn. The cap keeps it from counting as both waiting and done.
   const withoutTurnCount = countInstances(connected.filter(({ instance }) => !inTurn.includes(instance)));
-  const doneCount = Math.min(round.finishedCount, withoutTurnCount - waitingCount);
+  const doneCount = Math.min(countFinished(round, published), withoutTurnCount - waitingCount);
   const counts = { doneCount, waitingCount, totalCount: doneCount + inTurn.length + waitingCount };
-  const waitingKeys = waiting.flatMap(({ unreadKeys = [] }) => unreadKeys);
   const stopped = turns.find(({ stop }) => stop !== undefined);
   const outage = findStoppingOutage(appTurns, waitingKeys);
   const changes = (stopped ?? outage)?.changes ?? turns.flatMap((turn) => turn.changes);
@@ -63,15 +75,15 @@ export function describeRestarts(
     instances: inTurn.slice(0, maxListedInstances),
   };
   if (stopped?.stop) return { ...progress, ...describeFailedTurn(stopped, stopped.stop, counts) };
-  if (outage) return { ...progress, ...describeOutage(outage, counts) };
-  const hold = turns.length === 0 ? describeHold(round, work, now) : '';
+  if (outage) return { ...progress, ...describeOutage(outage, work, counts) };
+  const hold = turns.length === 0 ? describeHold(round, published, work, now) : '';
   return { ...progress, state: 'restarting', text: `Restarting: ${doneCount} of ${counts.totalCount} done${hold}` };
 }
 
 /** Returns the end of a sentence, which says why no instance has a turn. */
-function describeHold(round: Round, work: AppWork, now: number): string {
+function describeHold(round: Round, published: readonly Change[], work: AppWork, now: number): string {
   if (work.trouble?.state === 'suspected') return ', paused while requests fail';
-  if (isOnTrial(round, work, now)) return ', checking that the new values work';
+  if (isOnTrial({ trial: findTrial(round, published) }, work, now)) return ', checking that the new values work';
   return work.trouble ? ', paused until the app has recovered' : '';
 }
 
@@ -81,11 +93,14 @@ const describeFailedTurn = ({ instance }: Turn, stop: Stop, counts: Counts): Sta
   text: describeStop(`${instance} ${describeCause(stop)}`, counts),
 });
 
-const describeOutage = ({ instance, at }: Outage, counts: Counts): Status => ({
-  state: 'stopped',
-  stop: { instance, kind: 'worse', at: new Date(at).toISOString() },
-  text: describeStop(`requests or jobs are failing on ${instance}`, counts),
-});
+function describeOutage({ instance, changes, at }: Outage, { trouble }: AppWork, counts: Counts): Status {
+  const status = { state: 'stopped', stop: { instance, kind: 'worse', at: new Date(at).toISOString() } } as const;
+  if (trouble) return { ...status, text: describeStop(`requests or jobs are failing on ${instance}`, counts) };
+  // Change health has stopped watching the failure, so it can no longer see a recovery.
+  const stop = describeStop(`requests or jobs failed on ${instance}, and no recovery was seen`, counts);
+  const keys = changes.map(({ key }) => key).join(', ');
+  return { ...status, text: `${stop} To continue, publish a new version of ${keys}.` };
+}
 
 function describeStop(cause: string, { waitingCount, totalCount }: Counts): string {
   const stop = `Restarts stopped after ${totalCount - waitingCount} of ${totalCount}: ${cause}.`;

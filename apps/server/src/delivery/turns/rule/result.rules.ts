@@ -32,7 +32,7 @@ export interface Start extends Client {
 export type Result = Start &
   ({ readonly result: 'healthy' | 'skipped' } | { readonly result: 'failed'; readonly failure: RestartFailure });
 
-// These bound the two lists of a round, which is stored in the log.
+// These bound the lists of a round, which is stored in the log.
 const maxProven = 100;
 const maxFinishers = 50;
 
@@ -109,7 +109,7 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
 
 /** Ends the turn, and records the values that the service started with as proven: known to give a healthy start. */
 function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, now: number): AppTurns {
-  const { finishedCount, proven, finishers, trial } = app.round;
+  const { finishedCount, finishedIndexes = [], proven, finishers, trial } = app.round;
   const tried = turn.changes.filter((change) => includesChange(values, change));
   const earlier = proven.filter(({ key }) => !tried.some((change) => change.key === key));
   const round = {
@@ -117,6 +117,7 @@ function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, 
     trial: hasStartedWith(app.round, tried) ? trial : beginTrial(tried, instance, now),
     lastStart: { index: values.index, instance, at: now },
     finishedCount: finishedCount + 1,
+    finishedIndexes: [...finishedIndexes, values.index].slice(-maxFinishers),
     lastFinishedAt: now,
     proven: [...earlier, ...tried].slice(-maxProven),
     finishers: [...finishers.filter((other) => other !== client), client].slice(-maxFinishers),

@@ -1,6 +1,5 @@
 import { App, listed } from '../../../../../../test/support/delivery/app-in-turns';
 import { announceStops } from './holder-watch';
-import { describeRestarts } from './progress.rules';
 
 const oldValues = { values: { index: 9, candidates: [] } };
 
@@ -127,7 +126,7 @@ describe('a failed restart', () => {
   });
 
   it('is described with the instances that wait, even if the holder has left', () => {
-    expect(describeRestarts('web', app.state, [listed('b', ['env'])], app)?.text).toBe(
+    expect(app.describe([listed('b', ['env'])])?.text).toBe(
       'Restarts stopped after 1 of 2: a exited. 1 instance has not restarted.',
     );
   });
@@ -148,6 +147,27 @@ it('blames the values that the holder has started with, although it asked for ol
   app.publish('env');
   app.report('a', 'failed');
   expect(app.ask('b')).toBe('stopped');
+});
+
+describe('the progress of a change that overlaps with earlier restarts', () => {
+  const waiting = (names: string): ReturnType<typeof listed>[] => Array.from(names, (name) => listed(name, ['env']));
+
+  it('leaves out the turns that ended before it', () => {
+    const app = new App().prove();
+    app.publish('env');
+    expect(app.describe([listed('a'), ...waiting('bc')])?.doneCount).toBe(0);
+  });
+
+  it('includes the holders that have picked it up, before and after its first own turn', () => {
+    const app = new App().prove();
+    app.askAll('bc');
+    app.publish('env');
+    for (const holder of 'bc') app.report(holder, 'healthy');
+    const connected = [listed('b'), listed('c'), ...waiting('ad')];
+    expect(app.describe(connected)?.text).toBe('Restarting: 2 of 4 done');
+    expect(app.ask('d')).toBe('granted');
+    expect(app.describe(connected)?.text).toBe('Restarting: 2 of 4 done');
+  });
 });
 
 it('releases a failed turn when its rollout halts', () => {

@@ -76,6 +76,8 @@ export interface Turn extends Client {
   readonly isRetry?: true | undefined;
   /** Set if an instance without a turn has since started with the values, and so may have replaced the holder. */
   readonly hasSuccessor?: true | undefined;
+  /** Set if the holder was failing, and restarts for a recovery. */
+  readonly isUrgent?: true | undefined;
   readonly stop?: Stop | undefined;
 }
 
@@ -91,7 +93,7 @@ export interface Trial {
 export interface Outage {
   /** The published values that the waiting instances have asked for. */
   readonly changes: readonly Change[];
-  /** An instance that was failing. If none mostly failed, it is the last one that has restarted. */
+  /** An instance that was failing. If none is known, it is the last one that has restarted. */
   readonly instance: string;
   readonly onsetAt: number;
   /** When it last stopped the restarts. */
@@ -103,6 +105,8 @@ export interface Round {
   /** The values that its first turn was granted for. */
   readonly changes: readonly Change[];
   readonly finishedCount: number;
+  /** The log indexes of the values with which the latest of those turns ended. A holder can pick up newer values. */
+  readonly finishedIndexes?: readonly number[] | undefined;
   readonly lastFinishedAt?: number | undefined;
   /**
    * The latest value of each config with which a turn has ended healthy. Other values are first tried on one instance.
