@@ -22,6 +22,8 @@ interface Script {
   readonly events?: readonly InstanceEvent[];
   readonly announcements?: Readonly<Record<string, number>>;
   readonly incident?: readonly [from: number, to: number];
+  /** Whether the balancer keeps sending requests to an instance that has ended. */
+  readonly skipsDrain?: boolean;
   readonly says?: (second: number) => Partial<Statements>;
 }
 
@@ -32,9 +34,10 @@ const start = (at: number, instance: string, edits: string[]): InstanceEvent[] =
   { at, instance, kind: 'ready' },
 ];
 
-function serve(at: number, instance: string, events: readonly InstanceEvent[], { incident }: Script): ServedRequest[] {
+function serve(at: number, instance: string, events: readonly InstanceEvent[], script: Script): ServedRequest[] {
+  const { incident, skipsDrain } = script;
   const own = events.filter((event) => event.instance === instance && event.at <= at);
-  if (own.at(-1)?.kind === 'ended') return [];
+  if (own.at(-1)?.kind === 'ended') return skipsDrain ? [{ at, instance, edits: [], failure: 'down' }] : [];
   const edits = own.flatMap((event) => ('edits' in event ? [event.edits] : [])).at(-1)!;
   const isInIncident = incident && incident[0] <= at && at < incident[1];
   const failure: FailureCause | undefined = edits.includes('bad') ? 'value' : isInIncident ? 'incident' : undefined;
@@ -161,6 +164,7 @@ describe('the oracle of the random day', () => {
     ['4 Restore keeps proven changes', outage({}), outage({ restored: [] })],
     ['5 a bad change reaches one instance', turns('bad', ['web-1']), turns('bad', instances)],
     ['5 harmless restarts complete', turns('good', instances), turns('good', ['web-1'])],
+    ['5 harmless restarts complete', turns('good', instances), { ...turns('good', instances), skipsDrain: true }],
     ['6 a rollout confirms its recovery', rollout({ recoveredAt: 75 }), rollout({ recoveredAt: 76 })],
     ['6 an app is called recovered', outage({ recoveredAt: 205 }), outage({ recoveredAt: 206 })],
     ['6 no recovery while it fails', rollout({}), rollout({ dropDelay: 30 })],

@@ -45,7 +45,10 @@ export function findHarm(day: Timeline, edit: EditName): Period | undefined {
 export function wasAlreadyFailing(day: Timeline, at: number): boolean {
   const leaderChangeMs = day.deadline(at, 0) - at;
   const isUnconfirmed = within(day.statements, at - 5_000, at).some(hasAlarm);
-  return day.hasTrouble(at - (isUnconfirmed ? recoveryMs + leaderChangeMs : justBeforeMs), at);
+  if (!isUnconfirmed) return day.hasTrouble(at - justBeforeMs, at);
+  // Cold starts raise no alarm, but they prolong one.
+  const from = at - recoveryMs - leaderChangeMs;
+  return day.hasTrouble(from, at) || within(day.failures, from, at).some(({ failure }) => failure === 'cold-start');
 }
 
 export const isWorse = ({ changes }: Statements): boolean => changes.some(({ state }) => state === 'worse');

@@ -1,7 +1,8 @@
 // Invariant 5: with turns, a change without stages reaches one running instance if it breaks the start, or fails
-// requests that are counted. Harmless changes complete.
+// requests that are counted. Harmless changes complete, and their restarts fail no request.
 import { countsRequests, formatSeconds } from '../history';
 import { supervisorDelayMs } from '../world';
+import type { ServedRequest } from '../world';
 import type { Finding } from './finding';
 import { recoveryMs, wasAlreadyFailing } from './outages';
 import { areEqual, containsChange, editsAt, hasLoaded, within } from './timeline';
@@ -49,7 +50,10 @@ function checkCompletion(day: Timeline, change: Change): Finding | undefined {
   const turnMs = drainMs + startMs + handoverMs + (setup === 'starter' ? supervisorDelayMs : 0);
   // Each cold start is a suspicion, which holds the next turn until it has passed.
   const coldDelayMs = coldMs > 0 ? outdated.length * (coldMs + 20_000) : 0;
-  const deadline = day.deadline(at, (outdated.length + 1) * turnMs + coldDelayMs + maxExtraMs);
+  // A fix reaches the working instances once the failing ones have recovered.
+  const isFix = wasAlreadyFailing(day, at);
+  const holdMs = coldDelayMs + (isFix ? recoveryMs : 0);
+  const deadline = day.deadline(at, (outdated.length + 1) * turnMs + holdMs + maxExtraMs);
 
   const doneAt = Math.max(...outdated.map((run) => findUpdate(day, run, change)));
   const until = Math.min(doneAt, deadline);
@@ -67,7 +71,22 @@ function checkCompletion(day: Timeline, change: Change): Finding | undefined {
   if (stop) return { check, at, violation: `the restarts for #${change.index} stopped: ${stop.restarts?.text}` };
   if (doneAt > deadline)
     return { check, at, violation: `#${change.index} was not everywhere after ${formatSeconds(deadline - at)}` };
-  return { check, at, measurement: wasAlreadyFailing(day, at) ? undefined : measureWait(day, change, doneAt) };
+  if (isFix) return { check, at };
+  const dropped = findDroppedRequest(day, change, doneAt);
+  if (dropped)
+    return { check, at, violation: `${dropped.instance} got a request during its turn for #${change.index}` };
+  return { check, at, measurement: measureWait(day, change, doneAt) };
+}
+
+/** Only an edit is drained. An undo or a restore is urgent, and a single instance has no other to take its requests. */
+function findDroppedRequest(day: Timeline, { at, index }: Change, doneAt: number): ServedRequest | undefined {
+  const isEdit = day.stepsOf(['publish']).some(({ outcome }) => outcome.index === index);
+  if (!isEdit || day.runsAt(at).length < 2) return undefined;
+  const turns = day.runs.filter((run) => isTurn(run) && at <= run.previous!.to && run.from < doneAt);
+  const failures = turns.flatMap(({ instance, previous, readyAt }) =>
+    within(day.failures, previous!.to, readyAt).filter((request) => request.instance === instance),
+  );
+  return failures.find(({ failure }) => failure === 'down');
 }
 
 /** Returns when the instance was ready with the change, or was stopped. */
