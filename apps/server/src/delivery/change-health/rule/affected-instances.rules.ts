@@ -2,14 +2,20 @@
 // the instances with each other, and so needs no baseline. window.rules.ts defines the terms.
 import { groupBy } from '../../../common/group-by';
 import type { Count } from '../../instances/counters.rules';
+import { minSampleSize } from '../../judging/baseline.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
 import type { NewWork } from './samples.rules';
 import { isOngoing } from './window.rules';
 
+interface RecentCount extends Count {
+  /** The number of events since the last report with a bad one. */
+  readonly streak: number;
+}
+
 /** The latest events of each connected instance. They are kept only for an app that restarts in turns. */
-export type RecentCounts = ReadonlyMap<string, Count>;
+export type RecentCounts = ReadonlyMap<string, RecentCount>;
 
 /** The counts are scaled down to this many events, so that newer work displaces older work at any rate of traffic. */
 const maxEvents = 50;
@@ -21,11 +27,11 @@ function selectSignals({ app }: AppContext, newWork: readonly NewWork[]): readon
   return failing.length > 0 ? failing : signals.filter(isResponsesOrOutcomes);
 }
 
-function combine(counts: readonly Count[]): Count {
+function addCounts(known: RecentCount, counts: readonly Count[]): RecentCount {
   const all = counts.reduce((sum, count) => sum + count.all, 0);
   const bad = counts.reduce((sum, count) => sum + count.bad, 0);
-  const scale = Math.min(1, maxEvents / all);
-  return { all: all * scale, bad: bad * scale };
+  const scale = Math.min(1, maxEvents / (known.all + all));
+  return { all: (known.all + all) * scale, bad: (known.bad + bad) * scale, streak: bad > 0 ? 0 : known.streak + all };
 }
 
 export function stepRecentCounts(
@@ -41,7 +47,7 @@ export function stepRecentCounts(
     Array.from(new Set(connected), (instance) => {
       const counters = workByInstance.get(instance)?.map(({ work }) => work) ?? [];
       const added = signals.map((signal) => sumWork(signal, counters));
-      return [instance, combine([previous.get(instance) ?? { all: 0, bad: 0 }, ...added])];
+      return [instance, addCounts(previous.get(instance) ?? { all: 0, bad: 0, streak: 0 }, added)];
     }),
   );
 }
@@ -50,7 +56,10 @@ export function stepRecentCounts(
 export function findAffectedInstances(counts: RecentCounts): readonly string[] {
   // Scaling never reaches zero, so a count that rounds to it is forgotten.
   const withBadEvents = [...counts].filter(([, { bad }]) => Math.round(bad) > 0);
-  const maxShare = Math.max(...withBadEvents.map(([, { all, bad }]) => bad / all));
-  const affected = withBadEvents.filter(([, { all, bad }]) => bad / all >= maxShare / 2);
+  // An instance that works again gives way to one that does not. Otherwise it stays, because a streak can be chance.
+  const stillFailing = withBadEvents.filter(([, { streak }]) => streak < minSampleSize);
+  const compared = stillFailing.length > 0 ? stillFailing : withBadEvents;
+  const maxShare = Math.max(...compared.map(([, { all, bad }]) => bad / all));
+  const affected = compared.filter(([, { all, bad }]) => bad / all >= maxShare / 2);
   return affected.map(([instance]) => instance).toSorted();
 }

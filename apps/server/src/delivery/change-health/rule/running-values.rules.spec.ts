@@ -78,6 +78,16 @@ describe('a change that agents apply', () => {
     expect(gateOf()).toMatchObject({ failingInstances: [], affectedInstances: ['a'] });
   });
 
+  it('no longer names an instance that works again, once another one fails in part', () => {
+    const index = publish(10);
+    restart(instances[0], index, 0.5);
+    project.run(60);
+    instances[0].service.shares = { errors: 0 };
+    restart(instances[1], index, 0.2);
+    project.run(10);
+    expect(gateOf()?.affectedInstances).toEqual(['b']);
+  });
+
   it('names the first instance after the suspicion has lapsed, if its last requests failed', () => {
     const index = publish(10);
     restart(instances[0], index, 1);
