@@ -1,8 +1,8 @@
 // Invariant 8: clean stops and scaling raise no alarm, and instance counts are exact. At most 1% of harmless changes
 // are blamed.
-import { formatTime } from '../history';
+import { formatTime, takesTurns } from '../history';
 import type { Finding } from './finding';
-import { findBlames, hasAlarm, toSteadyPeriods } from './outages';
+import { findBlames, hasAlarm } from './outages';
 import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
 import type { Period, Run, TimedStatements, Timeline } from './timeline';
@@ -14,7 +14,10 @@ const maxVerdictDelayMs = 240_000;
 /** A start or an end may take this long to show in a count. */
 const countingMs = 10_000;
 const minColdOutageMs = 20_000;
-const coldOutage = 'cold starts in a row failed most requests for 20 s';
+const maxColdPauseMs = 10_000;
+const maxExitDelayMs = 62_000;
+const coldOutage = 'cold starts in a row failed requests for 20 s';
+const stopAfterChange = 'an app without an agent was stopped within a minute of a change, and stayed down';
 
 export function checkOperations(day: Timeline): readonly Finding[] {
   const check = '8 clean stops raise no alarm';
@@ -24,6 +27,7 @@ export function checkOperations(day: Timeline): readonly Finding[] {
     const alarm = alarms.find(({ type }) => alarmTypes.includes(type));
     if (hasReason(day, alarm?.at ?? at)) return [];
     if (alarm && hadColdOutage(day, alarm.at)) return { check, at, exemption: coldOutage };
+    if (alarm && wasStoppedAfterChange(day, alarm.at)) return { check, at, exemption: stopAfterChange };
     return { check, at, violation: alarm && `${alarm.type} at ${formatTime(alarm.at)} followed ${action.kind}` };
   });
 }
@@ -34,13 +38,20 @@ function hasReason(day: Timeline, at: number): boolean {
   return day.hasTrouble(at - (hadAlarm ? maxVerdictDelayMs : 60_000), at + 1);
 }
 
-/** One cold start is over before a verdict. Several in a row that fail most of the app's requests are a real outage. */
+/** One cold start is over before a verdict. Several without a pause of good work between them are a real outage. */
 function hadColdOutage(day: Timeline, at: number): boolean {
-  const requests = within(day.requests, at - minColdOutageMs - 10_000, at);
-  const cold = requests.filter(({ failure }) => failure === 'cold-start');
-  return (
-    cold.length > requests.length / 2 && toSteadyPeriods(cold).some(({ from, to }) => to - from >= minColdOutageMs)
-  );
+  const cold = within(day.failures, at - 3 * minColdOutageMs, at).filter(({ failure }) => failure === 'cold-start');
+  const calmUntil =
+    cold.findLast((request, n) => request.at - (cold[n - 1]?.at ?? -Infinity) > maxColdPauseMs)?.at ?? at;
+  const seconds = new Set(within(cold, calmUntil, at).map((request) => Math.floor(request.at / 1_000)));
+  return seconds.size * 1_000 >= minColdOutageMs;
+}
+
+/** An SDK's goodbye has no reason, so the change may have made every instance exit. */
+function wasStoppedAfterChange(day: Timeline, alarmAt: number): boolean {
+  const stop = day.stepsOf(['stop-app', 'start-app'], 0, alarmAt).at(-1);
+  if (takesTurns(day.plan.setup) || stop?.action.kind !== 'stop-app') return false;
+  return day.changes.some((change) => change.at <= stop.at && stop.at - change.at <= maxExitDelayMs);
 }
 
 export function checkCounts(day: Timeline): readonly Finding[] {

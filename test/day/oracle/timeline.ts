@@ -184,9 +184,11 @@ export class Timeline {
   }
 
   private findProof(change: Change): number {
+    // A service that never loaded a change runs its values only by chance, as after the undo of a pending one.
+    const usedAt = this.firstUseOf(change);
     for (const { from, to } of this.goodPeriods) {
       let [provenAt, lastAt] = [Infinity, -Infinity];
-      for (const { at, edits } of within(this.requests, Math.max(from, change.offeredAt), to)) {
+      for (const { at, edits } of within(this.requests, Math.max(from, usedAt), to)) {
         if (!containsChange(edits, change)) continue;
         if (at - lastAt > maxPauseMs) provenAt = this.deadline(at, provingMs);
         if (at >= provenAt) return at;

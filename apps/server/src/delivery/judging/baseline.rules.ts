@@ -19,7 +19,7 @@ export const failingShare = 0.5;
  * In a healthy app, this caps the failure share that a process takes from its own earlier counts. It is high enough to
  * excuse one faulty machine, and low enough that an outage still exceeds it.
  */
-const maxOwnShare = 0.4;
+export const maxOwnShare = 0.4;
 
 /**
  * Takes the number of events (`all`), the number that failed (`bad`), and the `seconds` that they cover, summed over

@@ -32,6 +32,8 @@ export interface PublishedChange {
 
 /** The part of a change in one project. */
 interface ChangeScope extends Scope {
+  /** The time of the change. */
+  readonly at: number;
   readonly index: number;
   /** Set if the change reached the project only through links. */
   readonly link?: Link | undefined;

@@ -141,7 +141,11 @@ export class RecentChanges implements OnModuleInit, OnModuleDestroy {
     const part = findPart(this.consensus.state, this.#finished, projectId);
     if (!part) return undefined;
     const prefix = qualifyApp(part.consumerName, '');
-    const names = part.progress.apps.filter(hasWorkedWithChange).map(({ app }) => app);
+    // An app that counts no requests only has to stay up.
+    const tested = part.progress.apps.filter(
+      (app) => hasWorkedWithChange(app) || (app.isRead && app.work === 'if-counted'),
+    );
+    const names = tested.map(({ app }) => app);
     return names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
   }
 

@@ -12,7 +12,6 @@ import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
 import { HolderTracker } from '../../rollouts/conductor/holder-tracker';
 import { toProcess } from '../../rollouts/conductor/process-records';
-import { followedUntil } from '../rule/evidence.rules';
 import type { WindowReport } from '../rule/evidence.rules';
 import type { ProcessView } from './process-views.rules';
 
@@ -60,16 +59,11 @@ export class WatchedProcesses {
     this.#reports.set(this.registry.noteContact(projectId, identity, at - uptimeMs), { ...report, at });
   }
 
-  /**
-   * Returns whether a process that can report has followed one of the configs at any time from `since` on. A pool's
-   * worker counts for a while after its end, because its successor may still be starting.
-   */
-  isFollowed(projectId: string, keys: readonly string[], since: number): boolean {
+  /** Returns whether a process that can report follows one of the configs, or did so in the last minutes. */
+  isFollowed(projectId: string, keys: readonly string[]): boolean {
     return this.registry.list(projectId).some((process) => {
-      const { presence, lastSeenAt } = process;
       const follower = this.#streamOf(process)?.follower;
-      if (!follower || !follows(follower, keys)) return false;
-      return presence === 'streaming' || followedUntil({ pool: follower.pool, lastSeenAt }) >= since;
+      return follower !== undefined && follows(follower, keys);
     });
   }
 

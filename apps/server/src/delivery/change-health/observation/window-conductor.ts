@@ -11,7 +11,6 @@ import { offeredKeysOf } from '../rule/noted-changes';
 import { findAppsWithHaltedCandidate } from '../rule/rollout-holders.rules';
 import { stepWindow } from '../rule/window-step.rules';
 import type { WindowLedger } from '../rule/window-step.rules';
-import { hasFailingHolders, listParts } from '../../rollouts/conductor/rollout-parts';
 import { reportMs, workingAppsOf } from '../rule/window.rules';
 import type { HealthWindow, Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from '../log/health.entity';
@@ -118,18 +117,10 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     return Object.fromEntries(windows.map(([id, window]) => [id, window && this.#workingAppsIn(id, window)]));
   }
 
-  /**
-   * Omits the apps whose instances fail with a rollout's candidate, or may still use a halted one. A window does not
-   * judge those instances, so the good work of the others could hide their failures.
-   */
+  /** Omits the apps that may still use a halted candidate, whose good work says nothing about the published values. */
   #workingAppsIn(projectId: string, window: HealthWindow): readonly string[] {
-    const { state, now } = this.consensus;
-    // The rollouts in which the project takes part: its own, and those of the shared configs that it links.
-    const parts = listParts(state, projectId);
     const known = this.#stateByProject.get(projectId);
-    return workingAppsOf(window, now)
-      .filter((app) => !parts.some((part) => hasFailingHolders(part, app)))
-      .filter((app) => !known?.appsWithHaltedCandidate.has(app));
+    return workingAppsOf(window, this.consensus.now).filter((app) => !known?.appsWithHaltedCandidate.has(app));
   }
 
   #localWindows(projectIds: readonly string[]): LiveWindows {
@@ -187,13 +178,8 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
    * It forgets the changes that certainly have no follower. If a node cannot tell yet, a later pass asks again.
    */
   async #findFollowed(projectIds: readonly string[]): Promise<readonly string[]> {
-    const { appliedIndex, now } = this.consensus;
-    const scopes = projectIds.map((projectId) => ({
-      projectId,
-      keys: this.changes.keysOf(projectId),
-      // The time of the oldest change.
-      at: this.changes.of(projectId)[0]?.at ?? now,
-    }));
+    const { appliedIndex } = this.consensus;
+    const scopes = projectIds.map((projectId) => ({ projectId, keys: this.changes.keysOf(projectId) }));
     const following = await this.survey.findFollowing(scopes);
     for (const [position, projectId] of projectIds.entries()) {
       const isDeleted = !this.consensus.state.of(projects).get(projectId);

@@ -11,12 +11,10 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { ProcessRegistry } from '../../instances/process-registry';
 import { processKeyOf } from '../../judging/process.rules';
-import { isActive } from '../../../content/write-gate/rollout.rules';
 import { listParts } from '../../rollouts/conductor/rollout-parts';
 import { newLeaderMs, RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
 import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { LoggedWindows } from '../log/logged-windows';
-import { clockToleranceMs } from '../rule/evidence.rules';
 import type { WindowEvidence } from '../rule/evidence.rules';
 import { findFailedRestarts } from '../rule/turns.rules';
 import {
@@ -31,19 +29,17 @@ import { RecentChanges } from './recent-changes';
 import { WatchedProcesses } from './watched-processes';
 import { WindowOffers } from './window-offers';
 
-/** Some configs of a project, and the time at which they changed. */
+/** Some configs of a project. */
 export interface Scope {
   readonly projectId: string;
   readonly keys: readonly string[];
-  readonly at: number;
 }
 
 interface FollowersQuery {
   readonly scopes: readonly Scope[];
-  readonly now: number;
 }
 
-interface ProcessesQuery extends Pick<Scope, 'projectId' | 'keys'> {
+interface ProcessesQuery extends Scope {
   readonly now: number;
   /**
    * Asks for exactly these processes. Otherwise, a node sends a subset (`sampleProcesses`), which keeps its response
@@ -83,11 +79,11 @@ export class WindowSurvey implements OnModuleInit {
   }
 
   /**
-   * Returns for each scope whether a process that can report its work has followed it at any time since the change. It
+   * Returns for each scope whether a process that can report its work follows it, or did so in the last minutes. It
    * sends at most one request to each node.
    */
   async findFollowing(scopes: readonly Scope[]): Promise<readonly Following[]> {
-    const query = { scopes, now: this.consensus.now };
+    const query = { scopes };
     const own = this.#localFollowing(query);
     if (own.every((following) => following === 'followed')) return own;
     const { responses, unreachable } = await this.rolloutSurvey.askPeers<Following[]>(followersMethod, query);
@@ -124,11 +120,10 @@ export class WindowSurvey implements OnModuleInit {
 
   #loadLoggedEvidence(projectId: string): Pick<WindowEvidence, 'failedRestarts' | 'rolloutStartedAt'> {
     const { state } = this.consensus;
-    const running = listParts(state, projectId).filter(({ rollout }) => isActive(rollout));
-    const startTimes = running.map(({ rollout }) => Date.parse(rollout.startedAt));
+    const startTimes = listParts(state, projectId).map(({ rollout }) => Date.parse(rollout.startedAt));
     return {
       failedRestarts: findFailedRestarts(loadProjectTurns(state, projectId)),
-      rolloutStartedAt: running.length > 0 ? Math.max(...startTimes) : undefined,
+      rolloutStartedAt: startTimes.length > 0 ? Math.max(...startTimes) : undefined,
     };
   }
 
@@ -157,12 +152,9 @@ export class WindowSurvey implements OnModuleInit {
     };
   }
 
-  #localFollowing({ scopes, now: leaderNow }: FollowersQuery): readonly Following[] {
-    const toRegistryClockMs = this.registry.now - leaderNow;
-    return scopes.map(({ projectId, keys, at }) => {
-      // A process counts if it has followed the configs at any time since the change, even if it has ended. The
-      // tolerance allows for the error in converting between the clocks.
-      if (this.processes.isFollowed(projectId, keys, at + toRegistryClockMs - clockToleranceMs)) return 'followed';
+  #localFollowing({ scopes }: FollowersQuery): readonly Following[] {
+    return scopes.map(({ projectId, keys }) => {
+      if (this.processes.isFollowed(projectId, keys)) return 'followed';
       return this.rolloutSurvey.statusFor(projectId).isStarting ? 'uncertain' : 'unfollowed';
     });
   }

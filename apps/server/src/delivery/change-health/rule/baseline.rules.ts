@@ -10,17 +10,18 @@
 // events, and `earlierRates` the good events per second. A signal with too few events has no rate.
 // Times are epoch milliseconds on the leader's clock.
 import type { Counters } from '../../instances/counters.rules';
-import { baselineOf, minSampleSize } from '../../judging/baseline.rules';
+import { baselineOf, maxOwnShare, minSampleSize } from '../../judging/baseline.rules';
 import { summarizeEarlierEnds } from '../../judging/earlier-ends.rules';
 import { splitByEnd } from '../../judging/pools.rules';
-import { youthMs } from '../../judging/process.rules';
+import { silentAfterMs, youthMs } from '../../judging/process.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
 import { hasLeftCleanly } from './app-view.rules';
-import { clockToleranceMs, followedUntil } from './evidence.rules';
+import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { isInRollout } from './rollout-holders.rules';
+import { mayBeCold } from './running-values.rules';
 import { counterPeriods, isOngoing } from './window.rules';
 import type { Failure, HealthWindow, WatchedApp } from './window.rules';
 
@@ -51,8 +52,9 @@ export function openApp(app: string, processes: readonly WatchedProcess[], { sta
   const endedYoung = ended.filter((process) => process.lastSeenAt - process.startedAt < youthMs);
   const { earlierLossRate, isShortLived } = summarizeEarlierEnds(endedYoung, running, startedAt);
   // A supervisor such as gunicorn may have been replacing all its workers at that time, which does not make the app
-  // short-lived. `followedUntil` extends the life of such a worker by 30 s.
-  const isBetweenWorkers = running.length === 0 && earlier.some((process) => followedUntil(process) >= startedAt);
+  // short-lived.
+  const isBetweenWorkers =
+    running.length === 0 && earlier.some(({ pool, lastSeenAt }) => pool && startedAt - lastSeenAt <= silentAfterMs);
   return { app, earlierLossRate, isShortLived: isShortLived && !isBetweenWorkers, work: [], failures: [] };
 }
 
@@ -96,9 +98,9 @@ function earlierCountsOf(process: WatchedProcess, { window, restarts }: AppConte
 export function withBaseline(context: AppContext): WatchedApp {
   const { app, window, processes, restarts } = context;
   const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
-  const earlier = processes
-    .flatMap((process) => earlierCountsOf(process, context) ?? [])
-    .filter(({ seconds }) => seconds > 0);
+  const listCounts = (some: readonly WatchedProcess[]): readonly Counters[] =>
+    some.flatMap((process) => earlierCountsOf(process, context) ?? []).filter(({ seconds }) => seconds > 0);
+  const earlier = listCounts(processes);
   // An app that had just started at the change may have enough events by its restart. So a restart takes the baseline
   // again for the signals that have no rate yet.
   const knownBySignal = restarts.length > 0 ? app.earlierRates : app.before;
@@ -106,6 +108,8 @@ export function withBaseline(context: AppContext): WatchedApp {
   const missing = signalsIn(earlier, known).filter((signal) => !known.includes(signal));
   if (missing.length === 0) return app;
 
+  const justBefore = { from: window.startedAt - counterPeriods.recentMs, to: window.startedAt };
+  const warm = listCounts(processes.filter((process) => !mayBeCold(process, justBefore)));
   const before = { ...app.before };
   const earlierShares = { ...app.earlierShares };
   const earlierRates = { ...app.earlierRates };
@@ -114,7 +118,9 @@ export function withBaseline(context: AppContext): WatchedApp {
     // The last argument is the app's existing baseline, which is empty because it is being taken here.
     const { badPerEvent, goodRate } = baselineOf(signal, work, {});
     before[signal] = { all: work.all, bad: work.bad };
-    earlierShares[signal] = badPerEvent;
+    // Cold starts can be all the work so far, and must not excuse an outage.
+    const maxShare = Math.max(maxOwnShare, baselineOf(signal, sumWork(signal, warm), {}).badPerEvent);
+    earlierShares[signal] = isFailureSignal(signal) ? Math.min(badPerEvent, maxShare) : badPerEvent;
     if (goodRate !== undefined) earlierRates[signal] = goodRate;
   }
   // `recent` covers the 20 s before the newest change, and so shows whether an outage in the baseline had ended by

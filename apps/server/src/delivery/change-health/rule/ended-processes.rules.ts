@@ -24,6 +24,7 @@ import { clockToleranceMs, followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { mayHaveChange, valuesOf } from './running-values.rules';
 import type { AppProcess } from './running-values.rules';
+import { findSuspects } from './suspects.rules';
 import { reportMs } from './window.rules';
 import type { NotedChange, UntestedChange } from './window.rules';
 
@@ -41,7 +42,7 @@ export const holdersOf = ({ processes }: AppView): readonly ObservedProcess[] =>
  * Returns the untested changes that the ended processes ran, and those that the app may use: a change can crash every
  * process before one of them has reported that it read the change.
  */
-function findChangesOf(ended: readonly AppProcess[], context: AppContext): readonly UntestedChange[] {
+export function findChangesOf(ended: readonly AppProcess[], context: AppContext): readonly UntestedChange[] {
   const { changes, readChanges, untested, processes } = context;
   const read = new Set(readChanges.map(({ index }) => index));
   const mayBeRead = (change: NotedChange): boolean => {
@@ -170,8 +171,10 @@ export function findEndedProcesses(context: AppContext, view: AppView): readonly
 
   // Clean exits count only if no process is left, not even one that was not asked to report.
   if (view.processes.some((process) => isLive(process, view.now))) return [];
-  return judgeExits(view).map((finding) => ({
+  const exits = judgeExits(view).map((finding) => ({
     ...toSymptom('exits', holdersOf(view), context, view),
     isConclusive: finding.isConclusive,
   }));
+  // Without a suspect, someone has simply stopped the app.
+  return exits.filter((symptom) => findSuspects(symptom, context.app).length > 0);
 }

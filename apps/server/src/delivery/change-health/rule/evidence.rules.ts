@@ -5,7 +5,7 @@
 //   reports its work and which of those configs it uses.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import type { Counters } from '../../instances/counters.rules';
-import { mergeProcess, silentAfterMs } from '../../judging/process.rules';
+import { mergeProcess } from '../../judging/process.rules';
 import type { Process } from '../../judging/process.rules';
 
 /** A reporter sends this every five seconds. */
@@ -68,7 +68,7 @@ export interface WindowEvidence {
   /** The connected processes that can report, and those that ended in the last ten minutes, even before the window. */
   readonly processes: readonly WatchedProcess[];
   readonly failedRestarts?: readonly FailedRestart[];
-  /** When the newest of the project's running rollouts began. Undefined if none is running. */
+  /** When the project's newest rollout began, which may have been halted since. */
   readonly rolloutStartedAt?: number | undefined;
   /** Whether reports may be missing, as when a node is unreachable or the leader is new. */
   readonly hasGap: boolean;
@@ -79,13 +79,6 @@ export interface WindowEvidence {
  * milliseconds apart, and different nodes may have timed them.
  */
 export const clockToleranceMs = 500;
-
-/**
- * Returns until when a process counts as following its configs. For a worker of a pool, such as gunicorn's, that is a
- * while after its end, because all workers may be restarting together.
- */
-export const followedUntil = ({ pool, lastSeenAt }: Pick<Process, 'pool' | 'lastSeenAt'>): number =>
-  lastSeenAt + (pool ? silentAfterMs : 0);
 
 export const followsAny = (process: WatchedProcess, keys: readonly string[]): boolean =>
   keys.some((key) => process.keys?.includes(key) ?? true);

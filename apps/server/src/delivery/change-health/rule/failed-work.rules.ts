@@ -11,7 +11,7 @@
 //
 // In each step, `judgeApp` in verdict.rules.ts calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this
 // order. Its `view` is the same app in the form that the rules in ../../judging take.
-import { addCounts, noCount } from '../../instances/counters.rules';
+import { addCounts, noCount, noCounters } from '../../instances/counters.rules';
 import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
@@ -26,7 +26,7 @@ import { listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { isInRollout } from './rollout-holders.rules';
-import { mayHaveChange } from './running-values.rules';
+import { mayBeCold, mayHaveChange } from './running-values.rules';
 import { samplesIn } from './samples.rules';
 import type { StepWork } from './samples.rules';
 import { counterPeriods, recentWorkMs, reportMs } from './window.rules';
@@ -40,6 +40,8 @@ interface FailureRun {
   readonly badCount: number;
   /** The events since `lastBadAt`. */
   readonly goodCount: number;
+  /** Whether only services that had just started have failed. */
+  readonly isCold: boolean;
   /** For the log index of each untested change, the work of the processes with it and without it. */
   readonly workByChange: ReadonlyMap<number, Readonly<Record<'with' | 'without', Count>>>;
 }
@@ -85,7 +87,7 @@ export function findPriorFailures(context: AppContext): readonly PriorFailure[] 
   // a failure that is over.
   const followsRecovery = ({ at }: NotedChange): boolean =>
     app.clearedAt !== undefined && at - recentMs < app.clearedAt;
-  // So does a failure that good work has followed, such as a cold start. It must not date a later one.
+  // So does a failure that good work has followed, such as a short incident. It must not date a later one.
   const hasWorkedSince = ({ index, at }: NotedChange): boolean =>
     sumCountedWork(app.work, { index, keys: [] }, { from: at, to: Infinity }).healthyMs >= recentMs;
   return changes
@@ -97,9 +99,11 @@ export function findPriorFailures(context: AppContext): readonly PriorFailure[] 
 const justBefore = (at: number): number => at - 1;
 
 function findFailuresBefore(change: NotedChange, context: AppContext): readonly PriorFailure[] {
-  // Failures with a rollout's candidate do not show that the published values were failing.
+  const period = { from: change.at - recentMs, to: change.at };
+  // Neither a cold start nor a rollout's candidate shows that the published values were failing.
   const recent = context.processes
-    .filter((process) => process.report?.change === change.index && !isInRollout(process, change.at - recentMs))
+    .filter(({ report }) => report?.change === change.index)
+    .filter((process) => !isInRollout(process, period.from) && !mayBeCold(process, period))
     .flatMap(({ report }) => report?.counters?.recent ?? []);
   return signalsIn(recent)
     .filter(isFailureSignal)
@@ -161,6 +165,17 @@ function forgetEndedRun(track: Track, { readChanges, processes, window }: AppCon
   return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: run.lastBadAt } : track;
 }
 
+/** A cold start must neither date nor dilute a failure of the values that come after it. Only its debt stays. */
+function restartColdRun(track: Track, now: number): Track {
+  const { scorecard, run } = track;
+  if (!run?.isCold) return track;
+  return {
+    ...track,
+    scorecard: withoutEpisode(scorecard, scorecard.holders.debt),
+    run: { ...run, onsetAt: now, workByChange: new Map() },
+  };
+}
+
 const withoutEpisode = (scorecard: Scorecard, debt: number): Scorecard =>
   scorecard.episode ? { ...scorecard, holders: { ...scorecard.holders, debt }, episode: undefined } : scorecard;
 
@@ -172,7 +187,9 @@ export function stepTracks(
   step: TrackStep,
 ): readonly Track[] {
   const { window, watchedSince, now } = context;
-  const tracks = previous.map((track) => forgetEndedRun(track, context));
+  const tracks = previous
+    .map((track) => forgetEndedRun(track, context))
+    .map((track) => (step.hasNewChange ? restartColdRun(track, now) : track));
   const lastChangeAt = listArrivals(context).at(-1)?.at ?? window.startedAt;
   const known = tracks.map(({ scorecard }) => scorecard);
   const scorecards = stepAppScorecards(view.app, known, step.samples, {
@@ -208,14 +225,27 @@ function stepRun(
   const newest = samples.filter(({ isPending }) => !isPending);
   // The shortfall is the failed work beyond what the baseline allows.
   const isFailing = all.shortfall > 0 || scoreSamples(signal, newest, context.app).shortfall > 0;
-  if (!isFailing) return run && { ...run, goodCount: run.goodCount + all.work.all };
+  if (!isFailing) return run && { ...run, goodCount: run.goodCount + countEvents(scorecard, step) };
   return {
     onsetAt: run?.onsetAt ?? inheritedSuspicionOf(context) ?? step.until,
     lastBadAt: step.until,
     badCount: (run?.badCount ?? 0) + all.work.bad,
     goodCount: 0,
+    isCold: (run?.isCold ?? true) && !hasWarmFailure(signal, context, step),
     workByChange: addWorkByChange(run, scorecard, context, step),
   };
+}
+
+/** It includes the work with a rollout's candidate, or a run could not end while all instances are holders. */
+function countEvents({ signal, group }: Scorecard, { newWork }: TrackStep): number {
+  const counters = newWork.filter(({ process }) => isInScope(process, group)).map(({ work }) => work);
+  return sumWork(signal, counters).all;
+}
+
+function hasWarmFailure(signal: string, { app }: AppContext, { judgedWork }: TrackStep): boolean {
+  const warm = judgedWork.filter(({ process, from, at }) => !mayBeCold(process, { from, to: at }));
+  const samples = warm.map(({ work }) => ({ before: noCounters, work }));
+  return scoreSamples(signal, samples, app).shortfall > 0;
 }
 
 function addWorkByChange(
@@ -271,9 +301,9 @@ function backdate(track: Track, { priorFailures }: TrackStep): Track {
   if (!run)
     return {
       ...track,
-      run: { onsetAt, lastBadAt: onsetAt, badCount: count.bad, goodCount: 0, workByChange: new Map() },
+      run: { onsetAt, lastBadAt: onsetAt, badCount: count.bad, goodCount: 0, isCold: false, workByChange: new Map() },
     };
-  return onsetAt < run.onsetAt ? { ...track, run: { ...run, onsetAt } } : track;
+  return onsetAt < run.onsetAt ? { ...track, run: { ...run, onsetAt, isCold: false } } : track;
 }
 
 /** Returns whether the debt of a run reached a new peak in the last step, even if it is not suspicious yet. */

@@ -19,6 +19,9 @@ export const isServiceFailure = ({ signal }: Pick<Failure, 'signal'>): boolean =
 export const hasEndedProcesses = ({ signal }: Pick<Failure, 'signal'>): boolean =>
   signal === 'losses' || signal === 'exits';
 
+/** Failing responses and ended processes can explain any other failure of work. */
+export const isOutage = (failure: Failure): boolean => failure.signal === 'responses' || hasEndedProcesses(failure);
+
 /** For a failure that agents report, `after` counts instances: the `bad` ones out of `all`. */
 export const isServiceOutage = (failure: Failure): boolean =>
   isServiceFailure(failure) && failure.after.bad >= minUnhealthyShare * failure.after.all;

@@ -108,9 +108,11 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
 
 /** A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it. */
 function awaitsSuccessor({ index, keys }: UntestedChange, { window, app, untested }: AppContext): boolean {
-  const wasSuspect = app.failures.some(({ suspects }) => suspects.includes(index));
   const successor = untested.find((later) => later.index > index && later.keys.some((key) => keys.includes(key)));
   if (!successor) return false;
+  const wasSuspect = app.failures.some(
+    (failure) => failure.suspects.includes(index) && (failure.recoveredAt ?? Infinity) >= successor.at,
+  );
   const wasReplacedDuringSigns = window.keys.some(
     ({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at,
   );

@@ -7,11 +7,13 @@
 import { groupBy } from '../../../common/group-by';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
 import type { AppContext, Symptom } from './app-context.rules';
+import { findChangesOf } from './ended-processes.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { ReportedFailure, WatchedProcess } from './evidence.rules';
 import { isServiceFailure, minUnhealthyShare } from './failure-kinds.rules';
 import { isInRollout } from './rollout-holders.rules';
 import type { AppProcess } from './running-values.rules';
+import { reportMs } from './window.rules';
 import type { NotedChange, UntestedChange } from './window.rules';
 
 interface FailureReport extends ReportedFailure, Pick<WatchedProcess, 'instance'> {
@@ -26,7 +28,7 @@ export const runningOf = ({ processes, now }: AppContext): readonly AppProcess[]
 /** Adds the restarts that failed in a turn, whose processes may no longer run, to the running ones' reports. */
 export const failureReportsOf = (
   running: readonly WatchedProcess[],
-  { failedRestarts }: AppContext,
+  { failedRestarts }: Pick<AppContext, 'failedRestarts'>,
 ): readonly FailureReport[] => [
   ...running.flatMap(({ instance, failures }) => failures.map((failure) => ({ ...failure, instance }))),
   ...failedRestarts,
@@ -49,20 +51,28 @@ const withoutRolloutCrashes = (process: WatchedProcess): WatchedProcess => ({
   failures: process.failures.filter(({ kind, at }) => kind !== 'crash' || !isInRollout(process, at)),
 });
 
+/** Returns the processes that the instance of a report had at that time. */
+const findSourcesOf = ({ instance, at }: FailureReport, { processes }: AppContext): readonly AppProcess[] =>
+  processes.filter(
+    (process) => process.instance === instance && process.startedAt <= at && at <= process.lastSeenAt + reportMs,
+  );
+
 /**
- * A failed service is explained by the untested changes of the configs that its agent names. A value that could not be
+ * A failed service is explained by all untested changes that it ran, which can be more than its turn was for. A value that could not be
  * parsed or started with is a suspect itself, even if it has worked elsewhere.
  */
 function findNamedChanges(
   reports: readonly FailureReport[],
   onsetAt: number,
-  { changes, untested, restarts }: AppContext,
+  context: AppContext,
 ): readonly UntestedChange[] {
+  const { changes, untested, restarts } = context;
   const isNamedBy = ({ key, index = Infinity }: FailureReport, change: NotedChange): boolean =>
     change.keys.includes(key) && change.index <= index && change.at <= onsetAt;
   const ofService = reports.filter(({ kind }) => isServiceFailure({ signal: kind }));
   const named = untested.filter((change) => ofService.some((report) => isNamedBy(report, change)));
-  if (named.length > 0) return named;
+  const sources = ofService.flatMap((report) => findSourcesOf(report, context));
+  if (named.length > 0) return [...new Set([...named, ...findChangesOf(sources, context)])];
   const newestFirst = [...untested, ...changes, ...restarts.map(({ change }) => change)].sort(
     (a, b) => b.index - a.index,
   );
@@ -74,7 +84,13 @@ function findNamedChanges(
 export function findReportedFailures(context: AppContext): readonly Symptom[] {
   const { window } = context;
   const running = runningOf(context);
-  const reported = failureReportsOf(running.map(withoutRolloutCrashes), context).toSorted((a, b) => a.at - b.at);
+  // A service restarts with its latest values, which can include a candidate that its turn was not for.
+  const failedRestarts = context.failedRestarts.filter(
+    (failed) => !findSourcesOf(failed, context).some((process) => isInRollout(process, failed.at)),
+  );
+  const reported = failureReportsOf(running.map(withoutRolloutCrashes), { failedRestarts }).toSorted(
+    (a, b) => a.at - b.at,
+  );
   const reportsByKey = groupBy(reported, ({ key }) => key);
   // `window.keys` has the latest changed config first. If several configs share a failure, that one gives it its `key`.
   return window.keys.flatMap(({ key }) => {

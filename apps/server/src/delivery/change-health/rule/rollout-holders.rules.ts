@@ -37,21 +37,19 @@ export function isInRollout(process: WatchedProcess, at: number): boolean {
   return sinceCandidateMs < candidateAftermathMs || mayStillBeStarting || keepsCandidate(process);
 }
 
-/** Returns whether a published change has reached the app since a running rollout began. */
-export const hasFollowedRollout = (untested: readonly UntestedChange[], rolloutStartedAt = Infinity): boolean =>
-  untested.some(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt);
+/** Returns the published changes that have reached the app since its newest rollout began. */
+export const selectFollowingRollout = (
+  untested: readonly UntestedChange[],
+  rolloutStartedAt = Infinity,
+): readonly UntestedChange[] =>
+  untested.filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt);
 
-/** Presents a holder of a running rollout as a process that has only published values. */
+/** Presents a current or former holder of the newest rollout as a process that has only published values. */
 export function withoutCandidate<Process extends WatchedProcess>(
   process: Process,
   rolloutStartedAt = Infinity,
 ): Process {
-  const { heldCandidateAt, loads, lastSeenAt } = process;
-  if (lastSeenAt < rolloutStartedAt) return process;
-  const isHolder = heldCandidateAt !== null && lastSeenAt - heldCandidateAt < clockToleranceMs;
-  return {
-    ...process,
-    heldCandidateAt: isHolder ? null : heldCandidateAt,
-    loads: loads?.map((load) => ({ ...load, candidates: [] })),
-  };
+  if (process.lastSeenAt < rolloutStartedAt) return process;
+  const loads = process.loads?.map((load) => ({ ...load, candidates: [] }));
+  return { ...process, heldCandidateAt: null, haltedKeys: undefined, loads };
 }

@@ -10,7 +10,7 @@ import type { PoolStarts } from './pool-starts.rules';
 import { followsAny } from './evidence.rules';
 import type { WatchedProcess } from './evidence.rules';
 import { pendingByInstance } from './pending.rules';
-import type { MissingChanges, NotedChange } from './window.rules';
+import type { MissingChanges, NotedChange, Period } from './window.rules';
 
 /** A process, with the sources of its values. */
 export interface AppProcess extends WatchedProcess {
@@ -19,6 +19,8 @@ export interface AppProcess extends WatchedProcess {
   readonly pendingKeys: readonly string[];
   /** When it read those configs, or -Infinity if it has older values than its start suggests. */
   readonly readAt: number;
+  /** When the process, or the first worker of its pool, started. */
+  readonly serviceStartedAt: number;
 }
 
 /** The values of a process at one time. */
@@ -52,13 +54,22 @@ export function toAppProcesses(
     // unless a rollout's candidate has made it pending.
     const hasChangedSince = (key: string): boolean => changes.some(({ at, keys }) => at > since && keys.includes(key));
     const readAt = process.heldCandidateAt !== null || pendingKeys.every(hasChangedSince) ? since : -Infinity;
-    return { ...process, agent: agents.get(instance), pendingKeys, readAt };
+    return { ...process, agent: agents.get(instance), pendingKeys, readAt, serviceStartedAt: since };
   });
 }
 
 export function valuesOf(process: AppProcess, at: number): RunningValues {
   const { agent, pendingKeys, readAt } = process;
   return { agent, pendingKeys, readAt, at, agentIndex: loadAt(process, at)?.index ?? 0 };
+}
+
+/** A service can take this long from its start until it works, for example to fill its connection pool. */
+const coldStartMs = 45_000;
+
+/** Returns whether the failures of a process in this period may be those of a cold start. */
+export function mayBeCold({ loads, serviceStartedAt }: AppProcess, { from, to }: Period): boolean {
+  const startTimes = loads?.map(({ at }) => at) ?? [serviceStartedAt];
+  return startTimes.some((at) => from - coldStartMs < at && at <= to);
 }
 
 const isFromAgent = ({ agent }: RunningValues, key: string): boolean => agent !== undefined && followsAny(agent, [key]);

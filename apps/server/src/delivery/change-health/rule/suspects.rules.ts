@@ -3,7 +3,7 @@
 // minutes are less likely causes. window.rules.ts defines the other terms.
 import { listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
-import { hasEndedProcesses, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
+import { isOutage, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
 import { maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, NotedChange, UntestedChange, WatchedApp } from './window.rules';
 
@@ -18,12 +18,11 @@ export function isSameKind(known: Failure, { failure }: Symptom): boolean {
  * show in many signals, whereas one failing job must not hide a change that breaks every response.
  */
 export function covers(known: Failure, symptom: Symptom): boolean {
-  const isOutage = known.signal === 'responses' || hasEndedProcesses(known);
   // Failed reloads and crashes that agents report on many instances (`isServiceOutage`) explain only more of the same.
-  if (isServiceFailure(symptom.failure)) return isOutage || isServiceOutage(known);
+  if (isServiceFailure(symptom.failure)) return isOutage(known) || isServiceOutage(known);
   // No other failure explains a config that could not be parsed, or a listener that threw.
   if (symptom.failure.key !== undefined) return false;
-  return isOutage || isSameKind(known, symptom);
+  return isOutage(known) || isSameKind(known, symptom);
 }
 
 /** Returns the changes that arrived before the symptom, while the app was well. The newest comes first. */

@@ -38,7 +38,7 @@ import { hasChange } from './running-values.rules';
 import { takeSamples } from './samples.rules';
 import type { LastReports } from './samples.rules';
 import { covers, findSuspects, indexesOf, isSameKind, toFailure } from './suspects.rules';
-import { isOngoing, watchMs } from './window.rules';
+import { isFailingNow, isOngoing, watchMs } from './window.rules';
 import type { Failure, LastGood, WatchedApp } from './window.rules';
 import { noLatestWork, stepLatestWork, toGate } from './working.rules';
 import type { LatestWork } from './working.rules';
@@ -94,7 +94,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
     priorFailures: findPriorFailures(context),
     hasNewChange: runningIndexes.some((index) => !previous.runningIndexes.includes(index)),
   };
-  const latestWork = stepLatestWork(previous.latestWork, step.newWork, context);
+  const latestWork = stepLatestWork(previous.latestWork, step, context);
   const recentCounts = stepRecentCounts(previous.recentCounts, step.newWork, context);
   const allTracks = stepTracks(previous.tracks, context, view, step);
   // The good work of the other instances proves no recovery while one still fails, or is down.
@@ -139,7 +139,7 @@ function judgeSymptoms(context: AppContext, view: AppView, tracks: readonly Trac
     .reduce((known, symptom) => addFailure({ ...context, app: known }, symptom), context.app);
   const suspicions = symptoms.filter((symptom) => !isPartOfOngoingFailure(symptom, app));
 
-  const isFailing = app.failures.filter(isOngoing).some(affectsWholeApp);
+  const isFailing = app.failures.filter(isFailingNow).some(affectsWholeApp);
   const worksWell = !isFailing && !tracks.some(isDeteriorating);
   const suspicious = tracks.map(({ scorecard }) => scorecard).filter((it) => isSuspicious(it, view));
   return {

@@ -8,15 +8,15 @@ import { groupBy } from '../../../common/group-by';
 import { joinAgents } from '../../judging/agents.rules';
 import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOverBaselines, openApp } from './baseline.rules';
-import { clockToleranceMs, earliestOf, followedUntil, followsAny } from './evidence.rules';
+import { clockToleranceMs, earliestOf, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
 import { carryOverLastGood, findUntested, lastGoodOf } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { updatePoolStarts } from './pool-starts.rules';
 import type { PoolStarts } from './pool-starts.rules';
 import { followRestarts, followTurns, withRestarts } from './restarts.rules';
-import { hasFollowedRollout, withoutCandidate } from './rollout-holders.rules';
-import { toAppProcesses } from './running-values.rules';
+import { selectFollowingRollout, withoutCandidate } from './rollout-holders.rules';
+import { mayHaveChange, toAppProcesses, valuesOf } from './running-values.rules';
 import { indexesOf } from './suspects.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
@@ -154,13 +154,11 @@ const openLedger = (window: HealthWindow): WindowLedger => ({
 });
 
 /**
- * Returns whether the process followed the configs at the time of the change. It may have ended since, because the
- * change can crash every instance before the window opens.
+ * Returns whether the process followed the configs at the time of the change, or in the minutes before it. Its app can be
+ * between two starts then, and the change can crash every instance before the window opens.
  */
-const hasReceived = (process: WatchedProcess, { at, keys }: NotedChange): boolean =>
-  process.startedAt <= at + clockToleranceMs &&
-  at <= followedUntil(process) + clockToleranceMs &&
-  followsAny(process, keys);
+const hasFollowed = (process: WatchedProcess, { at, keys }: NotedChange): boolean =>
+  process.startedAt <= at + clockToleranceMs && followsAny(process, keys);
 
 /**
  * A window that a restart opens has no first change. It gets one without keys, dated just before the restart, because
@@ -179,7 +177,7 @@ function openIfFollowed({ window: previous, changes, appliedIndex, evidence }: S
   const followed = changes
     .filter(({ index }) => !previous || index > previous.lastChange.index)
     .filter(({ at }) => now - at <= maxOpeningDelayMs)
-    .filter((change) => processes.some((process) => hasReceived(process, change)));
+    .filter((change) => processes.some((process) => hasFollowed(process, change)));
   const first = followed[0] ?? placeholderFor(restarts, appliedIndex);
   if (!first) return withoutWrites(undefined);
   const empty: HealthWindow = {
@@ -302,8 +300,13 @@ function followApp(
   // A start with a candidate is also a start with the published values of all other configs.
   const starters = processes.map((process) => withoutCandidate(process, evidence.rolloutStartedAt));
   const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
-  // Holders also show whether a failure has ended.
-  const judged = isFailing || hasFollowedRollout(followed.untested, evidence.rolloutStartedAt) ? starters : processes;
+  const newerChanges = selectFollowingRollout(followed.untested, evidence.rolloutStartedAt);
+  const judged = processes.map((process) => {
+    const values = valuesOf(process, process.lastSeenAt);
+    // Holders also show whether a failure has ended.
+    const isJudged = isFailing || newerChanges.some((change) => mayHaveChange(values, change));
+    return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
+  });
   return { ...followed, processes: judged, failedRestarts, poolStarts };
 }
 

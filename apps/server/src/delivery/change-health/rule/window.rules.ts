@@ -51,7 +51,7 @@ export interface NotedChange {
   readonly keys: readonly string[];
   /** Set if `at` is the time of a restart that first used the change. */
   readonly isRestart?: true;
-  /** If a rollout has published it after all stages, the apps that had worked with it. */
+  /** If a rollout has published it after all stages, the apps in which that tested it. */
   readonly testedIn?: readonly string[] | undefined;
 }
 

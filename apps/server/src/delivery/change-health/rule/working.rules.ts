@@ -2,7 +2,9 @@
 // faster answer than a verdict, and neither blames a change. window.rules.ts defines the terms.
 // Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
+import { noCounters } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
+import { scoreSamples } from '../../judging/debt.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
@@ -15,7 +17,7 @@ import { sumCountedWork } from './counted-work.rules';
 import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
 import type { AppProcess } from './running-values.rules';
 import { countsRequests } from './samples.rules';
-import type { NewWork } from './samples.rules';
+import type { NewWork, StepWork } from './samples.rules';
 import { isOngoing, maxPauseMs, recentWorkMs, reportMs } from './window.rules';
 import type { Gate, UntestedChange } from './window.rules';
 
@@ -39,14 +41,22 @@ export const noLatestWork: LatestWork = { failingInstances: new Map(), goodCount
 /** The first restart with new values must do good work for this long. */
 const minProofMs = 10_000;
 
-export function stepLatestWork(previous: LatestWork, newWork: readonly NewWork[], context: AppContext): LatestWork {
+export function stepLatestWork(previous: LatestWork, step: StepWork, context: AppContext): LatestWork {
+  const { newWork } = step;
   const failingInstances = stepFailingInstances(previous.failingInstances, newWork, context);
-  if (failingInstances.size > 0) return { failingInstances, goodCount: 0 };
+  if (failingInstances.size > 0 || areHoldersFailing(step, context)) return { failingInstances, goodCount: 0 };
   const good = newWork.filter(({ isBehind, work }) => !isBehind && countSuccesses([work]) > 0);
   if (good.length === 0) return { ...previous, failingInstances };
   const goodCount = previous.goodCount + countSuccesses(good.map(({ work }) => work));
   const workedAt = goodCount >= minSampleSize ? Math.max(...good.map(({ at }) => at)) : undefined;
   return { failingInstances, goodCount, workedAt };
+}
+
+/** Work with a rollout's candidate raises no suspicion here, so the good work of other instances could hide its failures. */
+function areHoldersFailing({ newWork, judgedWork }: StepWork, { app }: AppContext): boolean {
+  const counters = newWork.filter((item) => !judgedWork.includes(item)).map(({ work }) => work);
+  const samples = counters.map((work) => ({ before: noCounters, work }));
+  return signalsIn(counters).some((signal) => scoreSamples(signal, samples, app).shortfall > 0);
 }
 
 /** Returns the instances that have failed to start, or have crashed as a part of an ongoing failure. */

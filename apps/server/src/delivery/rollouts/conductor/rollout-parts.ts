@@ -3,7 +3,7 @@
 // the app's instances call it `APP`. A `RolloutPart` translates between the two.
 // `RolloutEntity` is a rollout's stored row, and `Progress` its parsed state (see ../rule/progress.rules.ts).
 import { everLinkedOwnersOf } from '../../../content/secret-values/secret.rules';
-import { isActive, keysOf } from '../../../content/write-gate/rollout.rules';
+import { keysOf } from '../../../content/write-gate/rollout.rules';
 import type { RolloutEntity } from '../../../content/write-gate/tables/rollout.entity';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import type { StateView } from '../../../storage/consensus/state/state';
@@ -77,15 +77,6 @@ export function findPart(state: StateView, rollout: RolloutEntity, projectId: st
     keys,
     roleOf: (name) => roleOf(qualifyName(consumerName, name)),
   };
-}
-
-/** Returns whether the app's instances with the change are failing. `app` is the name without the consumer's. */
-export function hasFailingHolders({ rollout, progress, consumerName }: RolloutPart, app: string): boolean {
-  const qualifiedApp = qualifyApp(consumerName, app);
-  const appProgress = progress.apps.find((other) => other.app === qualifiedApp);
-  // `failingSince` has an entry for each signal that is failing now.
-  const failingSignals = Object.keys(appProgress?.failingSince ?? {});
-  return isActive(rollout) && failingSignals.length > 0;
 }
 
 /** Returns the project's part in its own rollouts and in those of the configs that it links, including halted ones. */
