@@ -85,6 +85,25 @@ describe('reported failures', () => {
     expect(project.transitions).toMatchObject([{ failure: { key: 'limits', suspects: [later, earlier] } }]);
   });
 
+  it('suspects every change that a failed service started with, and none if it also had a candidate', () => {
+    const planned = publishWithErrors(0, 10);
+    const unplanned = project.publish('limits');
+    project.run(3);
+    const [a, b] = project.processes;
+    const fail = (instance: string): void => {
+      project.failedRestarts = [
+        { app: 'web', instance, key: 'checkout', index: planned, kind: 'crash', at: project.now },
+      ];
+      project.run(10);
+    };
+    project.end(a!, { hasLeft: true, heldCandidateAt: project.now });
+    fail('a');
+    expect(project.transitions).toEqual([]);
+    project.end(b!, { hasLeft: true });
+    fail('b');
+    expect(project.transitions).toMatchObject([{ failure: { suspects: [unplanned, planned] } }]);
+  });
+
   it('sees no recovery from a failed start until that instance works again', () => {
     const bad = publishWithErrors(0, 5);
     project.end(project.processes[0]!, { hasLeft: true });

@@ -117,6 +117,14 @@ describe('lost processes', () => {
     expect(project.healthOf(index)?.apps).toMatchObject([{ state: 'worse', signal: 'exits' }]);
   });
 
+  it('raises no alarm if the app is stopped right after a fix', () => {
+    publishWithErrors(1, 40);
+    publishWithErrors(0, 25);
+    project.endAll({ hasLeft: true });
+    project.run(300);
+    expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'recovered' }]);
+  });
+
   it('counts no healthy time while another app may have crashed on the change', () => {
     const worker = project.start('w', { app: 'worker' });
     const index = project.publish();
@@ -151,6 +159,18 @@ describe('failed work', () => {
     project.ledger = undefined;
     project.run(590);
     expect(statesOf(bad, undo)).toEqual(['unknown', 'no-harm-seen']);
+  });
+
+  it('counts the good work that proves a recovery towards the last good values', () => {
+    const harmless = publishWithErrors(1, 40);
+    project.errorShare = 0;
+    project.run(75);
+    const bad = publishWithErrors(1, 30);
+    expect(project.transitions).toMatchObject([
+      { failure: { suspects: [harmless] } },
+      {},
+      { failure: { suspects: [bad] } },
+    ]);
   });
 
   it('lists ten suspects, the last one before the onset first', () => {
@@ -295,6 +315,30 @@ describe('failed work', () => {
   });
 });
 
+describe('a cold start', () => {
+  /** Replaces all instances with ones that fail everything for 15 s. */
+  function deploy(): void {
+    project.endAll({ hasLeft: true });
+    for (const name of ['c', 'd']) project.start(name);
+    project.errorShare = 1;
+    project.run(15);
+    project.errorShare = 0;
+  }
+
+  it('is neither a prior failure nor the baseline of the next change', () => {
+    deploy();
+    project.run(5);
+    expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
+  });
+
+  it('does not date the failure of a change that follows it without a pause', () => {
+    publishWithErrors(0, 100);
+    deploy();
+    const bad = publishWithErrors(1, 30);
+    expect(project.transitions).toMatchObject([{ failure: { suspects: [bad] } }]);
+  });
+});
+
 describe('rollouts', () => {
   it('blames no published change for the errors and crashes of holders', () => {
     publishWithErrors(0, 10);
@@ -311,6 +355,27 @@ describe('rollouts', () => {
     project.rolloutStartedAt = project.now;
     project.run(60);
     expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
+  });
+
+  it('blames such a change although its failures have halted the rollout', () => {
+    project.hasCandidate = true;
+    project.rolloutStartedAt = project.now;
+    project.run(60);
+    const bad = publishWithErrors(1, 10);
+    project.hasCandidate = false;
+    project.run(20);
+    expect(statesOf(bad)).toEqual(['worse']);
+  });
+
+  it('lists an app as working only while its holders work well', () => {
+    publishWithErrors(0, 100);
+    project.hasCandidate = true;
+    project.errorShare = 0.3;
+    project.run(15);
+    expect(workingAppsOf(project.ledger!.window, project.now)).toEqual([]);
+    project.errorShare = 0;
+    project.run(15);
+    expect(workingAppsOf(project.ledger!.window, project.now)).toEqual(['web']);
   });
 
   it('finds damage that begins after a rollout has finished', () => {
@@ -393,6 +458,15 @@ describe('the watch', () => {
     for (const process of project.processes) process.keys = ['limits'];
     expect(statesOf(publishWithErrors(1, 60))).toEqual([undefined]);
     expect(project.writeCount).toBe(0);
+  });
+
+  it('watches a change that is made between two starts of the app', () => {
+    project.endAll({ hasLeft: true });
+    project.run(60);
+    const bad = publishWithErrors(1, 20);
+    project.start('a');
+    project.run(35);
+    expect(statesOf(bad)).toEqual(['worse']);
   });
 
   it('cannot tell if a busy app stops getting work, although another one works', () => {
