@@ -190,7 +190,7 @@ export interface RolloutStatement {
   readonly reason: string | null;
   readonly waitingFor: string | null;
   readonly untested?: string | null;
-  readonly recovery: { readonly state: string; readonly final?: boolean } | null;
+  readonly recovery: { readonly state: string; readonly final?: boolean; readonly gone?: readonly string[] } | null;
   /** The exit code of the `cg` command that follows the rollout. Absent while it still waits. */
   readonly exitCode?: number;
   /** The sum of `apps[].total`. */

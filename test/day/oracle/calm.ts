@@ -1,11 +1,12 @@
 // Invariant 8: clean stops and scaling raise no alarm, and instance counts are exact. At most 1% of harmless changes
 // are blamed.
 import { formatTime, takesTurns } from '../history';
+import type { Announcement } from '../world';
 import type { Finding } from './finding';
 import { findBlames, hasAlarm } from './outages';
 import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
-import type { Period, Run, TimedStatements, Timeline } from './timeline';
+import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
 
 const operations = ['stop-app', 'start-app', 'scale-in', 'scale-out', 'deploy', 'restart'] as const;
 const alarmTypes = ['health.worsened', 'rollout.halted', 'restarts.stopped'];
@@ -24,7 +25,7 @@ export function checkOperations(day: Timeline): readonly Finding[] {
   return day.stepsOf(operations).flatMap(({ at, action }): Finding | [] => {
     const nextAt = day.stepsOf(operations, at + 1)[0]?.at ?? Infinity;
     const alarms = within(day.announcements, at, Math.min(nextAt, at + maxVerdictDelayMs));
-    const alarm = alarms.find(({ type }) => alarmTypes.includes(type));
+    const alarm = alarms.find((it) => alarmTypes.includes(it.type) && !announcesOverwrite(day, it));
     if (hasReason(day, alarm?.at ?? at)) return [];
     if (alarm && hadColdOutage(day, alarm.at)) return { check, at, exemption: coldOutage };
     if (alarm && wasStoppedAfterChange(day, alarm.at)) return { check, at, exemption: stopAfterChange };
@@ -97,12 +98,19 @@ export function checkHarmlessChanges(day: Timeline): readonly Finding[] {
     });
   const staged = day.rollouts
     .filter(({ publish }) => publish.effect === 'harmless' && day.runs.some((run) => hasLoaded(run, publish.edit)))
-    .filter(({ result }) => result.state === 'halted')
+    .filter((rollout) => rollout.result.state === 'halted' && !wasOverwritten(rollout))
     .map(({ publish, from, to, result }) =>
       judgeBlame(day, `${publish.edit} halted: ${result.reason}`, { from, to }, to),
     );
   return [...published, ...staged];
 }
+
+/** A write to one of its configs halts a rollout immediately, which blames nothing. */
+const wasOverwritten = ({ result }: Rollout): boolean => / was changed by /.test(result.reason ?? '');
+
+const announcesOverwrite = (day: Timeline, { type, at }: Announcement): boolean =>
+  type === 'rollout.halted' &&
+  day.rollouts.some((rollout) => wasOverwritten(rollout) && Math.abs(rollout.to - at) < 5_000);
 
 /** Until a change has proved itself, nothing but timing tells it from another cause of a failure. */
 function judgeBlame(day: Timeline, blame: string, untested: Period, blamedAt: number | undefined): Finding {

@@ -44,21 +44,37 @@ function checkConfirmation(day: Timeline, rollout: Rollout): Finding | undefined
         at: from,
         measurement: { name: 'good work to a recovery', ms: Math.max(0, confirmed.at - from) },
       };
+    if (awaitsRemovedInstance(day, rollout, nextAt))
+      return { check, at: deadline, exemption: 'a picked instance was removed or replaced under another name' };
     const violation = `the recovery from ${rollout.publish.edit} was not confirmed`;
     return { check, at: deadline, violation: `${violation} after good work since ${formatTime(from)}` };
   }
   return undefined;
 }
 
-function checkFormerHolders(day: Timeline, { publish, statements }: Rollout): Finding | undefined {
+/** Only the product knows its picks, because an instance that reads at startup does not show that it was one. */
+function awaitsRemovedInstance(day: Timeline, { statements }: Rollout, at: number): boolean {
+  const gone = statements.findLast((statement) => statement.at <= at)?.recovery?.gone ?? [];
+  return gone.some((name) => wasRemoved(day, name.slice(name.indexOf('/') + 1), at));
+}
+
+/** Whether the operator had stopped the instance permanently by that time. */
+function wasRemoved(day: Timeline, instance: string, at: number): boolean {
+  const last = day.runs.findLast((run) => run.instance === instance);
+  return last?.endedBy === 'stop' && last.to <= at;
+}
+
+function checkFormerHolders(day: Timeline, { publish, statements, to: haltedAt }: Rollout): Finding | undefined {
   const at = statements.find(({ recovery }) => recovery?.state === 'recovered')?.at;
   if (at === undefined) return undefined;
   const holders = new Set(day.runs.filter((run) => hasLoaded(run, publish.edit)).map(({ instance }) => instance));
   const failing = findInstanceOutages(day).filter(({ from, to }) => from <= at - reportingMs && to >= at);
   const up = day.runs.filter(({ readyAt, to }) => readyAt <= at && to > at - reportingMs);
-  const unwell = [...holders].filter(
-    (name) => failing.some(({ instance }) => instance === name) || !up.some(({ instance }) => instance === name),
-  );
+  const unwell = [...holders]
+    .filter((name) => !wasRemoved(day, name, haltedAt))
+    .filter(
+      (name) => failing.some(({ instance }) => instance === name) || !up.some(({ instance }) => instance === name),
+    );
   const violation = `the rollout of ${publish.edit} had recovered while ${unwell.join(', ')} failed or was down`;
   return { check: '6 no recovery while it fails', at, violation: unwell.length > 0 ? violation : undefined };
 }

@@ -41,6 +41,10 @@ export function toSignalBaseline(signal: string, { all, bad, seconds }: Work): S
   return { badPerEvent: paddedMeanMs, goodRate: toRate(all) };
 }
 
+/** An app without a baseline in the signal is not known to have been healthy. */
+export const wasAppHealthy = (signal: string, { earlierShares }: AppBaseline): boolean =>
+  (earlierShares?.[signal] ?? Infinity) < healthyShare;
+
 /**
  * Returns the baseline for the processes whose own earlier counts are `before`. It takes the more tolerant value from
  * the two sources: the higher failure share, and the lower throughput.
@@ -53,8 +57,8 @@ export function baselineOf(signal: string, before: Work, app: AppBaseline): Sign
   // `maxOwnShare` keeps such an outage from becoming the baseline of those instances. It does not apply to latency,
   // which is in milliseconds, or to an app that was already unhealthy, for which a high share may be normal.
   const isShare = signal !== 'latency';
-  const wasAppHealthy = appBadPerEvent !== undefined && appBadPerEvent < healthyShare;
-  const ownBadPerEvent = isShare && wasAppHealthy ? Math.min(own.badPerEvent, maxOwnShare) : own.badPerEvent;
+  const ownBadPerEvent =
+    isShare && wasAppHealthy(signal, app) ? Math.min(own.badPerEvent, maxOwnShare) : own.badPerEvent;
   return {
     badPerEvent: Math.max(ownBadPerEvent, appBadPerEvent ?? 0),
     goodRate: own.goodRate === undefined ? appRate : Math.min(own.goodRate, appRate ?? Infinity),

@@ -16,7 +16,7 @@
 // Times are epoch milliseconds on the leader's clock.
 import { noCount } from '../instances/counters.rules';
 import type { Count } from '../instances/counters.rules';
-import { earlierShareOf, failingShare, healthyShare, wasFailingBefore } from './baseline.rules';
+import { earlierShareOf, failingShare, healthyShare, wasAppHealthy, wasFailingBefore } from './baseline.rules';
 import { suspiciousDebt } from './debt.rules';
 import { findIsolatedFailure } from './outlier.rules';
 import { isCurrentHolder, isPending, reportOf } from './process.rules';
@@ -116,7 +116,7 @@ function waitMsOf(view: AppView, scorecard: SuspiciousScorecard): number {
   return scaleToStage(waitMs, trial);
 }
 
-const hasMostlyFailed = ({ all, bad }: Count): boolean => bad > failingShare * all;
+export const hasMostlyFailed = ({ all, bad }: Count): boolean => bad > failingShare * all;
 
 /** Returns whether the app's work also fails without the change: it did so before, or does so in the controls. */
 export function failsWithoutChange({ signal, before, episode }: Scorecard, app: AppBaseline): boolean {
@@ -131,6 +131,7 @@ function isNewOutage(view: AppView, scorecard: SuspiciousScorecard): boolean {
 
 /** Pending holders may still be failing with the old values, if failures were frequent before the change. */
 function mayAwaitFix({ app, processes, now }: AppView, { signal, before }: Scorecard): boolean {
+  if (wasAppHealthy(signal, app)) return false;
   const pending = processes.filter((process) => isCurrentHolder(process, now) && isPending(process));
   const totals = pending.flatMap((holder) => reportOf(holder)?.counters?.since ?? []);
   return hasMostlyFailed(sumWork(signal, totals)) && earlierShareOf(signal, before, app) >= healthyShare;

@@ -13,7 +13,7 @@ import { baselineOf } from './baseline.rules';
 import { kindOf, signalRules } from './signals.rules';
 import type { SignalBaseline } from './signals.rules';
 import type { AppBaseline } from './trial.rules';
-import { noWork, sumWork } from './work.rules';
+import { countSuccesses, noWork, sumWork } from './work.rules';
 
 export interface Streak {
   /** The total counters when the streak began. */
@@ -41,7 +41,6 @@ export interface SignalAtFailure {
 interface StreakContext {
   /** The baselines that were stored for the whole app before the change. */
   readonly app: AppBaseline;
-  /** The app's most important signal comes first. */
   readonly signals: readonly SignalAtFailure[];
   readonly now: number;
 }
@@ -55,7 +54,7 @@ interface EventQuota {
 export const newStreak: Streak = { start: noCounters, failedReports: 0, isProven: false };
 
 /** A streak must be long enough that this many of its events would have failed with the change. */
-const minAvoidedFailures = 8;
+export const minAvoidedFailures = 8;
 /** If no signal was harmed, there is no failure share to go by, so every event is assumed to have failed. */
 const minCountWithoutHarm = minAvoidedFailures;
 /** A failure that began late has a low share in the totals. This floor keeps the required streak within reach. */
@@ -93,17 +92,14 @@ function isSignalFailing(signal: string, counters: Counters, { app, signals }: S
   return shortfall > 0;
 }
 
-/** Requires events in each harmed signal or, if none was, in the app's most important signal. */
+/**
+ * Requires events in each harmed signal or, if none was, successful requests or jobs. Other signals prove nothing then,
+ * because a process counts its seconds without stalls even while it starts.
+ */
 function listEventQuotas(counters: Counters, signals: readonly SignalAtFailure[]): readonly EventQuota[] {
-  const countOf = (signal: string): number => counters.counts[signal]?.all ?? 0;
   const harmed = signals.filter(({ isHarmed }) => isHarmed);
-  if (harmed.length > 0)
-    return harmed.map((harm) => ({ count: countOf(harm.signal), minCount: minCountAfterHarm(harm) }));
-  const [main] = signals;
-  if (main) return [{ count: countOf(main.signal), minCount: minCountWithoutHarm }];
-  // A process can reject a change before any work is counted. Work in any signal then counts.
-  const largestCount = Math.max(0, ...Object.keys(counters.counts).map(countOf));
-  return [{ count: largestCount, minCount: minCountWithoutHarm }];
+  if (harmed.length === 0) return [{ count: countSuccesses([counters]), minCount: minCountWithoutHarm }];
+  return harmed.map((harm) => ({ count: counters.counts[harm.signal]?.all ?? 0, minCount: minCountAfterHarm(harm) }));
 }
 
 /** Returns the number of events of which `minAvoidedFailures` would have failed with the change. */

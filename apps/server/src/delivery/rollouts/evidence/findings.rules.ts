@@ -10,7 +10,7 @@ import { groupBy } from '../../../common/group-by';
 import type { Count } from '../../instances/counters.rules';
 import { baselineOf, hasBaseline, minSampleSize } from '../../judging/baseline.rules';
 import { isSuspicious } from '../../judging/failures.rules';
-import type { Scorecard } from '../../judging/scorecard.rules';
+import type { Episode, Scorecard } from '../../judging/scorecard.rules';
 import { isFailureSignal, kindOf, signalRules } from '../../judging/signals.rules';
 import type { SignalBaseline, SignalKind, Work } from '../../judging/signals.rules';
 import type { SignalAtFailure } from '../../judging/streak.rules';
@@ -38,6 +38,8 @@ export interface Row<Counts extends Count = Count> {
   /** The app's counts from before the rollout. */
   readonly before: Counts;
   readonly finding?: Finding | undefined;
+  /** The holders' counts since they began to fail, if the halting rule suspects the signal. It is not stored. */
+  readonly inFailure?: Count | undefined;
   /** Whether the app's holders have stopped getting work, which the totals do not show. */
   readonly hasStoppedWorking?: boolean | undefined;
 }
@@ -86,11 +88,16 @@ function toAppRows(
   scorecards: readonly Scorecard[],
 ): readonly Row<Work>[] {
   const { hasStoppedWorking } = findBlindSpots({ rollout, app }, scorecards);
+  const suspicious = scorecards.filter((scorecard) => isSuspicious(scorecard, { trial: rollout, app }));
   return signalsIn([totals.with, totals.without])
     .toSorted(byKindOrder)
     .map((signal) => toUnlabeledRow(totals, signal))
     .filter(hasData)
-    .map((row) => ({ ...row, finding: findingOf(row, rollout, app, scorecards), hasStoppedWorking }));
+    .map((row) => {
+      // An episode has the counts since the suspected failure began.
+      const episode = suspicious.find(({ signal }) => signal === row.signal)?.episode;
+      return { ...row, finding: findingOf(row, rollout, app, episode), inFailure: episode?.with, hasStoppedWorking };
+    });
 }
 
 const toUnlabeledRow = (totals: AppTally, signal: string): Row<Work> => ({
@@ -127,15 +134,11 @@ function findingOf(
   row: Row<Work>,
   rollout: Progress,
   app: AppProgress,
-  scorecards: readonly Scorecard[],
+  episode: Episode | undefined,
 ): Finding | undefined {
   const { signal } = row;
   if (rollout.ignore.some((ignored) => ignored === kindOf(signal))) return 'ignored';
-  const signalScorecards = scorecards.filter((scorecard) => scorecard.signal === signal);
-  // A suspicious scorecard has an episode, with the counts since the suspected failure began. The shared rules in
-  // ../../judging call a rollout a trial.
-  const suspicious = signalScorecards.find((scorecard) => isSuspicious(scorecard, { trial: rollout, app }));
-  if (suspicious) return labelRegression(suspicious.episode);
+  if (episode) return labelRegression(episode);
   // If no holder has reported that it read the change, the totals say nothing about it. Only the halting rule can
   // suspect such an app, through the failures of its holders that wait for a restart.
   if (!app.isRead) return undefined;
@@ -179,7 +182,7 @@ const baselineOfRow = (row: Row<Work>, app: AppProgress): SignalBaseline =>
 /** Converts a row to the state with which recovery.rules.ts compares the app's work after a halt. */
 export const toSignalAtFailure = (row: Row<Work>, app: AppProgress): SignalAtFailure => ({
   signal: row.signal,
-  withChange: row.with,
+  withChange: row.inFailure ?? row.with,
   isHarmed: isHarmed(row),
   baseline: baselineOfRow(row, app),
 });

@@ -233,6 +233,12 @@ describe('the recovery', () => {
     ['good work across a reconnect', [former(20, 20), [], former(40, 20)], { state: 'recovered', seconds: 15 }],
     ['lasting failures', [former(20, 20), former(40, 40)], { state: 'failing', failing: ['web/a'] }],
     ['a relapse', [former(20, 0), former(40, 20), former(60, 40)], { state: 'failing' }],
+    ['a failed report after much good work', [former(200, 0), former(205, 5)], { state: 'unknown' }],
+    [
+      'a restart after good work',
+      [former(20, 0), former(0, 0).map((process) => ({ ...process, client: 'new' }))],
+      { state: 'unknown' },
+    ],
     ['a hung process', [hung], { state: 'failing', failing: ['web/a'] }],
     ['no traffic', [former(0, 0), former(0, 0)], { state: 'unknown', gone: [] }],
     ['a missing instance', [[aProcess('b', 'control', responses(99, 0))]], { state: 'unknown', gone: ['web/a'] }],
@@ -259,6 +265,11 @@ describe('the recovery', () => {
 
     it.each<[string, string, Survey[]]>([
       ['recovered', 'the service works with the published values', [[agent(published), ...former(20, 0)]]],
+      [
+        'recovered',
+        'the agent is pending because of a later change',
+        [[toPending(agent(published)), ...former(20, 0)]],
+      ],
       ['recovered', 'the agent reports no loads', [[agent(), ...former(20, 0)]]],
       [
         'recovered',
@@ -286,6 +297,25 @@ describe('the recovery', () => {
     const apps = JSON.stringify([{ ...web, takesTurns }]);
     const row = { state: 'halted', stateChangedAt: new Date(0).toISOString(), apps } as Rollout;
     expect([seconds - 1, seconds].map((at) => isInRecoveryWindow(row, at * 1_000))).toEqual([true, false]);
+  });
+
+  it('is not shown by time without stalls', () => {
+    const counters = { seconds: 20, counts: { responses: { all: 0, bad: 0 }, stalls: { all: 20, bad: 0 } } };
+    const recording = record([[aProcess('a', 'holder', counters, counters)]]);
+    const reports = nextReports(recording, [aProcess('a', 'control', counters)]);
+    expect(recordRecovery(recording, rollout, reports).recoveryWatch?.recovery.state).toBe('watching');
+  });
+
+  it('does not ask to restart a process that started after the halt, and is pending because of a later change', () => {
+    const pending = former(20, 0).map((process) => toPending({ ...process, startedAt: 6_000 }));
+    expect(recover([pending]).recovery).toEqual({ state: 'recovered', seconds: 5, failing: [], gone: [] });
+  });
+
+  it('needs no more work because the holders had worked well before their outage', () => {
+    const atHalt = record([100, 105, 110, 115].map((all) => [aProcess('a', 'holder', responses(all, all - 100))]));
+    expect(recordRecovery(atHalt, rollout, nextReports(atHalt, former(8, 0))).recoveryWatch?.recovery.state).toBe(
+      'recovered',
+    );
   });
 
   it('names a pending instance, even if it had started long before the pick', () => {

@@ -6,11 +6,14 @@
 // signal is one measure of work, such as responses. Times are in milliseconds since the epoch.
 import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
-import { noCounters } from '../../instances/counters.rules';
+import { noCount, noCounters, subtract } from '../../instances/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import { instanceKeyOf } from '../../instances/instance';
+import { hasMostlyFailed } from '../../judging/failures.rules';
 import { isPending, isSilent, nameOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
+import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { Work } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';
 import type { Streak } from '../../judging/streak.rules';
@@ -35,11 +38,19 @@ export interface Recovery {
   readonly needRestart?: readonly string[];
 }
 
+/** Leaders of release 0.9.0 hand over neither of the added fields. */
+interface InstanceStreak extends Streak {
+  /** The instance's work since the halt. */
+  readonly total?: Counters;
+  /** Identifies its connected processes, or their pools. */
+  readonly processIds?: readonly string[];
+}
+
 /**
  * For each instance: whether it has done enough good work to prove a recovery, and how many reports have failed in
- * total. A relapse cancels the proof.
+ * total. A relapse or a restart cancels the proof.
  */
-type Streaks = Readonly<Record<string, Streak>>;
+type Streaks = Readonly<Record<string, InstanceStreak>>;
 
 export interface RecoveryWatch {
   readonly recovery: Recovery;
@@ -97,7 +108,7 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   const haltedAt = rollout.stateChangedAt;
   const recoveryTimes = holders.map((holder) => streakOf(streaks, holder).firstGoodAt ?? observations.now);
   const recovery = toRecovery(results, Math.max(...recoveryTimes) - haltedAt);
-  const needRestart = holders.filter(needsRestart).map(({ name }) => name);
+  const needRestart = holders.filter((holder) => needsRestart(holder, rollout)).map(({ name }) => name);
   return {
     streaks,
     recovery: { ...recovery, ...(needRestart.length > 0 && { needRestart: needRestart.slice(0, maxNames) }) },
@@ -108,15 +119,23 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
  * Returns whether a process still runs with the halted value. Even a process that is older than the rollout can, for
  * example if a lazy Spring bean first read the config during it.
  */
-const needsRestart = ({ connected }: FormerHolder): boolean => connected.some(isPending);
+const needsRestart = ({ connected }: FormerHolder, rollout: Progress): boolean =>
+  connected.some((process) => isPending(process) && mayHaveCandidate(process, rollout));
+
+/** A process that cannot have the halted value may still be pending, because of a later change to the same config. */
+function mayHaveCandidate({ isAgent, loads, startedAt }: ObservedProcess, rollout: Progress): boolean {
+  const load = isAgent ? loads?.at(-1) : undefined;
+  if (!load) return startedAt <= rollout.stateChangedAt;
+  return load.index === 0 || load.candidates.some((it) => it.rollout === rollout.rolloutId);
+}
 
 /** Returns whether the latest work of an instance may be from before its agent had replaced the halted value. */
 function awaitsLoad({ connected }: FormerHolder, rollout: Progress, now: number): boolean {
-  const load = connected.find(({ isAgent }) => isAgent)?.loads?.at(-1);
-  if (!load) return false;
-  const mayHaveCandidate = load.index === 0 || load.candidates.some((it) => it.rollout === rollout.rolloutId);
+  const agent = connected.find(({ isAgent }) => isAgent);
+  const load = agent?.loads?.at(-1);
+  if (!agent || !load) return false;
   const isSwitching = load.stoppedAt !== undefined || now - load.at < reportIntervalOf(rollout);
-  return mayHaveCandidate || isSwitching;
+  return mayHaveCandidate(agent, rollout) || isSwitching;
 }
 
 /**
@@ -144,7 +163,7 @@ function formerHoldersOf(
   });
 }
 
-const streakOf = (streaks: Streaks, { name }: FormerHolder): Streak => streaks[name] ?? newStreak;
+const streakOf = (streaks: Streaks, { name }: FormerHolder): InstanceStreak => streaks[name] ?? newStreak;
 
 /** The processes of an instance share a streak, because an agent counts nothing, and a worker may be short-lived. */
 function extendStreaks(
@@ -156,18 +175,31 @@ function extendStreaks(
   const streaks = { ...previous };
   // An instance that is reconnecting keeps its streak.
   for (const holder of holders.filter(({ connected }) => connected.length > 0)) {
-    const { app, name, processes } = holder;
+    const { app, name, processes, connected } = holder;
     const signals = rows.filter((row) => row.app === app.app).map((row) => toSignalAtFailure(row, app));
     const totals = processes.flatMap((process) => totalOfProcess(tally, 'after', process) ?? []);
-    const workSinceHalt = totals.reduce(addCounters, noCounters);
-    const streak = extendStreak(streakOf(previous, holder), workSinceHalt, { app, signals, now });
+    const total = totals.reduce(addCounters, noCounters);
+    const processIds = connected.map(({ pool, client }) => pool ?? client);
+    const continued = continueStreak(streakOf(previous, holder), total, processIds);
+    const streak = extendStreak(continued, total, { app, signals, now });
     // Good work with the halted value proves nothing about the published one.
-    const mayHaveCandidate = needsRestart(holder) || awaitsLoad(holder, rollout, now);
-    streaks[name] = mayHaveCandidate
-      ? { ...newStreak, start: workSinceHalt, failedReports: streak.failedReports }
-      : streak;
+    const hasOtherValues = needsRestart(holder, rollout) || awaitsLoad(holder, rollout, now);
+    const kept = hasOtherValues ? restartStreak(streak, total) : streak;
+    streaks[name] = { ...kept, total, processIds };
   }
   return streaks;
+}
+
+const restartStreak = ({ failedReports }: Streak, start: Counters): Streak => ({ ...newStreak, start, failedReports });
+
+/** Earlier good work must not vouch for a restarted instance, nor outweigh a new report in which most work failed. */
+function continueStreak(streak: InstanceStreak, total: Counters, processIds: readonly string[]): Streak {
+  const previousTotal = streak.total ?? streak.start;
+  const hasRestarted = streak.processIds?.every((id) => !processIds.includes(id));
+  const hasRelapsed = Object.entries(subtract(total, previousTotal).counts).some(
+    ([signal, count]) => isResponsesOrOutcomes(signal) && hasMostlyFailed(count ?? noCount),
+  );
+  return hasRestarted || hasRelapsed ? restartStreak(streak, previousTotal) : streak;
 }
 
 function classifyInstance(

@@ -35,6 +35,7 @@ export const summarize = ({ rows, recoveryWatch }: Recording): EvidenceSummary =
     with: toCount(row.with),
     without: toCount(row.without),
     before: toCount(row.before),
+    inFailure: undefined,
     series: position < maxSeries ? toPoints(samples) : undefined,
   })),
   recovery: recoveryWatch?.recovery ?? null,

@@ -4,13 +4,12 @@
 // A process joins the rollout when it becomes a holder or a control (`roleSince`), and then reports its counters from
 // the ten minutes `before` that. The baseline is taken once, from the first reports, because later ones could include
 // damage that the change has done. verdict.rules.ts adds it to the app's progress, which is stored in the log.
-// Afterwards, only the controls' good work can change it.
+// Afterwards, only good work without the change can lower it: see ended-failures.rules.ts.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
-import { healthyShare, minSampleSize, toSignalBaseline } from '../../judging/baseline.rules';
+import { toSignalBaseline } from '../../judging/baseline.rules';
 import { reportOf, silentAfterMs } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import { reportIntervalOf } from '../../judging/report-periods.rules';
-import { isFailureSignal } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
 import type { RolloutAppView } from './evidence.rules';
@@ -47,27 +46,4 @@ export function takeBaselineIfMissing({ rollout, app, processes, now }: RolloutA
     earlierRates[signal] = goodRate;
   }
   return { earlierShares, earlierRates };
-}
-
-/**
- * The ten minutes before a rollout may include an outage that has ended, as after a bad change and its undo. Its
- * failures would excuse a change that breaks the app again. So once the controls have worked well in a signal, their
- * failure share replaces the app's. The app then counts as healthy, which also caps each process's own earlier share:
- * see `baselineOf`.
- */
-export function withoutEndedFailures(
-  { earlierShares }: AppBaseline,
-  processes: readonly ObservedProcess[],
-): AppBaseline['earlierShares'] {
-  if (!earlierShares) return undefined;
-  const controlWork = processes
-    .filter(({ role }) => role === 'control')
-    .flatMap((control) => reportOf(control)?.counters?.since ?? []);
-  const shares = { ...earlierShares };
-  for (const [signal, earlierShare = 0] of Object.entries(earlierShares)) {
-    if (!isFailureSignal(signal) || earlierShare < healthyShare) continue;
-    const { all, bad } = sumWork(signal, controlWork);
-    if (all >= minSampleSize && bad / all < healthyShare) shares[signal] = bad / all;
-  }
-  return shares;
 }

@@ -79,7 +79,7 @@ function observe(pod: Pod, instance: string, signal: string, seconds: number): O
       unreadKeys: pod.isPending && ['web'],
       reason: null,
       at,
-      healthySince: 0,
+      healthySince: Math.max(0, startedAt),
       ...measurements,
     },
   };
@@ -236,7 +236,11 @@ describe('an outage that is not blamed on the change', () => {
     ['returns late in the stage', [afterOutage(failing(580))], {}],
     ['is in an ignored signal', [failing()], { signal: 'outcomes:mail', ignore: ['outcomes'] }],
     ['is in a holder that uses a part of the change', [afterOutage({ ...failing(), isPending: true })], {}],
-    ['is in the only restarted holder', [afterOutage(failing()), afterOutage({ ...well, isPending: true })], {}],
+    [
+      'is in the only restarted holder',
+      [failing(), { ...failing(0, Infinity, 0.1), isPending: true } as const].map(afterOutage),
+      {},
+    ],
   ])('holds the stage if it %s', (_name, pods, story) => {
     expect(play(pods, story)).toMatchObject({
       isTimeout: true,
@@ -252,6 +256,12 @@ describe('an outage that is not blamed on the change', () => {
 
   it("holds the stage after its end, until under four fifths of the stage's work have failed", () => {
     expect(play([afterOutage(failing(0, 560))])).toMatchObject({ kind: 'pass', at: 705 });
+  });
+
+  it('is not diluted by the good work of a holder before its restart', () => {
+    const beforeRestart: Pod = { ...failing(0, Infinity, 0.1), isPending: true, life: [0, 100], earlierCount: 6_000 };
+    const restarted: Pod = { ...failing(100, 750), life: [100, Infinity] };
+    expect(play([beforeRestart, restarted].map(afterOutage))).toMatchObject({ kind: 'pass', at: 915 });
   });
 
   it('holds a short stage whose last reports the ledger has not counted yet', () => {
@@ -289,6 +299,11 @@ describe('holders that start with the change', () => {
 describe('a new leader', () => {
   it('halts without a wait if the holders have never worked with the change', () => {
     expect(play([failing(), failing()], { newLeaderAt: 15 })).toMatchObject({ kind: 'halt', at: 40 });
+  });
+
+  it('halts without a wait if it saw the holders get the change, even if their totals include earlier work', () => {
+    const restarted: Pod = { ...failing(50), life: [30, Infinity] };
+    expect(play([restarted, control()], { newLeaderAt: 15 })).toMatchObject({ kind: 'halt', at: 70 });
   });
 
   it('keeps the time since which the holders have been failing', () => {
@@ -353,6 +368,14 @@ describe('holders that wait for a restart', () => {
     expect(play([failingPending(0.2), failingPending(0.2)])).toMatchObject({ kind: 'halt', at: 320 });
     expect(play([failingPending(0), failingPending(0)])).toMatchObject({ kind: 'halt', at: 20 });
     expect(play([failing(), pending].map((pod) => ({ ...pod, earlierShare: 0.2 })))).toMatchObject({ at: 20 });
+  });
+
+  it.each<[string, Pod]>([
+    ['before the rollout', { ...pending, earlierShare: 0.9 }],
+    ['while they waited', { ...pending, ...failing(100, 280) }],
+  ])('do not excuse its outage with a failure that ended %s', (_name, pod) => {
+    const restartedLater: Pod = { shareAt: (at) => (at > 300 ? 1 : null) };
+    expect(play([restartedLater, pod])).toMatchObject({ kind: 'halt', at: 320 });
   });
 
   it('do not make its failure look late, or isolated', () => {

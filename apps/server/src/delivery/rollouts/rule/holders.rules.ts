@@ -13,7 +13,7 @@ import type { Loss } from '../../judging/losses.rules';
 import { hasEndedCleanly, instancesOf, isLive, reportOf, silentAfterMs } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import { rankOf, reporterLimitOf } from './cuts.rules';
-import type { RolloutAppView } from './evidence.rules';
+import type { Evidence, RolloutAppView } from './evidence.rules';
 import type { AppProgress, PickedInstance } from './progress.rules';
 
 /**
@@ -64,7 +64,7 @@ function toMissingProcess(app: string, { instance, pickedAt, lostAt }: PickedIns
  * - `present`: connected, or not known to have ended.
  * - `lost`: crashed or went silent.
  * - `left`: shut down cleanly, and may still return under the same name.
- * - `gone`: shut down cleanly, and has not returned. It is removed from the record.
+ * - `gone`: shut down cleanly, and has not returned. It is removed from the record once the app has another holder.
  */
 type Presence = 'present' | 'lost' | 'left' | 'gone';
 
@@ -102,9 +102,21 @@ export function updatePicked(
     if (recorded.has(instance) || ofInstance.every(hasEndedCleanly)) continue;
     if (entries.present.length < maxPresent) record({ instance, pickedAt: ofInstance[0].roleSince });
   }
+  // The exits of all holders can halt the rollout, whose recovery must then wait for them.
+  const lastHolders = entries.present.length === 0 ? entries.gone : [];
   // Lost instances come first, so that the limit drops clean exits before crashes.
-  const absent = [...entries.lost, ...entries.left];
+  const absent = [...entries.lost, ...entries.left, ...lastHolders];
   return [...entries.present, ...absent.slice(0, maxAbsent)];
+}
+
+/** Records only the goodbyes. They are certain even while reports are missing, and a node that fails forgets them. */
+export function withCleanExits(app: AppProgress, { processes, now }: Evidence): AppProgress {
+  const holders = processes.filter((process) => process.app === app.app && process.role === 'holder');
+  const holdersByInstance = groupBy(holders, ({ instance }) => instance);
+  const picked = app.picked.map((entry) =>
+    holdersByInstance.get(entry.instance)?.every(hasEndedCleanly) ? { ...entry, leftAt: entry.leftAt ?? now } : entry,
+  );
+  return { ...app, picked };
 }
 
 /**

@@ -25,6 +25,8 @@ import { inheritScorecard } from '../../judging/scorecard.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
+import { extendGoodStreak, withoutEndedDebts } from './ended-failures.rules';
+import type { WorkWithoutChange } from './ended-failures.rules';
 import type { Evidence } from './evidence.rules';
 import { addStageCounts } from './outages.rules';
 import type { StageCounts } from './outages.rules';
@@ -33,7 +35,7 @@ import { runsOldValues, spansLoad } from './service-values.rules';
 import { isWarmingUp, updateFirstWorkTimes } from './warm-up.rules';
 import type { FirstWorkTimes, ReportedWork } from './warm-up.rules';
 
-export interface StageScorecard extends Scorecard {
+export interface StageScorecard extends Scorecard, WorkWithoutChange {
   /** The successful requests and jobs of the whole app with the change in this stage. Equal in all its scorecards. */
   readonly stageWorkCount?: number;
   /** The events of all stages in holders that use the whole change. Set in the whole app's scorecards. */
@@ -121,10 +123,8 @@ function stepApp(
   // A new stage widens the rollout to more holders, which restarts the period in which a failure counts as early. An
   // app with one instance gains no further holder, so its period runs from when that instance got the change.
   const isWidened = isNewStage && app.size !== 1;
-  // A leader that missed the start of the stage cannot tell whether a failure began right after it, unless the holders
-  // have hardly ever worked with the change.
   const stageStartedAt = rollout.stageEndsAt - rollout.stageMs;
-  const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence) && !hasAlwaysFailed(reported);
+  const hasMissedStart = isBeforeLeaderChange(stageStartedAt, evidence) && !isOnsetKnown(reported, evidence);
   // Whether any holder has read a changed config, now or earlier.
   const isRead = app.isRead || reported.some(({ process }) => hasReadChange(process));
   // A pending holder may use a part of the change without reporting a read.
@@ -139,23 +139,30 @@ function stepApp(
   const scoredUntil = Math.min(now, ...liveHolders.map(({ report }) => report.at));
 
   const step = { now, seconds, isWidened, hasMissedStart, mayUseChange };
-  return stepAppScorecards(app, previous, samples, step).map((scorecard) => {
+  return stepAppScorecards(app, withoutEndedDebts(previous, workWithChange), samples, step).map((scorecard) => {
     const { group, signal } = scorecard;
     const next = { ...scorecard, stageWorkCount, scoredUntil };
     if (group !== wholeApp) return next;
     const known = previous.find((other) => other.group === group && other.signal === signal);
     const withChange = addCounts(known?.withChange ?? noCount, sumWork(signal, workWithChange));
-    if (!isResponsesOrOutcomes(signal)) return { ...next, withChange };
+    const goodStreak = extendGoodStreak(signal, samples, known?.goodStreak);
+    if (!isResponsesOrOutcomes(signal)) return { ...next, withChange, goodStreak };
     const stageCounts = addStageCounts(signal, samples, isNewStage ? undefined : known?.stageCounts);
-    return { ...next, withChange, stageCounts };
+    return { ...next, withChange, goodStreak, stageCounts };
   });
 }
 
-/** Returns whether all work of the holders since they got the change amounts to an outage. */
-function hasAlwaysFailed(reported: readonly ReportedWork[]): boolean {
-  const totals = reported
+/**
+ * A leader that missed the start of the stage can still tell whether a failure began right after the holders got the
+ * change: if they all got it since, or if all their work with it amounts to an outage.
+ */
+function isOnsetKnown(reported: readonly ReportedWork[], evidence: Evidence): boolean {
+  const reports = reported
     .filter(({ process }) => process.role === 'holder' && !isPending(process))
-    .flatMap(({ report }) => report.counters?.since ?? []);
+    .map(({ report }) => report);
+  if (reports.length === 0) return false;
+  if (!reports.some(({ healthySince }) => isBeforeLeaderChange(healthySince, evidence))) return true;
+  const totals = reports.flatMap(({ counters }) => counters?.since ?? []);
   return signalsIn(totals)
     .filter(isResponsesOrOutcomes)
     .some((signal) => isOutage(sumWork(signal, totals)));

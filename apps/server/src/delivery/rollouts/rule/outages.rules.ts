@@ -17,6 +17,8 @@ export interface StageCounts {
   readonly total: Count;
   /** The last step, filled up to `minSampleSize` events with a proportional part of the earlier ones. */
   readonly latest: Count;
+  /** Whether a holder has worked with the whole change in this stage. Pending holders count only until then. */
+  readonly hasWholeChange?: boolean;
 }
 
 export interface Outage {
@@ -27,25 +29,24 @@ export interface Outage {
 
 const noStageCounts: StageCounts = { total: noCount, latest: noCount };
 
-/** Adds the samples of one step. */
+/** Adds the samples of one step. The good work of pending holders must not dilute an outage after their restart. */
 export function addStageCounts(signal: string, samples: readonly Sample[], previous = noStageCounts): StageCounts {
-  const work = sumHolderWork(signal, samples);
-  const missingCount = Math.max(0, minSampleSize - work.all);
-  const keptShare = Math.min(1, missingCount / Math.max(1, previous.latest.all));
-  const kept = { all: previous.latest.all * keptShare, bad: previous.latest.bad * keptShare };
-  return { total: addCounts(previous.total, work), latest: addCounts(kept, work) };
-}
-
-/** A pending holder needs a restart to use the whole change, so its work counts only if the others have none. */
-function sumHolderWork(signal: string, samples: readonly Sample[]): Count {
-  const holders = samples.filter(({ isHolder }) => isHolder);
   const sum = (own: readonly Sample[]): Count =>
     sumWork(
       signal,
       own.map(({ work }) => work),
     );
+  const holders = samples.filter(({ isHolder }) => isHolder);
   const withWholeChange = sum(holders.filter(({ isPending }) => !isPending));
-  return withWholeChange.all > 0 ? withWholeChange : sum(holders);
+  if (!previous.hasWholeChange && withWholeChange.all === 0) return addWork(previous, sum(holders));
+  return { ...addWork(previous.hasWholeChange ? previous : noStageCounts, withWholeChange), hasWholeChange: true };
+}
+
+function addWork({ total, latest }: StageCounts, work: Count): StageCounts {
+  const missingCount = Math.max(0, minSampleSize - work.all);
+  const keptShare = Math.min(1, missingCount / Math.max(1, latest.all));
+  const kept = { all: latest.all * keptShare, bad: latest.bad * keptShare };
+  return { total: addCounts(total, work), latest: addCounts(kept, work) };
 }
 
 /** Takes the scorecards of one app. An app that has not read the change works without it. */

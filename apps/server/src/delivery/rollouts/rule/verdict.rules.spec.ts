@@ -122,6 +122,22 @@ describe('a stage passes', () => {
   });
 });
 
+describe('a goodbye', () => {
+  it('is logged even while reports may be missing, so that it is no crash after its node has failed', () => {
+    const rollout = noted(20, aRollout('a'), [left('a', -5, 19)], { gap: 'The leader is new.' });
+    expect(outcomeAt(60, rollout, all('bc', 60, 'control'))).toMatch(/^wait/);
+  });
+
+  it('stays in the log for over three minutes only if no holder is left, so that a recovery waits for it', () => {
+    const pickedAfter = (instances: string, others: readonly ObservedProcess[]) => {
+      const processes = [left('a', -5, 19), ...others];
+      return verdictAt(210, noted(20, aRollout(instances), processes), processes).apps[0]?.picked;
+    };
+    expect(pickedAfter('a', [])).toMatchObject([{ instance: 'a' }]);
+    expect(pickedAfter('ab', all('b', 210))).toMatchObject([{ instance: 'b' }]);
+  });
+});
+
 describe('a loss', () => {
   it('halts with its evidence, unless the controls are lost too', () => {
     expect(outcomeAt(40, aRollout('a'), [...all('a', 10), ...all('bc', 39, 'control')])).toBe(

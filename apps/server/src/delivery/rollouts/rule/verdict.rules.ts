@@ -36,14 +36,15 @@ import {
 import type { InstanceName, ObservedProcess } from '../../judging/process.rules';
 import type { SuspiciousScorecard } from '../../judging/scorecard.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
-import { takeBaselineIfMissing, withoutEndedFailures } from './app-baseline.rules';
+import { takeBaselineIfMissing } from './app-baseline.rules';
 import { requiredResults } from './check-results.rules';
 import { findBlindSpots, findMeasured } from './coverage.rules';
 import { joinEarly, maxApps, newApp } from './cuts.rules';
+import { withoutEndedFailures } from './ended-failures.rules';
 import type { Evidence, RolloutAppView } from './evidence.rules';
 import { judgeFailedWork, summarizeFailures } from './failed-work.rules';
 import { listHiddenOutcomes } from './hidden-outcomes.rules';
-import { limitControls, updatePicked, withMissingHolders } from './holders.rules';
+import { limitControls, updatePicked, withCleanExits, withMissingHolders } from './holders.rules';
 import type { StageScorecard } from './ledger.rules';
 import { findObstacle, joinSentences, lacksReader } from './obstacles.rules';
 import type { JudgedApp, Obstacle } from './obstacles.rules';
@@ -97,8 +98,8 @@ function judgeWithMissingReports(rollout: Progress, views: readonly RolloutAppVi
   const reason = findHaltReason(rollout, unjudged, evidence);
   // A halt stores the apps that have appeared meanwhile, so that its report lists them.
   if (reason) return { outcome: { kind: 'halt', reason }, apps: views.map(({ app }) => app) };
-  // The stored progress stays as it is until reports are complete.
-  return { outcome: decideStageOutcome(rollout, unjudged, evidence), apps: rollout.apps };
+  const apps = rollout.apps.map((app) => withCleanExits(app, evidence));
+  return { outcome: decideStageOutcome(rollout, unjudged, evidence), apps };
 }
 
 /** Returns whether the stage is overdue because no holder reads the change, or none does the required work. */
@@ -158,7 +159,7 @@ function summarizeCounts(view: RolloutAppView, scorecards: readonly StageScoreca
   const storedBaseline: AppBaseline = view.app;
   const baseline = takeBaselineIfMissing(view) ?? storedBaseline;
   const { earlierRates } = baseline;
-  const earlierShares = withoutEndedFailures(baseline, view.processes);
+  const earlierShares = withoutEndedFailures(baseline, scorecards);
   // Records which signals have had enough data, so that a finished rollout can name the others.
   const measured = findMeasured(view, scorecards);
   return { earlierShares, earlierRates, ...measured, hiddenOutcomes: listHiddenOutcomes(view.app, view.processes) };
