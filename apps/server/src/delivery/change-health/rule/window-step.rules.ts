@@ -304,7 +304,9 @@ function followApp(
   const judged = processes.map((process) => {
     const values = valuesOf(process, process.lastSeenAt);
     // Holders also show whether a failure has ended.
-    const isJudged = isFailing || newerChanges.some((change) => mayHaveChange(values, change));
+    const isJudged =
+      isFailing ||
+      newerChanges.some((change) => change.at <= values.at + clockToleranceMs && mayHaveChange(values, change));
     return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
   });
   return { ...followed, processes: judged, failedRestarts, poolStarts };
