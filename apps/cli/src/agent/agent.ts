@@ -1,5 +1,5 @@
-// The agent's main loop. It writes each change to the service's files, reloads or restarts the service, and decides
-// what to report to the cluster: that the values are applied, or that they have failed.
+// The agent's main loop. It writes each change to the service's files, and reloads or restarts the service.
+// applied-reports.ts decides when the cluster learns that the values are applied.
 //
 // - A candidate is a value that a rollout is trying. Rejecting it halts the rollout.
 // - A marked file may hold a candidate, so the agent must restore it before it exits.
@@ -12,6 +12,7 @@ import { toConfigVariables } from '../processes/config-variables';
 import { initWarning } from '../processes/init-process';
 import { AgentLog } from './agent-log';
 import { findFinishedAfter } from './agent-values';
+import { AppliedReports } from './applied-reports';
 import { formatSeconds } from './delays';
 import { type ConsulPort, openConsulPort } from './consul/consul-port';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
@@ -19,11 +20,11 @@ import { HealthCheck, isPortClosed } from './health-check';
 import type { OpenPort } from './http/listener';
 import { openPort } from './http/open-port';
 import { ServiceMetrics } from './metrics/service-metrics';
+import { Mutex } from './mutex';
 import { refuseUnnamedConfigs } from './refuse-unnamed-configs';
-import { CommandAction } from './reload/command-action';
 import { describeMissingProc } from './reload/processes';
+import { createReloadActions } from './reload/reload-actions';
 import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
-import { SignalAction } from './reload/signal-action';
 import { createValidation } from './reload/validation';
 import { ServedValues } from './served-values';
 import { Service, type ServiceVariables } from './service';
@@ -36,18 +37,7 @@ import { ServiceLoads } from './turns/service-loads';
 import { ServiceTurns } from './turns/service-turns';
 import { reportsUnreadFiles, UnreadCandidates } from './unread-candidates';
 import { Wakeup } from './wakeup';
-import { type LogPositions, WatchedProjects } from './watched-projects';
-
-/** Runs asynchronous tasks one at a time, in order. */
-class Mutex {
-  #last: Promise<unknown> = Promise.resolve();
-
-  runExclusive<T>(work: () => Promise<T>): Promise<T> {
-    const result = this.#last.then(work);
-    this.#last = result.catch(() => undefined);
-    return result;
-  }
-}
+import { WatchedProjects } from './watched-projects';
 
 const [minBackoffMs, maxBackoffMs] = [1_000, 60_000];
 /** How often the agent checks for deleted or edited files, finished rollouts and a restored connection. */
@@ -67,17 +57,6 @@ export async function runAgent(settings: AgentSettings): Promise<number> {
   return new Agent(settings).run();
 }
 
-/** Values that are written to the files but not yet reported to the server as applied. */
-interface UnreportedWrite {
-  readonly positions: LogPositions;
-  /** When the write read the values. */
-  readonly startedAt: number;
-  /** The sequence number of the reload that it waits for. */
-  readonly reload: number;
-  /** When that reload was done. With `--health`, the write then waits for a good probe. */
-  reloadedAt?: number;
-}
-
 /** Keeps files and the service in sync with the configs, and triggers reloads, until it is stopped. */
 class Agent {
   readonly #log: AgentLog;
@@ -92,6 +71,7 @@ class Agent {
   readonly #validate: Validation | undefined;
   readonly #health: HealthCheck | undefined;
   readonly #metrics: ServiceMetrics | undefined;
+  readonly #reports: AppliedReports;
   readonly #loads: ServiceLoads;
   readonly #turns: ServiceTurns | undefined;
   readonly #unreadCandidates: UnreadCandidates | undefined;
@@ -101,17 +81,11 @@ class Agent {
    */
   readonly #mutex = new Mutex();
   #consulPort: ConsulPort | undefined;
-  #unreportedWrites: readonly UnreportedWrite[] = [];
-  /** The positions that were last reported as applied. */
-  #appliedPositions: LogPositions | undefined;
   /** The configs that have changed since the last complete write. Only their candidates can cause a write to fail. */
   #unwrittenKeys = new Set<string>();
   /** Whether files that may have held a candidate have changed since the last reload. */
   #mayRunStaleCandidate = false;
-  #hasReportedFailedProbe = false;
   #hasFailedValidation = false;
-  /** Why the last write held back a change, if it did. */
-  #rejection: string | undefined;
   /** Whether a config has changed since the last write began. */
   #hasUpdates = false;
   #hasSpringClient = false;
@@ -150,6 +124,13 @@ class Agent {
         onUnhealthy: (reason) => this.#onUnhealthy(reason),
       });
     this.#metrics = metrics && new ServiceMetrics(metrics, log, this.#health);
+    this.#reports = new AppliedReports({
+      projects: this.#projects,
+      service: this.#service,
+      health: this.#health,
+      isReloadDone: (sequence) => this.#reloads.isDone(sequence),
+      hasTriedCandidates: () => this.#triedCandidates.length > 0,
+    });
     const actions = this.#createActions();
     this.#actions = actions;
     this.#files = new FileSync(settings, actions.length > 0, log);
@@ -333,7 +314,7 @@ class Agent {
     this.#health?.expectStart();
     this.#turns?.onFirstStart();
     this.#unreadCandidates?.onStarted();
-    this.#reportApplied();
+    this.#reports.update();
   }
 
   async #write(): Promise<WriteResult> {
@@ -365,14 +346,11 @@ class Agent {
       hasChangedFiles: result.hasChanged,
       hasReplacedCandidate: wasMarked && result.hasChanged,
       needsReload,
-      hasRejectedChange: this.#rejection !== undefined,
+      hasRejectedChange: this.#reports.hasRejection,
     });
     this.#turns?.onWritten({ index: positions[0] ?? 0, needsReload });
-    if (isComplete && this.#rejection === undefined && !this.#awaitsConfig) {
-      const write = { positions, startedAt, reload: this.#reloads.latestSequence };
-      this.#unreportedWrites = [...this.#unreportedWrites, write];
-      this.#reportApplied();
-    }
+    if (isComplete && !this.#reports.hasRejection && !this.#awaitsConfig)
+      this.#reports.addWrite({ positions, startedAt, reload: this.#reloads.latestSequence });
     return result;
   }
 
@@ -389,8 +367,7 @@ class Agent {
     }
     for (const [key, rejection] of rejections) this.#projects.rejectCandidates(rejection, [key]);
     const [firstRejection] = rejections.values();
-    this.#rejection = this.#hasFailedValidation ? validationFailure : firstRejection;
-    if (this.#rejection !== undefined) this.#projects.reportFailure(this.#rejection);
+    this.#reports.setRejection(this.#hasFailedValidation ? validationFailure : firstRejection);
     const warnings = [...rejections].map(([key, rejection]) => `Rejected the change of ${key}: ${rejection}`);
     this.#log.warnIfNew('rejections', warnings);
     if (problem !== undefined && !this.#isStopping) this.#projects.rejectCandidates(problem, [...this.#unwrittenKeys]);
@@ -419,7 +396,7 @@ class Agent {
       if (this.#turns && this.#loads.running.outdatedKeys.length === 0) this.#service?.markCurrent();
       this.#loads.onUpToDate();
     }
-    this.#reportApplied();
+    this.#reports.update();
   }
 
   /**
@@ -458,19 +435,8 @@ class Agent {
     if (error !== undefined && isPortClosed(error)) this.#loads.onPortClosed();
     this.#turns?.onProbe(error);
     this.#unreadCandidates?.onProbe(error);
-    this.#reportApplied();
-    if (error === undefined) {
-      this.#log.warnIfNew('health', []);
-      // Confirming the same positions again withdraws the failure.
-      if (this.#hasReportedFailedProbe && this.#appliedPositions) this.#confirm(this.#appliedPositions);
-      return;
-    }
-    // The report also keeps a service that was never healthy out of rollouts.
-    const isWaiting =
-      !this.#appliedPositions || this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
-    if (this.#rejection !== undefined || (!isWaiting && this.#triedCandidates.length === 0)) return;
-    this.#hasReportedFailedProbe = true;
-    this.#projects.reportFailure(`--health fails with ${error}`);
+    this.#reports.onProbe(error);
+    if (error === undefined) this.#log.warnIfNew('health', []);
   }
 
   #onUnhealthy(reason: string): void {
@@ -481,29 +447,6 @@ class Agent {
     // Before the reload, the service may not have the candidates. A failed reload counts: a candidate that crashes the
     // service leaves no process to signal.
     if (this.#reloads.wasAttempted || this.#turns) this.#projects.rejectCandidates(reason, this.#triedCandidates);
-  }
-
-  /** Reports to the server only versions that the service really has: written, reloaded and healthy, where that applies. */
-  #reportApplied(): void {
-    // The report would also mark the candidates as healthy, although the service has not started with them.
-    if (this.#service && !this.#service.isStarted && this.#projects.candidatesInUse.length > 0) return;
-    const writes = this.#unreportedWrites;
-    for (const write of writes) if (this.#reloads.isDone(write.reload)) write.reloadedAt ??= performance.now();
-    const position = writes.findLastIndex(
-      ({ reloadedAt }) => reloadedAt !== undefined && (this.#health?.wasGoodAfter(reloadedAt) ?? true),
-    );
-    const applied = writes[position];
-    if (!applied) return;
-    this.#unreportedWrites = writes.slice(position + 1);
-    this.#projects.failures.markApplied(applied.startedAt);
-    this.#confirm(applied.positions);
-  }
-
-  #confirm(positions: LogPositions): void {
-    this.#appliedPositions = positions;
-    this.#hasReportedFailedProbe = false;
-    this.#projects.reportApplied(positions);
-    if (this.#rejection !== undefined) this.#projects.reportFailure(this.#rejection);
   }
 
   #createLoads(hadFiles: boolean): ServiceLoads {
@@ -520,42 +463,20 @@ class Agent {
   }
 
   #createActions(): readonly ReloadAction[] {
-    const { signals, reloadCommands, reloadTimeoutMs, restart } = this.settings;
-    const service = this.#service;
-    const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
-    const restarts = [
-      ...reloadCommands.map((command) => new CommandAction(command, reloadTimeoutMs, { isNeeded })),
-      ...(restart && service ? [service] : []),
-    ];
-    const actions: readonly ReloadAction[] = [
-      ...signals.map((target) => new SignalAction(target)),
-      ...restarts.map((action) => this.#supervise(action)),
-    ];
+    const actions = createReloadActions(this.settings, {
+      service: this.#service,
+      health: this.#health,
+      isServiceUp: () => this.#isServiceUp,
+      onFailure: (message) => {
+        if (this.#isStopping) return;
+        this.#projects.failures.onReloadFailed();
+        this.#projects.rejectCandidates(message);
+      },
+    });
     if (!this.#validate) return actions;
     return actions.map((action) => ({
       run: (...args) =>
         this.#mutex.runExclusive(() => action.run(...args).finally(() => (this.#loadedAt = performance.now()))),
     }));
-  }
-
-  /** Wraps an action that may restart the service, and whose failure counts against the latest values. */
-  #supervise(action: ReloadAction): ReloadAction {
-    const health = this.#health;
-    return {
-      run: async (...args) => {
-        const blamesValues = action === this.#service || this.#isServiceUp;
-        try {
-          const run = (): Promise<string> => action.run(...args);
-          if (!health) return await run();
-          return await (action === this.#service ? health.duringRestart(run) : health.duringReload(run));
-        } catch (error) {
-          if (blamesValues && !this.#isStopping) {
-            this.#projects.failures.onReloadFailed();
-            this.#projects.rejectCandidates((error as Error).message);
-          }
-          throw error;
-        }
-      },
-    };
   }
 }
