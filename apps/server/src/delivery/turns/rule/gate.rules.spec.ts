@@ -21,8 +21,8 @@ describe('the trial of new values', () => {
     ['they are unproven', 0, 29, 0],
     ['they are proven', 10, 0, 2],
     ['reports are missing', 0, 30, 2],
-    ['change health has yet to watch the app', undefined, 9, 0],
-    ['change health does not watch the app', undefined, 10, 2],
+    ['change health has yet to watch the app', undefined, 29, 0],
+    ['change health does not watch the app', undefined, 30, 2],
   ])('if %s (index %s), after %i s permits %i turns', (_name, provenIndex, seconds, count) => {
     app.prove();
     app.work = { provenIndex };

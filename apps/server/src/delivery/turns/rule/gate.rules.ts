@@ -43,17 +43,14 @@ export interface GateAsk {
 export const maxTrialMs = 30_000;
 /** The limit if the first instance's latest requests failed. A balancer may have ejected it, and will try it again. */
 const maxFailingTrialMs = 120_000;
-/** Change health begins to watch an app within this time, if it ever does. */
-const unwatchedTrialMs = 10_000;
 
 /** Returns whether the first instance with new values has yet to show that they work. */
 export function isOnTrial({ trial }: Pick<Round, 'trial'>, work: AppWork, now: number): boolean {
   if (!trial) return false;
-  const { provenIndex, failingInstances = [], trouble } = work;
+  const { provenIndex = 0, failingInstances = [], trouble } = work;
   const elapsedMs = now - trial.at;
   // A rollout has no verdict for one instance, but halts within this time if its requests fail.
   if (trial.index === undefined) return elapsedMs < maxTrialMs;
-  if (provenIndex === undefined) return elapsedMs < unwatchedTrialMs;
   const awaitsEvidence = !trouble && failingInstances.includes(trial.instance);
   return provenIndex < trial.index && elapsedMs < (awaitsEvidence ? maxFailingTrialMs : maxTrialMs);
 }
