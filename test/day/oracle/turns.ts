@@ -14,8 +14,10 @@ const drainMs = 10_000;
 const handoverMs = 5_000;
 const maxExtraMs = 35_000;
 
-/** A service that is still starting needs no turn, and does not count as running. */
-const isTurn = ({ previous }: Run): boolean => previous?.endedBy === 'turn' && previous.readyAt < previous.to;
+/** A service that has yet to pass a probe, and so to get a request, needs no turn and does not count as running. */
+const isTurn = (day: Timeline, { instance, previous }: Run): boolean =>
+  previous?.endedBy === 'turn' &&
+  within(day.requests, previous.readyAt, previous.to).some((request) => request.instance === instance);
 
 export function checkTurns(day: Timeline): readonly Finding[] {
   return day.changes.flatMap((change) => {
@@ -32,7 +34,7 @@ function checkContainment(day: Timeline, change: Change): Finding | undefined {
   if (day.effectOf(edit) === 'fails-requests' && !countsRequests(day.plan.setup)) return undefined;
   // A change to a failing app is taken for a fix, which restarts half of the instances together.
   if (wasAlreadyFailing(day, at)) return { check, at, exemption: 'the app was already failing' };
-  const turns = day.runs.filter((run) => isTurn(run) && hasLoaded(run, edit));
+  const turns = day.runs.filter((run) => hasLoaded(run, edit) && isTurn(day, run));
   const reached = new Set(turns.map((run) => run.instance));
   const hasHaltedRollout = day.rollouts.some(
     ({ publish, result }) => result.state === 'halted' && turns[0] !== undefined && hasLoaded(turns[0], publish.edit),
@@ -82,7 +84,9 @@ function checkCompletion(day: Timeline, change: Change): Finding | undefined {
 function findDroppedRequest(day: Timeline, { at, index }: Change, doneAt: number): ServedRequest | undefined {
   const isEdit = day.stepsOf(['publish']).some(({ outcome }) => outcome.index === index);
   if (!isEdit || day.runsAt(at).length < 2) return undefined;
-  const turns = day.runs.filter((run) => isTurn(run) && at <= run.previous!.to && run.from < doneAt);
+  const turns = day.runs.filter(
+    (run) => at <= (run.previous?.to ?? -Infinity) && run.from < doneAt && isTurn(day, run),
+  );
   const failures = turns.flatMap(({ instance, previous, readyAt }) =>
     within(day.failures, previous!.to, readyAt).filter((request) => request.instance === instance),
   );
@@ -101,7 +105,7 @@ function findUpdate(day: Timeline, outdated: Run, change: Change): number {
 
 /** Measures how long the second instance waited after the first was ready, which is the price of the proof. */
 function measureWait(day: Timeline, { at }: Change, doneAt: number): Finding['measurement'] {
-  const [first, second] = day.runs.filter((run) => isTurn(run) && at < run.from && run.from < doneAt);
+  const [first, second] = day.runs.filter((run) => at < run.from && run.from < doneAt && isTurn(day, run));
   if (!first || !second?.previous || day.deadline(at, doneAt - at) > doneAt) return undefined;
   const name = `wait after the first harmless restart, ${day.plan.coldMs > 0 ? 'with' : 'without'} cold starts`;
   return { name, ms: Math.max(0, second.previous.to - drainMs - first.readyAt) };
