@@ -84,7 +84,7 @@ export const fleetMutants: readonly FleetMutant[] = [
     'false',
     crashLoop,
   ),
-  without('short-lived apps', 'judging/earlier-ends.rules', 'ended.length > running.length', 'false', crashLoop),
+  without('short-lived apps', 'judging/earlier-ends.rules', 'serviceEnds.length > running.length', 'false', crashLoop),
   without(
     'successors',
     'rollouts/rule/verdict.rules',

@@ -1,5 +1,6 @@
 // Measures how often the processes of an app ended before a change, so that the change is not blamed for it.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
+import { groupBy } from '../../common/group-by';
 import { youthMs } from './process.rules';
 import type { Process } from './process.rules';
 import type { AppFacts } from './trial.rules';
@@ -27,10 +28,21 @@ export function summarizeEarlierEnds(
   const totalUptimeMs = [...ended, ...running].reduce((sum, process) => sum + uptimeOf(process), 1);
   const earlierLossRate = (crashCount * hourMs) / totalUptimeMs;
 
+  const serviceEnds = withoutSideJobs(ended, running);
   // One redeployment does not make an app short-lived: it ends only as many processes as it starts.
-  const haveMoreEnded = ended.length > running.length;
+  const haveMoreEnded = serviceEnds.length > running.length;
   // Nor is an app short-lived if a running process has clearly outlived all that ended, which here means twice as long.
-  const longestEndedMs = ended.reduce((max, process) => Math.max(max, uptimeOf(process)), 0);
+  const longestEndedMs = serviceEnds.reduce((max, process) => Math.max(max, uptimeOf(process)), 0);
   const hasLastingProcess = running.some(({ startedAt }) => now - startedAt >= 2 * longestEndedMs);
   return { earlierLossRate, isShortLived: haveMoreEnded && !hasLastingProcess };
+}
+
+/** Leaves out the processes that started and exited cleanly alongside another one of their instance, as cron jobs do. */
+function withoutSideJobs(ended: readonly Process[], running: readonly Process[]): readonly Process[] {
+  const byInstance = groupBy([...ended, ...running], ({ instance }) => instance);
+  const ranAlongside = (job: Process, other: Process): boolean =>
+    other.startedAt < job.startedAt && other.lastSeenAt > job.lastSeenAt;
+  return ended.filter(
+    (process) => !process.hasLeft || !byInstance.get(process.instance)?.some((other) => ranAlongside(process, other)),
+  );
 }

@@ -16,6 +16,7 @@
 // - It has dropped the change if it reached no node for a minute, and so returned to the published values.
 // - It is live if it is connected and reports, and has not dropped the change.
 import { groupBy } from '../../common/group-by';
+import { isLongRunning } from '../instances/process-kinds.rules';
 import { hasDropped, hasEndedCleanly, heardAtOf, isLive, isSilent, reportsHealth, youthMs } from './process.rules';
 import type { ObservedProcess, Process } from './process.rules';
 import { scaleToStage } from './trial.rules';
@@ -143,18 +144,28 @@ function withoutConcurrentProcesses(lost: readonly ObservedProcess[]): readonly 
   return kept;
 }
 
-/** Each process that started during the trial replaces one lost process, whatever its instance name. */
+/**
+ * Each process that started during the trial replaces one lost process, whatever its instance name. A cron job must not
+ * count, so a process replaces nothing if it soon exited, and no other instance if it joined a running one.
+ */
 function findReplaced(lost: readonly ObservedProcess[], { trial, processes }: AppView): ReadonlySet<ObservedProcess> {
+  const byInstance = groupBy(processes, ({ instance }) => instance);
+  const hasJoinedRunningInstance = ({ instance, startedAt }: ObservedProcess): boolean =>
+    byInstance
+      .get(instance)
+      ?.some((other) => other.startedAt < startedAt && other.lastSeenAt > startedAt + overlapMs) ?? false;
   const unusedStarts = processes
-    .map(({ startedAt }) => startedAt)
-    .filter((startedAt) => startedAt > trial.startedAt)
-    .sort((a, b) => a - b);
+    .filter((process) => process.startedAt > trial.startedAt && (!process.hasLeft || isLongRunning(process)))
+    .sort((a, b) => a.startedAt - b.startedAt);
   const replaced = new Set<ObservedProcess>();
   for (const process of lost) {
     // A redeployment may start the new process up to `replacementMs` before it stops the old one. In any case, a
     // successor is younger than the process that it replaces.
     const earliestStart = Math.max(process.startedAt, heardAtOf(process) - replacementMs);
-    const position = unusedStarts.findIndex((start) => start > earliestStart);
+    const position = unusedStarts.findIndex(
+      (start) =>
+        start.startedAt > earliestStart && (start.instance === process.instance || !hasJoinedRunningInstance(start)),
+    );
     if (position === -1) continue;
     unusedStarts.splice(position, 1);
     replaced.add(process);

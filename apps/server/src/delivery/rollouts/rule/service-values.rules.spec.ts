@@ -163,3 +163,16 @@ it('does not take an app for short-lived if an agent has restarted it, even for 
   expect(summarizeEarlierEnds(ended, running, 50_000)).toMatchObject({ isShortLived: true });
   expect(summarizeEarlierEnds(joinAgents(ended, [agent]), running, 50_000)).toEqual({});
 });
+
+it('does not take an app for short-lived because cron jobs ran alongside its service', () => {
+  const ended = (client: string, from: number, to: number): ObservedProcess => ({
+    ...aProcess('a', client, from, to, {}),
+    isConnected: false,
+    hasLeft: true,
+  });
+  const jobs = [-250, -190, -130].map((at) => ended(`${at}`, at, at + 2));
+  const running = [aProcess('a', 'current', 0, 50, {})];
+  expect(summarizeEarlierEnds([ended('old', -300, 0), ...jobs], running, 50_000)).toMatchObject({
+    isShortLived: false,
+  });
+});

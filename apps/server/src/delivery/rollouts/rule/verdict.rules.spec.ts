@@ -139,6 +139,13 @@ describe('a goodbye', () => {
 });
 
 describe('a loss', () => {
+  it.each([
+    ['has exited', [left('a', 5, 8)]],
+    ['runs on another instance', [alive('b', 35, 39, { role: 'control' })]],
+  ])('is not replaced by a cron job that %s', (_case, jobs) => {
+    expect(outcomeAt(40, aRollout('a'), [dead('a', -5, 10), ...all('b', 39, 'control'), ...jobs])).toMatch(/^halt/);
+  });
+
   it('halts with its evidence, unless the controls are lost too', () => {
     expect(outcomeAt(40, aRollout('a'), [...all('a', 10), ...all('bc', 39, 'control')])).toBe(
       'halt shop: 1 of 1 processes crashed or went silent with the change, 0 of 2 without: a.',
