@@ -4,6 +4,7 @@ import { ChangesetsModule } from '../../changes/changesets/changesets.module';
 import { InstancesModule } from '../instances/instances.module';
 import { ProjectsModule } from '../../access/projects/projects.module';
 import { ReadModule } from '../read/read.module';
+import { TurnsModule } from '../turns/turns.module';
 import { SecretValuesModule } from '../../content/secret-values/secret-values.module';
 import { CandidateFrames } from './conductor/candidate-frames';
 import { DueChanges } from './api/due-changes';
@@ -23,7 +24,15 @@ import { RolloutsService } from './api/rollouts.service';
 import { SafeguardsController } from './api/safeguards.controller';
 
 @Module({
-  imports: [ChangeRequestsModule, ChangesetsModule, InstancesModule, ProjectsModule, ReadModule, SecretValuesModule],
+  imports: [
+    ChangeRequestsModule,
+    ChangesetsModule,
+    InstancesModule,
+    ProjectsModule,
+    ReadModule,
+    SecretValuesModule,
+    TurnsModule,
+  ],
   controllers: [HealthReportsController, RolloutPreviewsController, RolloutsController, SafeguardsController],
   providers: [
     CandidateFrames,

@@ -22,7 +22,7 @@ import { keysOf } from '../../../content/write-gate/rollout.rules';
 import type { Rollout } from '../../../content/write-gate/tables/rollout.entity';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
-import { qualifyApp } from '../../instances/consumers.rules';
+import { locateApp, qualifyApp } from '../../instances/consumers.rules';
 import { shiftLoad } from '../../instances/loads.rules';
 import type { Consumer } from '../../instances/consumers.rules';
 import { instanceKeyOf } from '../../instances/instance';
@@ -33,11 +33,14 @@ import { splitByEnd } from '../../judging/pools.rules';
 import { mergeObserved, mergeProcess, processKeyOf } from '../../judging/process.rules';
 import type { InstanceName, ObservedProcess, Process } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
+import { AppWorks } from '../../turns/api/app-works';
 import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { findWarnings } from '../evidence/warnings.rules';
 import type { RolloutWarning } from '../evidence/warnings.rules';
 import { consumersOf } from '../rule/consumers.rules';
+import { hasRecentlyRecovered } from '../rule/ended-failures.rules';
 import type { Evidence, StageTurns } from '../rule/evidence.rules';
+import { appsOf } from '../rule/progress.rules';
 import type { Audience } from '../rule/stage-picks.rules';
 import { withServiceValues } from '../rule/service-values.rules';
 import { toStageTurns } from '../rule/turns.rules';
@@ -133,6 +136,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     private readonly tracker: HolderTracker,
     private readonly checks: RolloutChecks,
     private readonly ledgers: RolloutLedgers,
+    private readonly appWorks: AppWorks,
   ) {}
 
   onModuleInit(): void {
@@ -211,6 +215,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
       now,
       processes: withServiceValues(joinAgents(mergeViews(views, mergeObserved), otherAgentsOf(nodes, now)), attempt),
       turns: this.#turnsOf(query),
+      recoveredApps: this.#recoveredAppsOf(rollout),
       gap: describeGap(unreachable, starting, isLeaderNew),
       leaderChangedAt: hasTakenOver ? now - leader.sinceMs : undefined,
       scorecards: leader?.scorecards ?? [],
@@ -227,6 +232,19 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
       for (const [app, turns] of loadProjectTurns(this.consensus.state, projectId))
         byApp.set(qualifyApp(name, app), toStageTurns(turns, query.attempt));
     return byApp;
+  }
+
+  #recoveredAppsOf(rollout: Rollout): ReadonlySet<string> {
+    const consumers = consumersOf(rollout);
+    const hasRecovered = (qualifiedApp: string): boolean => {
+      const { app, projectId = rollout.projectId } = locateApp(consumers, qualifiedApp);
+      return hasRecentlyRecovered(this.appWorks.of({ projectId, app }), Date.parse(rollout.startedAt));
+    };
+    return new Set(
+      appsOf(rollout)
+        .map(({ app }) => app)
+        .filter(hasRecovered),
+    );
   }
 
   /** Keeps track of outages between rollouts too, so that a node that has long been down does not delay a start. */

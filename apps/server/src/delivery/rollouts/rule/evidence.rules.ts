@@ -31,6 +31,8 @@ export interface Evidence {
   readonly leaderChangedAt?: number | undefined;
   /** The restarts of each app that restarts in turns, by the app's name. */
   readonly turns?: ReadonlyMap<string, StageTurns>;
+  /** The apps that change health has recently seen recover from failed work. See ended-failures.rules.ts. */
+  readonly recoveredApps?: ReadonlySet<string>;
   /** The results of each Prometheus check in this stage, oldest first. */
   readonly checkResults: ReadonlyMap<string, readonly CheckResult[]>;
 }
@@ -45,4 +47,6 @@ export interface RolloutAppView extends AppView {
   /** This app's entry in `rollout.apps`. */
   readonly app: AppProgress;
   readonly turns?: StageTurns | undefined;
+  /** Whether it is one of the `recoveredApps`. */
+  readonly hasRecovered?: boolean | undefined;
 }

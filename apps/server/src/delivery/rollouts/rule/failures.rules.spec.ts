@@ -25,6 +25,7 @@ interface Pod extends Partial<Pick<ObservedProcess, 'role' | 'group' | 'roleSinc
 interface Story extends Partial<Progress> {
   readonly signal?: string;
   readonly newLeaderAt?: number;
+  readonly recoveredApps?: ReadonlySet<string>;
 }
 
 const well: Pod = { shareAt: () => 0 };
@@ -103,7 +104,10 @@ const aRollout = ({ stageMs = 600_000, ...fields }: Partial<Progress>, size: num
 });
 
 /** Runs a last stage until it ends. Times are in seconds. */
-function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt = Infinity, ...fields }: Story = {}) {
+function play(
+  pods: readonly Pod[],
+  { signal = 'responses', newLeaderAt = Infinity, recoveredApps, ...fields }: Story = {},
+) {
   let rollout = aRollout(fields, pods.length);
   let ledger = openLedger(rollout, 0);
   let announced: number | undefined;
@@ -114,7 +118,7 @@ function play(pods: readonly Pod[], { signal = 'responses', newLeaderAt = Infini
       isRunning(pod, at) ? { ...observe(pod, pod.pool ?? `pod-${n}`, signal, at), client: `${n}` } : [],
     );
     const leaderChangedAt = at >= newLeaderAt ? newLeaderAt * 1_000 : undefined;
-    const evidence = { now: at * 1_000, leaderChangedAt, processes, gap: null, checkResults: new Map() };
+    const evidence = { now: at * 1_000, leaderChangedAt, recoveredApps, processes, gap: null, checkResults: new Map() };
     ledger = at === newLeaderAt ? openLedger(rollout, evidence.now) : stepLedger(ledger, rollout, evidence);
     const { outcome, apps } = judge(rollout, evidence, ledger.scorecards);
     if (outcome.kind !== 'wait') {
@@ -216,6 +220,11 @@ describe('failing holders', () => {
   it('are not excused by an outage before the rollout from which the controls have recovered', () => {
     const afterOutage = (pod: Pod): Pod => ({ ...pod, earlierShare: 0.7 });
     expect(play([failing(), control()].map(afterOutage))).toMatchObject({ kind: 'halt', at: 25 });
+  });
+
+  it('are not excused without controls either, if change health has confirmed the recovery', () => {
+    const story = { recoveredApps: new Set(['shop']) };
+    expect(play([{ ...failing(), earlierShare: 0.7 }], story)).toMatchObject({ kind: 'halt', at: 25 });
   });
 
   it('are reported with the only failing group', () => {

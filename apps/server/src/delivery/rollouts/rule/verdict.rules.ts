@@ -125,7 +125,7 @@ function pickHolders(judged: readonly RolloutAppView[], isAppNeeded: boolean): r
  * Returns a view of each app, including new ones: its stored progress (`app`) with its processes. A holder that no node
  * knows is added as a disconnected process, so that it counts as lost.
  */
-function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readonly RolloutAppView[] {
+function viewsOf(rollout: Progress, { processes, turns, recoveredApps, now }: Evidence): readonly RolloutAppView[] {
   const processesByApp = groupBy(processes, ({ app: appName }) => appName);
   const knownNames = new Set(rollout.apps.map(({ app: appName }) => appName));
   // A new app is skipped if all its processes have said goodbye. A goodbye does not list the configs that the process
@@ -136,7 +136,16 @@ function viewsOf(rollout: Progress, { processes, turns, now }: Evidence): readon
   return [...rollout.apps, ...lateApps].slice(0, maxApps).map((progress) => {
     const appProcesses = processesByApp.get(progress.app) ?? [];
     const known = withMissingHolders(progress, appProcesses, now);
-    return { trial: rollout, rollout, app: progress, processes: known, turns: turns?.get(progress.app), now };
+    const hasRecovered = recoveredApps?.has(progress.app);
+    return {
+      trial: rollout,
+      rollout,
+      app: progress,
+      processes: known,
+      turns: turns?.get(progress.app),
+      hasRecovered,
+      now,
+    };
   });
 }
 
@@ -159,7 +168,7 @@ function summarizeCounts(view: RolloutAppView, scorecards: readonly StageScoreca
   const storedBaseline: AppBaseline = view.app;
   const baseline = takeBaselineIfMissing(view) ?? storedBaseline;
   const { earlierRates } = baseline;
-  const earlierShares = withoutEndedFailures(baseline, scorecards);
+  const earlierShares = withoutEndedFailures(baseline, scorecards, view);
   // Records which signals have had enough data, so that a finished rollout can name the others.
   const measured = findMeasured(view, scorecards);
   return { earlierShares, earlierRates, ...measured, hiddenOutcomes: listHiddenOutcomes(view.app, view.processes) };
