@@ -15,7 +15,7 @@ const maxVerdictDelayMs = 240_000;
 /** A start or an end may take this long to show in a count. */
 const countingMs = 10_000;
 const minColdOutageMs = 20_000;
-const maxColdPauseMs = 10_000;
+const maxColdPauseMs = 15_000;
 const maxExitDelayMs = 62_000;
 const coldOutage = 'cold starts in a row failed requests for 20 s';
 const stopAfterChange = 'an app without an agent was stopped within a minute of a change, and stayed down';

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../apps/server/src/common/group-by';
+import { countsRequests } from '../history';
 import type { EditName, ServedRequest, Statements } from '../world';
 import { hasLoaded, maxPauseMs, within } from './timeline';
 import type { Period, Timeline } from './timeline';
@@ -31,24 +32,25 @@ export function findInstanceOutages(day: Timeline): readonly (Period & { readonl
 export const findValueOutages = (day: Timeline, edit: EditName): readonly Period[] =>
   toSteadyPeriods(day.failures.filter(({ failure, edits }) => failure === 'value' && edits.includes(edit)));
 
-/** Returns the time from the first to the last harm that a bad edit did, if it did any. */
+/** Returns the time from the first to the last harm that a bad edit did, if it did any that the set-up can show. */
 export function findHarm(day: Timeline, edit: EditName): Period | undefined {
-  if (day.effectOf(edit) === 'fails-requests') return findValueOutages(day, edit)[0];
+  if (day.effectOf(edit) === 'fails-requests')
+    return countsRequests(day.plan.setup) ? findValueOutages(day, edit)[0] : undefined;
   const crashes = day.crashesWithin(0, Infinity).filter((run) => hasLoaded(run, edit));
   return crashes[0] && { from: crashes[0].to, to: crashes.at(-1)!.to };
 }
 
 /**
- * An app that is failing anyway shows no difference that a change could be blamed for. Nor does one whose failure has
- * only just ended, or whose recovery the product still has time to confirm.
+ * An app that is failing anyway shows no difference that a change could be blamed for. Nor does one that has done
+ * too little good work since its failure for the product to confirm the recovery.
  */
 export function wasAlreadyFailing(day: Timeline, at: number): boolean {
   const leaderChangeMs = day.deadline(at, 0) - at;
   const isUnconfirmed = within(day.statements, at - 5_000, at).some(hasAlarm);
-  if (!isUnconfirmed) return day.hasTrouble(at - justBeforeMs, at);
+  const from = day.findStartOfGoodWork(at, isUnconfirmed ? recoveryMs + leaderChangeMs : justBeforeMs);
   // Cold starts raise no alarm, but they prolong one.
-  const from = at - recoveryMs - leaderChangeMs;
-  return day.hasTrouble(from, at) || within(day.failures, from, at).some(({ failure }) => failure === 'cold-start');
+  const isProlonged = isUnconfirmed && within(day.failures, from, at).some(({ failure }) => failure === 'cold-start');
+  return isProlonged || day.hasTrouble(from, at);
 }
 
 export const isWorse = ({ changes }: Statements): boolean => changes.some(({ state }) => state === 'worse');

@@ -177,6 +177,17 @@ export class Timeline {
     return hasFailure || this.crashesWithin(from, to).length > 0;
   }
 
+  /** Returns the latest time since which the app has done this much good work until `at`. */
+  findStartOfGoodWork(at: number, durationMs: number): number {
+    let remainingMs = durationMs;
+    for (const { from, to } of this.goodPeriods.filter((period) => period.from < at).toReversed()) {
+      const end = Math.min(to, at);
+      if (end - from >= remainingMs) return end - remainingMs;
+      remainingMs -= end - from;
+    }
+    return -Infinity;
+  }
+
   /** Returns when the change had done 75 s of steady work while the whole app was well, or infinity. */
   provenAt(change: Change): number {
     if (!this.provenTimes.has(change)) this.provenTimes.set(change, this.findProof(change));

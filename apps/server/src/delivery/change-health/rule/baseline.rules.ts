@@ -94,10 +94,19 @@ function earlierCountsOf(process: WatchedProcess, { window, restarts }: AppConte
   return report?.window === window.id ? report.counters?.before : undefined;
 }
 
-/** Takes each signal's baseline once, from the first reports that have one. */
+const reportedCountersOf = ({ window, processes }: AppContext) =>
+  processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
+
+/** A baseline that would excuse an outage lasts only while the app's work in the window is as bad. */
 export function withBaseline(context: AppContext): WatchedApp {
+  const app = takeMissingBaselines(context);
+  const inWindow = reportedCountersOf(context).map(({ since }) => since);
+  return lowerBaseline(app, inWindow, minSampleSize, maxOwnShare);
+}
+
+/** Takes each signal's baseline once, from the first reports that have one. */
+function takeMissingBaselines(context: AppContext): WatchedApp {
   const { app, window, processes, restarts } = context;
-  const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
   const listCounts = (some: readonly WatchedProcess[]): readonly Counters[] =>
     some.flatMap((process) => earlierCountsOf(process, context) ?? []).filter(({ seconds }) => seconds > 0);
   const earlier = listCounts(processes);
@@ -125,27 +134,28 @@ export function withBaseline(context: AppContext): WatchedApp {
   }
   // `recent` covers the 20 s before the newest change, and so shows whether an outage in the baseline had ended by
   // then.
-  const recent = reported.map((counters) => counters.recent);
+  const recent = reportedCountersOf(context).map((counters) => counters.recent);
   return lowerBaseline({ ...app, before, earlierShares, earlierRates }, recent, minSampleSize);
 }
 
 /**
  * Removes an outage that has ended from the baseline, by capping each share of failures near its share in the `newer`
- * counts. A signal needs `minCount` newer events for that. Messages then show the newer counts, as the verdict uses
- * them.
+ * counts. A signal needs `minCount` newer events for that, and a share above `minShare`. Messages then show the newer
+ * counts, as the verdict uses them.
  */
-export function lowerBaseline(app: WatchedApp, newer: readonly Counters[], minCount: number): WatchedApp {
+export function lowerBaseline(app: WatchedApp, newer: readonly Counters[], minCount: number, minShare = 0): WatchedApp {
   const before = { ...app.before };
   const earlierShares = { ...app.earlierShares };
   for (const [signal, share = 0] of Object.entries(earlierShares)) {
-    const { all, bad } = sumWork(signal, newer);
     // Refusals (3xx and 4xx) and latency are normal at some level, so a high baseline of theirs need not be an outage.
-    if (!isFailureSignal(signal) || all < minCount) continue;
+    if (!isFailureSignal(signal) || share <= minShare) continue;
+    const { all, bad } = sumWork(signal, newer);
+    if (all < minCount) continue;
     const maxShare = bad / all + maxExcessShare;
     if (share <= maxShare) continue;
     earlierShares[signal] = maxShare;
     before[signal] = { all, bad };
   }
   // `before` stays undefined in an app that has no baseline yet.
-  return { ...app, before: app.before && before, earlierShares };
+  return { ...app, before: app.before && before, earlierShares: app.earlierShares && earlierShares };
 }

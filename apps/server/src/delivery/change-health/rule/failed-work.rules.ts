@@ -15,7 +15,7 @@ import { addCounts, noCount, noCounters } from '../../instances/counters.rules';
 import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
-import { scoreSamples } from '../../judging/debt.rules';
+import { failingDebt, scoreSamples } from '../../judging/debt.rules';
 import { isSuspicious, judgeFailure, newLeaderWatchMs } from '../../judging/failures.rules';
 import { isInScope, wholeApp } from '../../judging/groups.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
@@ -28,7 +28,7 @@ import { sumCountedWork } from './counted-work.rules';
 import { isInRollout } from './rollout-holders.rules';
 import { mayBeCold, mayHaveChange } from './running-values.rules';
 import { samplesIn } from './samples.rules';
-import type { StepWork } from './samples.rules';
+import type { NewWork, StepWork } from './samples.rules';
 import { counterPeriods, recentWorkMs, reportMs } from './window.rules';
 import type { NotedChange, UntestedChange } from './window.rules';
 
@@ -165,13 +165,13 @@ function forgetEndedRun(track: Track, { readChanges, processes, window }: AppCon
   return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: run.lastBadAt } : track;
 }
 
-/** A cold start must neither date nor dilute a failure of the values that come after it. Only its debt stays. */
+/** A cold start must neither date nor dilute a failure of the values that come after it, nor be enough for a verdict on them. */
 function restartColdRun(track: Track, now: number): Track {
   const { scorecard, run } = track;
   if (!run?.isCold) return track;
   return {
     ...track,
-    scorecard: withoutEpisode(scorecard, scorecard.holders.debt),
+    scorecard: withoutEpisode(scorecard, Math.min(scorecard.holders.debt, failingDebt / 2)),
     run: { ...run, onsetAt: now, workByChange: new Map() },
   };
 }
@@ -242,8 +242,10 @@ function countEvents({ signal, group }: Scorecard, { newWork }: TrackStep): numb
   return sumWork(signal, counters).all;
 }
 
+const isCold = ({ process, from, at }: NewWork): boolean => mayBeCold(process, { from, to: at });
+
 function hasWarmFailure(signal: string, { app }: AppContext, { judgedWork }: TrackStep): boolean {
-  const warm = judgedWork.filter(({ process, from, at }) => !mayBeCold(process, { from, to: at }));
+  const warm = judgedWork.filter((item) => !isCold(item));
   const samples = warm.map(({ work }) => ({ before: noCounters, work }));
   return scoreSamples(signal, samples, app).shortfall > 0;
 }
@@ -258,9 +260,11 @@ function addWorkByChange(
   return new Map(
     untested.map((change) => {
       const totals = { with: noCount, without: noCount, ...run?.workByChange.get(change.index) };
-      for (const { values, work } of inScope) {
-        const side = mayHaveChange(values, change) ? 'with' : 'without';
-        totals[side] = addCounts(totals[side], work.counts[signal] ?? noCount);
+      for (const item of inScope) {
+        const count = item.work.counts[signal] ?? noCount;
+        if (mayHaveChange(item.values, change)) totals.with = addCounts(totals.with, count);
+        // A cold start does not show that the app fails without the change.
+        else totals.without = addCounts(totals.without, isCold(item) ? { ...count, bad: 0 } : count);
       }
       return [change.index, totals];
     }),

@@ -72,7 +72,8 @@ function findNamedChanges(
   const ofService = reports.filter(({ kind }) => isServiceFailure({ signal: kind }));
   const named = untested.filter((change) => ofService.some((report) => isNamedBy(report, change)));
   const sources = ofService.flatMap((report) => findSourcesOf(report, context));
-  if (named.length > 0) return [...new Set([...named, ...findChangesOf(sources, context)])];
+  const run = sources.length > 0 ? findChangesOf(sources, context) : [];
+  if (named.length + run.length > 0) return [...new Set([...named, ...run])];
   const newestFirst = [...untested, ...changes, ...restarts.map(({ change }) => change)].sort(
     (a, b) => b.index - a.index,
   );

@@ -129,6 +129,15 @@ describe('a change that agents apply', () => {
     expect(project.transitions).toMatchObject([{ failure: { suspects: [], lessLikely: [index] } }]);
   });
 
+  it('is a suspect although an instance without it has a cold start', () => {
+    const index = publish(5);
+    restart(instances[1], index - 1, 1);
+    for (const { service } of instances.slice(2)) service.isIdle = true;
+    restart(instances[0], index, 1);
+    project.run(30);
+    expect(project.transitions).toMatchObject([{ failure: { suspects: [index] } }]);
+  });
+
   it('is no suspect of a live change while it waits for its restart, and Restore keeps it', () => {
     publish(20);
     const bad = project.publish('limits');
@@ -149,6 +158,31 @@ describe('a change that agents apply', () => {
     restart(instances[0], undo);
     project.run(25);
     expect([project.healthOf(bad)?.state, isGreen()]).toEqual(['recovered', true]);
+  });
+
+  it('recovers without an instance that has crashed, and was then removed', () => {
+    const bad = publish(5);
+    const { agent, service } = instances[0];
+    project.failedRestarts = [
+      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
+    ];
+    project.run(10);
+    project.failedRestarts = [];
+    const undo = project.publish();
+    for (const other of instances) other.agent.loads = other.agent.loads?.map((load) => ({ ...load, index: undo }));
+    project.end(service, { hasLeft: true });
+    project.end(agent, { hasLeft: true, loads: agent.loads?.map((load) => ({ ...load, stoppedAt: project.now })) });
+    project.run(45);
+    expect(project.healthOf(bad)?.state).toBe('recovered');
+  });
+
+  it('is not green while an agent is gone without a goodbye', () => {
+    restart(instances[0], publish(5));
+    project.run(30);
+    project.end(instances[1].service, { hasLeft: false });
+    project.end(instances[1].agent, { hasLeft: false });
+    project.run(6);
+    expect(isGreen()).toBe(false);
   });
 
   it('raises no alarm if every service fails for its first 15 s', () => {

@@ -270,6 +270,15 @@ describe('failed work', () => {
     expect(statesOf(fix, publishWithErrors(1, 30))).toEqual(['failing-before', 'worse']);
   });
 
+  it('drops an outage from the baseline once the app works, even if no failure was called', () => {
+    project.hasCandidate = true;
+    project.errorShare = 1;
+    project.run(600);
+    project.hasCandidate = false;
+    publishWithErrors(0, 100);
+    expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
+  });
+
   it('finds a bad change right after a long outage has ended its window', () => {
     publishWithErrors(1, 900);
     project.errorShare = 0;

@@ -59,12 +59,14 @@ function areHoldersFailing({ newWork, judgedWork }: StepWork, { app }: AppContex
   return signalsIn(counters).some((signal) => scoreSamples(signal, samples, app).shortfall > 0);
 }
 
-/** Returns the instances that have failed to start, or have crashed as a part of an ongoing failure. */
+/** Returns the instances that have failed to start, or have crashed. */
 function findDownInstances({ app, processes, failedRestarts, now }: AppContext): readonly string[] {
   const isCrashing = app.failures.some((it) => isOngoing(it) && (hasEndedProcesses(it) || isServiceFailure(it)));
   const hasJustCrashed = (process: AppProcess): boolean =>
     !process.isConnected && !hasLeftCleanly(process) && now - process.lastSeenAt < recentWorkMs;
-  return instancesOf([...failedRestarts, ...(isCrashing ? processes.filter(hasJustCrashed) : [])]);
+  // Only a process that takes turns is sure to say goodbye when it is stopped.
+  const crashed = processes.filter((process) => (isCrashing || process.takesTurns) && hasJustCrashed(process));
+  return instancesOf([...failedRestarts, ...crashed]);
 }
 
 /** Without good work, an instance is forgotten once it has been idle, gone or replaced for long enough. */
@@ -74,10 +76,14 @@ function isRemembered(
   context: AppContext,
 ): boolean {
   const { processes, now } = context;
-  const connected = processes.filter((process) => process.instance === instance && process.isConnected);
+  const own = processes.filter((process) => process.instance === instance);
+  const connected = own.filter(({ isConnected }) => isConnected);
   if (connected.some(({ hasProblem }) => hasProblem)) return true;
   if (connected.length > 0) return now - at < (countsRequests(context) ? maxPauseMs : reportMs);
-  if (!isDown) return now - at < silentAfterMs;
+  const wasRemoved = own.some(
+    ({ isAgent, wasStopped, lastSeenAt }) => isAgent && wasStopped && lastSeenAt > at - recentWorkMs,
+  );
+  if (!isDown || wasRemoved) return now - at < silentAfterMs;
   // A supervisor waits before it starts a failed instance again, or starts another one in its place.
   const isReplaced = newWork.some(
     ({ process, work }) => (process.agent ?? process).startedAt > at - recentWorkMs && countSuccesses([work]) > 0,
