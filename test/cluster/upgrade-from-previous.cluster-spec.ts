@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { newestClusterVersion } from '../../apps/server/src/common/release';
+import type { ActivityDto } from '../../apps/server/src/views/activity/activity.dto';
 import type { connect } from '../../libs/client/src';
 import { waitForExit } from '../support/cli/command-line';
 import { eventually } from '../support/common/eventually';
@@ -17,7 +18,11 @@ import { isAmbiguous, isRetryable, replyText, send } from './clients/request';
 import type { RetryingWriter } from './clients/retrying-writer';
 import { startWriters, stopAndVerify } from './clients/retrying-writer';
 import { createProject } from './clients/workload';
+import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
+import { withoutHaproxy } from './restarts/balanced-traffic';
+import { withRestartedProject } from './restarts/restarted-project';
+import type { RestartedProject } from './restarts/restarted-project';
 import { engines } from './rollouts/engines';
 import { upgrade, waitForVersion } from './rollouts/mixed-builds';
 import { hangTimeoutMs } from './timeout';
@@ -166,6 +171,29 @@ async function upgradeWithClients(cluster: ClusterOfProcesses): Promise<void> {
   await expectRiskRefusedWithUpgradeStep(cluster, project);
 }
 
+async function restartWithReleasedClients(cluster: ClusterOfProcesses, project: RestartedProject): Promise<void> {
+  const { app, traffic } = project;
+  await traffic.start(app);
+  const index = await project.publish('hi');
+  await app.waitUntilAllServe('hi');
+  await project.waitUntilSettled();
+
+  const stages = [50, 100].map((percent) => ({ percent, seconds: 20 }));
+  expect(await project.waitForEnd(await project.startRollout('hey', stages))).toMatchObject({ state: 'finished' });
+  await app.waitUntilAllServe('hey');
+  await project.waitUntilSettled();
+  expect(app.listStarts()).toHaveLength(8);
+  expect([app.fewestServing, traffic.takeCounts().failed]).toEqual([3, 0]);
+  const { items } = await cluster.admin.do('GET', `/v1/activity?index=${index}`);
+  expect((items as ActivityDto[])[0]?.health?.state).toBe('watching');
+
+  // This shows that the node did see the requests, and so could have halted the harmless rollout.
+  const longStages = [25, 100].map((percent) => ({ percent, seconds: 120 }));
+  const failing = await project.waitForEnd(await project.startRollout('failing', longStages));
+  expect(failing).toMatchObject({ state: 'halted', reason: expect.stringContaining('responses failed') });
+  await app.waitUntilAllServe('hey');
+}
+
 describeUnless(withoutRelease(previousRelease), `a rolling upgrade from ${previousRelease}`, () => {
   beforeAll(() => {
     directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
@@ -189,4 +217,18 @@ describeUnless(withoutRelease(previousRelease), `a rolling upgrade from ${previo
       ),
     3 * hangTimeoutMs,
   );
+
+  describeUnless(withoutHaproxy, 'an upgraded node, whose released agents take turns and run the released SDK,', () => {
+    it(
+      'completes a harmless change and a harmless rollout, and halts a failing one',
+      () =>
+        withCluster({ size: 1 }, (cluster) => {
+          const clients = { cg: releasedFile('apps/cli/cg.js'), sdk: releasedFile('libs/client') };
+          const options = { size: 4, startMs: 1_000, flags: ['--max-unavailable', '25%'], ...clients };
+          const work = (project: RestartedProject) => restartWithReleasedClients(cluster, project);
+          return withRestartedProject(cluster, 'released', work, options);
+        }),
+      3 * hangTimeoutMs,
+    );
+  });
 });

@@ -98,7 +98,8 @@ export class RestartedProject {
     const { modIndex } = await this.cluster.admin.do('GET', `${this.path}/configs/env`);
     await eventually('all instances have applied the latest value', async (seen) => {
       const { items, restarts = [] } = seen(await this.listInstances());
-      const settled = items.filter(
+      const agents = items.filter(({ takesTurns }) => takesTurns);
+      const settled = agents.filter(
         ({ lost, appliedIndex, problem }) => !lost && appliedIndex >= Number(modIndex) && problem === undefined,
       );
       return restarts.length === 0 && settled.length === this.app.instances.length;

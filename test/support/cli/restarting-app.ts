@@ -11,8 +11,12 @@ export interface AppOptions {
   readonly apiKey: string;
   readonly size: number;
   readonly startMs: number;
-  /** Further options of the agents. */
+  /** Further options of the agents. By default, they also follow the optional config `mail`. */
   readonly flags?: readonly string[];
+  /** The path of another build's `cg.js`. */
+  readonly cg?: string;
+  /** The path of a Node SDK, with which the service counts its requests. */
+  readonly sdk?: string;
 }
 
 export interface AppInstance {
@@ -151,23 +155,17 @@ export class RestartingApp {
   }
 
   #startAgent({ name, port, readyPort }: Pick<AppInstance, 'name' | 'port' | 'readyPort'>): Supervisor {
-    const { urls, startMs, flags = [] } = this.options;
+    const { urls, apiKey, startMs, flags = ['--optional-keys', 'mail'], cg, sdk } = this.options;
     const identity = ['--url', urls.join(), '--api-key-file', 'key', '--app', 'web', '--instance', name];
-    const restart = [
-      '--keys',
-      'env',
-      '--optional-keys',
-      'mail',
-      '--restart',
-      '--health',
-      `http://127.0.0.1:${port}/health`,
-    ];
+    const restart = ['--keys', 'env', '--restart', '--health', `http://127.0.0.1:${port}/health`];
     const turns = ['--ready-listen', `127.0.0.1:${readyPort}`];
     const service = ['--', process.execPath, join(__dirname, 'slow-service.cjs')];
     const args = ['agent', ...identity, ...restart, ...turns, ...flags, ...service];
     const { command, options } = this.shell.invocation(args);
-    const [program = '', ...programArgs] = command;
-    const env = { ...options.env, NAME: name, PORT: String(port), START_MS: String(startMs) };
+    const [program = '', ...programArgs] = cg === undefined ? command : [process.execPath, cg, ...args];
+    const sdkOptions = { urls, apiKey, app: 'web', instance: name };
+    const sdkVariables = sdk === undefined ? {} : { SDK: sdk, SDK_OPTIONS: JSON.stringify(sdkOptions) };
+    const env = { ...options.env, ...sdkVariables, NAME: name, PORT: String(port), START_MS: String(startMs) };
     return new Supervisor(spawn(program, programArgs, { ...options, env, detached: true }));
   }
 }

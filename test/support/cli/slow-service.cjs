@@ -1,14 +1,19 @@
 // A web service that reads its settings once, and sleeps for START_MS before it listens. It appends each step to the
 // file `events`, which all instances share, so that the lines are in their true order.
 //   GREETING=broken   exits while it starts
+//   GREETING=failing  fails every request except the health probe
+//   SDK               the path of a Node SDK that counts the requests, with SDK_OPTIONS for `connect`
 //   HOLD_FILE         delays the start for as long as this file exists
 const { appendFileSync, existsSync } = require('node:fs');
 const { createServer } = require('node:http');
 const { setTimeout: wait } = require('node:timers/promises');
 
-const { NAME, PORT, START_MS, GREETING, HOLD_FILE = '' } = process.env;
+const { NAME, PORT, START_MS, GREETING, HOLD_FILE = '', SDK, SDK_OPTIONS } = process.env;
 const record = (step) => appendFileSync('events', `${JSON.stringify({ name: NAME, step, greeting: GREETING })}\n`);
-const server = createServer((_request, response) => response.end(GREETING));
+const server = createServer(({ url }, response) => {
+  response.statusCode = GREETING === 'failing' && url !== '/health' ? 500 : 200;
+  response.end(GREETING);
+});
 
 process.on('SIGTERM', () => {
   record('stopping');
@@ -17,6 +22,7 @@ process.on('SIGTERM', () => {
 
 async function start() {
   record('starting');
+  if (SDK) await require(SDK).connect(JSON.parse(SDK_OPTIONS));
   await wait(Number(START_MS) / 2);
   if (GREETING === 'broken') process.exit(1);
   await wait(Number(START_MS) / 2);
