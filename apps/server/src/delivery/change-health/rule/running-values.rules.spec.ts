@@ -110,6 +110,16 @@ describe('a change that agents apply', () => {
     expect(project.healthOf(index)?.state).toBe('worse');
   });
 
+  it('is worse within 30 s although its undo has made the other instances the newest', () => {
+    const bad = publish(5);
+    restart(instances[0], bad, 1);
+    project.run(8);
+    const undo = project.publish();
+    for (const { agent } of instances.slice(1)) agent.loads = agent.loads?.map((load) => ({ ...load, index: undo }));
+    project.run(22);
+    expect(project.transitions).toMatchObject([{ failure: { suspects: [bad] } }]);
+  });
+
   it('is the only suspect after one that has worked, and the only one that Restore undoes', () => {
     const harmless = publish(5);
     restart(instances[0], harmless);

@@ -5,17 +5,19 @@
 // - good work, which can earn a change the health status `no-harm-seen`.
 // window.rules.ts defines window, roll-over and pending, and evidence.rules.ts the fields of a process and its report.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
-import { noCounters, subtract } from '../../instances/counters.rules';
-import type { Counters } from '../../instances/counters.rules';
+import { groupBy } from '../../../common/group-by';
+import { addCounts, noCount, noCounters, subtract } from '../../instances/counters.rules';
+import type { Count, Counters } from '../../instances/counters.rules';
 import { loadAt, loadToleranceMs } from '../../judging/agents.rules';
 import type { Sample } from '../../judging/debt.rules';
+import { hasMostlyFailed } from '../../judging/failures.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
-import { countSuccesses } from '../../judging/work.rules';
+import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
 import type { WindowReport } from './evidence.rules';
 import { knownCountersOf } from './pending.rules';
 import { isInRollout } from './rollout-holders.rules';
-import { findMissingChanges, valuesOf } from './running-values.rules';
+import { findMissingChanges, hasChange, valuesOf } from './running-values.rules';
 import type { AppProcess, RunningValues } from './running-values.rules';
 import { reportMs } from './window.rules';
 import type { MissingChanges, NotedChange } from './window.rules';
@@ -81,19 +83,30 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
   const judgedWork = newWork.filter(
     ({ process, from, at }) => !isInRollout(process, at) && !hadCandidate(process, from),
   );
+  // Values that fail must not be diluted once they have been replaced, as by an undo that needs a restart.
+  const runsUntested = ({ values }: NewWork): boolean => context.untested.some((change) => hasChange(values, change));
+  const workByValues = groupBy(judgedWork.filter(runsUntested), ({ values }) => indexOf(values));
+  const [failingIndex] = [...workByValues].find(([, items]) => hasMostlyFailed(sumRequests(items))) ?? [];
   // A process's own counts from before the window may include an outage, which must not look normal. So `before` is
   // empty, and the work is compared only with the app's baseline.
-  const samples = judgedWork.map(({ process: { instance, group }, work, isBehind }): Sample => ({
+  const samples = judgedWork.map(({ process: { instance, group }, work, values, isBehind }): Sample => ({
     instance,
     group,
     isHolder: true,
-    isPending: isBehind,
+    isPending: failingIndex === undefined ? isBehind : indexOf(values) !== failingIndex,
     before: noCounters,
     work,
   }));
   const until = Math.max(window.startedAt, ...judgedWork.map(({ at }) => at));
   const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
   return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
+}
+
+/** Adds up the requests and jobs. */
+export function sumRequests(items: readonly NewWork[]): Count {
+  const counters = items.map(({ work }) => work);
+  const signals = signalsIn(counters).filter(isResponsesOrOutcomes);
+  return signals.map((signal) => sumWork(signal, counters)).reduce(addCounts, noCount);
 }
 
 const hadCandidate = (process: AppProcess, at: number): boolean => Boolean(loadAt(process, at)?.candidates.length);

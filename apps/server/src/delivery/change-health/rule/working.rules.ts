@@ -5,10 +5,10 @@ import { groupBy } from '../../../common/group-by';
 import { noCounters } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { scoreSamples } from '../../judging/debt.rules';
+import { hasMostlyFailed } from '../../judging/failures.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
-import { isResponsesOrOutcomes } from '../../judging/signals.rules';
-import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
+import { countSuccesses, signalsIn } from '../../judging/work.rules';
 import { findAffectedInstances } from './affected-instances.rules';
 import type { RecentCounts } from './affected-instances.rules';
 import type { AppContext } from './app-context.rules';
@@ -16,7 +16,7 @@ import { hasLeftCleanly } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
 import type { AppProcess } from './running-values.rules';
-import { countsRequests } from './samples.rules';
+import { countsRequests, sumRequests } from './samples.rules';
 import type { NewWork, StepWork } from './samples.rules';
 import { isOngoing, maxPauseMs, recentWorkMs, reportMs } from './window.rules';
 import type { Gate, UntestedChange } from './window.rules';
@@ -100,14 +100,9 @@ function stepFailingInstances(
   const failing = new Map([...previous].filter((entry) => isRemembered(entry, newWork, context)));
   for (const instance of findDownInstances(context)) failing.set(instance, { at: context.now, isDown: true });
   for (const [instance, reports] of groupBy(newWork, ({ process }) => process.instance)) {
-    const counters = reports.map(({ work }) => work);
-    const totals = signalsIn(counters)
-      .filter(isResponsesOrOutcomes)
-      .map((signal) => sumWork(signal, counters));
-    const count = totals.reduce((sum, { all }) => sum + all, 0);
-    const failedCount = totals.reduce((sum, { bad }) => sum + bad, 0);
-    if (failedCount > count / 2) failing.set(instance, { at: Math.max(...reports.map(({ at }) => at)) });
-    else if (count > 0) failing.delete(instance);
+    const count = sumRequests(reports);
+    if (hasMostlyFailed(count)) failing.set(instance, { at: Math.max(...reports.map(({ at }) => at)) });
+    else if (count.all > 0) failing.delete(instance);
   }
   return failing;
 }
