@@ -89,7 +89,7 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
   const keepUntested = (change: UntestedChange): UntestedChange | [] => {
     if (isSuspectIn(app, change)) return change;
-    if (change.index <= fixIndex && !change.isPending) return [];
+    if (change.index <= fixIndex && !change.isPending && hasWorked(change, context)) return [];
     if (awaitsSuccessor(change, context)) return change;
     if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
     if (signsSince !== undefined || change.isPending) return change;
@@ -123,6 +123,10 @@ function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: nu
   const { count, healthyMs } = sumCountedWork(work, change, { from: change.at, to: until });
   return count >= minSampleSize && healthyMs >= minTestMs;
 }
+
+/** A change can arrive just before a recovery that an earlier one has brought, and fail afterwards. */
+const hasWorked = (change: UntestedChange, context: AppContext): boolean =>
+  isUpWithoutCounts(context) || sumCountedWork(context.app.work, change, { from: change.at, to: Infinity }).count > 0;
 
 /** An app that counts no requests only has to stay up, because more evidence will never come. */
 const isUpWithoutCounts = (context: AppContext): boolean =>

@@ -170,6 +170,21 @@ describe('a change that agents apply', () => {
     expect([project.healthOf(bad)?.state, isGreen()]).toEqual(['recovered', true]);
   });
 
+  it('is the suspect of a new failure if it arrived just before the recovery from the previous one', () => {
+    restart(instances[0], publish(5), 1);
+    project.run(30);
+    const undo = project.publish();
+    restart(instances[0], undo);
+    project.run(5);
+    const bad = project.publish();
+    restart(instances[1], bad);
+    instances[1].service.isIdle = true;
+    project.run(30);
+    Object.assign(instances[1].service, { isIdle: false, shares: { errors: 1 } });
+    project.run(30);
+    expect(project.transitions).toMatchObject([{}, { kind: 'recovered' }, { failure: { suspects: [bad] } }]);
+  });
+
   it('recovers without an instance that has crashed, and was then removed', () => {
     const bad = publish(5);
     const { agent, service } = instances[0];

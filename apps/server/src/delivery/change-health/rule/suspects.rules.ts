@@ -4,7 +4,7 @@
 import { listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { isOutage, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
-import { maxSuspects, wasFailingAt, watchMs } from './window.rules';
+import { isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, NotedChange, UntestedChange, WatchedApp } from './window.rules';
 
 /** Returns whether both concern the same config or, if neither names one, the same signal. */
@@ -25,13 +25,13 @@ export function covers(known: Failure, symptom: Symptom): boolean {
   return isOutage(known) || isSameKind(known, symptom);
 }
 
-/** Returns the changes that arrived before the symptom, while the app was well. The newest comes first. */
+/** Returns the changes that arrived before the symptom, and before any failure that lasts. The newest comes first. */
 function selectEarlier(
   arrivals: readonly NotedChange[],
   symptom: Symptom,
   { failures }: WatchedApp,
 ): readonly NotedChange[] {
-  const related = failures.filter((known) => covers(known, symptom));
+  const related = failures.filter((known) => isOngoing(known) && covers(known, symptom));
   return arrivals
     .filter(({ at }) => at <= symptom.failure.onsetAt && !related.some((known) => wasFailingAt(known, at)))
     .sort((a, b) => b.at - a.at || b.index - a.index)
