@@ -33,10 +33,11 @@ export function checkOperations(day: Timeline): readonly Finding[] {
   });
 }
 
-/** Whether trouble that is recent, or whose alarm has not ended, can explain an alarm. */
+/** Whether trouble that is recent, that no good work has followed, or whose alarm has not ended, can explain an alarm. */
 function hasReason(day: Timeline, at: number): boolean {
   const hadAlarm = within(day.statements, at - 5_000, at - 2_000).some(hasAlarm);
-  return day.hasTrouble(at - (hadAlarm ? maxVerdictDelayMs : 60_000), at + 1);
+  const from = Math.min(at - (hadAlarm ? maxVerdictDelayMs : 60_000), day.findStartOfGoodWork(at, 10_000));
+  return day.hasTrouble(from, at + 1);
 }
 
 /** One cold start is over before a verdict. Several without a pause of good work between them are a real outage. */

@@ -42,3 +42,11 @@ export function signalsIn(counterSets: readonly Counters[], tracked: readonly st
   const outcomes = [...signals].filter((signal) => kindOf(signal) === 'outcomes');
   return [...builtInSignals.filter((signal) => signals.has(signal)), ...outcomes.slice(0, maxOutcomes)];
 }
+
+export function addCounters(a: Counters, b: Counters): Counters {
+  const entries = signalsIn([a, b]).map((signal) => {
+    const { all, bad } = sumWork(signal, [a, b]);
+    return [signal, { all, bad }] as const;
+  });
+  return { seconds: a.seconds + b.seconds, counts: Object.fromEntries(entries) };
+}

@@ -94,19 +94,14 @@ function earlierCountsOf(process: WatchedProcess, { window, restarts }: AppConte
   return report?.window === window.id ? report.counters?.before : undefined;
 }
 
-const reportedCountersOf = ({ window, processes }: AppContext) =>
-  processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
-
-/** A baseline that would excuse an outage lasts only while the app's work in the window is as bad. */
-export function withBaseline(context: AppContext): WatchedApp {
-  const app = takeMissingBaselines(context);
-  const inWindow = reportedCountersOf(context).map(({ since }) => since);
-  return lowerBaseline(app, inWindow, minSampleSize, maxOwnShare);
-}
+/** A baseline that would excuse an outage lasts only until the app's `latest` work is better. */
+export const withBaseline = (context: AppContext, latest: Counters): WatchedApp =>
+  lowerBaseline(takeMissingBaselines(context), [latest], minSampleSize, maxOwnShare);
 
 /** Takes each signal's baseline once, from the first reports that have one. */
 function takeMissingBaselines(context: AppContext): WatchedApp {
   const { app, window, processes, restarts } = context;
+  const reported = processes.flatMap(({ report }) => (report?.window === window.id ? (report.counters ?? []) : []));
   const listCounts = (some: readonly WatchedProcess[]): readonly Counters[] =>
     some.flatMap((process) => earlierCountsOf(process, context) ?? []).filter(({ seconds }) => seconds > 0);
   const earlier = listCounts(processes);
@@ -134,7 +129,7 @@ function takeMissingBaselines(context: AppContext): WatchedApp {
   }
   // `recent` covers the 20 s before the newest change, and so shows whether an outage in the baseline had ended by
   // then.
-  const recent = reportedCountersOf(context).map((counters) => counters.recent);
+  const recent = reported.map((counters) => counters.recent);
   return lowerBaseline({ ...app, before, earlierShares, earlierRates }, recent, minSampleSize);
 }
 

@@ -82,7 +82,7 @@ const maxFailures = 10;
 
 /** `previous.poolStarts` must already cover the context's processes. */
 export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
-  const context = { ...input, app: withBaseline(input) };
+  const context = { ...input, app: withBaseline(input, previous.latestWork.total) };
   // The view is the input of the rules in ../../judging.
   const view = toAppView(context, previous.poolStarts);
   const work = takeSamples(context, previous.lastReports);

@@ -3,12 +3,13 @@
 // Times are on the leader's clock.
 import { groupBy } from '../../../common/group-by';
 import { noCounters } from '../../instances/counters.rules';
+import type { Counters } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import { scoreSamples } from '../../judging/debt.rules';
 import { hasMostlyFailed } from '../../judging/failures.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
-import { countSuccesses, signalsIn } from '../../judging/work.rules';
+import { addCounters, countSuccesses, signalsIn } from '../../judging/work.rules';
 import { findAffectedInstances } from './affected-instances.rules';
 import type { RecentCounts } from './affected-instances.rules';
 import type { AppContext } from './app-context.rules';
@@ -34,9 +35,11 @@ export interface LatestWork {
   readonly goodCount: number;
   /** The time of the last of them. Undefined until there are enough. */
   readonly workedAt?: number | undefined;
+  /** All work since an instance last failed. */
+  readonly total: Counters;
 }
 
-export const noLatestWork: LatestWork = { failingInstances: new Map(), goodCount: 0 };
+export const noLatestWork: LatestWork = { failingInstances: new Map(), goodCount: 0, total: noCounters };
 
 /** The first restart with new values must do good work for this long. */
 const minProofMs = 10_000;
@@ -44,12 +47,13 @@ const minProofMs = 10_000;
 export function stepLatestWork(previous: LatestWork, step: StepWork, context: AppContext): LatestWork {
   const { newWork } = step;
   const failingInstances = stepFailingInstances(previous.failingInstances, newWork, context);
-  if (failingInstances.size > 0 || areHoldersFailing(step, context)) return { failingInstances, goodCount: 0 };
+  if (failingInstances.size > 0 || areHoldersFailing(step, context)) return { ...noLatestWork, failingInstances };
+  const total = newWork.map(({ work }) => work).reduce(addCounters, previous.total);
   const good = newWork.filter(({ isBehind, work }) => !isBehind && countSuccesses([work]) > 0);
-  if (good.length === 0) return { ...previous, failingInstances };
+  if (good.length === 0) return { ...previous, failingInstances, total };
   const goodCount = previous.goodCount + countSuccesses(good.map(({ work }) => work));
   const workedAt = goodCount >= minSampleSize ? Math.max(...good.map(({ at }) => at)) : undefined;
-  return { failingInstances, goodCount, workedAt };
+  return { failingInstances, goodCount, workedAt, total };
 }
 
 /** Work with a rollout's candidate raises no suspicion here, so the good work of other instances could hide its failures. */

@@ -18,11 +18,12 @@ import type { Work } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';
 import type { Streak } from '../../judging/streak.rules';
 import { scaleToStage } from '../../judging/trial.rules';
+import { addCounters } from '../../judging/work.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
 import { isHarmed, toSignalAtFailure } from './findings.rules';
 import type { Row } from './findings.rules';
-import { addCounters, totalOfProcess } from './tally.rules';
+import { totalOfProcess } from './tally.rules';
 import type { Tally } from './tally.rules';
 
 export const recoveryStates = ['watching', 'recovered', 'failing', 'unknown'] as const;

@@ -10,7 +10,7 @@ import { scoreSamples } from '../../judging/debt.rules';
 import { hasDropped, hasReadChange, heardAtOf, isPending, processKeyOf, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
-import { signalsIn, sumWork } from '../../judging/work.rules';
+import { addCounters } from '../../judging/work.rules';
 import { wasPresentAtStart } from '../rule/app-baseline.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { runsOldValues, spansLoad } from '../rule/service-values.rules';
@@ -48,14 +48,6 @@ const openApp = (app: string): AppTally => ({
   before: noCounters,
   after: noCounters,
 });
-
-export function addCounters(a: Counters, b: Counters): Counters {
-  const entries = signalsIn([a, b]).map((signal) => {
-    const { all, bad } = sumWork(signal, [a, b]);
-    return [signal, { all, bad }] as const;
-  });
-  return { seconds: a.seconds + b.seconds, counts: Object.fromEntries(entries) };
-}
 
 const toKey = (side: Side, process: ObservedProcess): string => side + processKeyOf(process);
 
