@@ -48,7 +48,7 @@ const waitsMs = {
 
 /** An outage is work with at least this share and number of failures. */
 const outageShare = 0.8;
-const minOutageCount = 10;
+export const minOutageCount = 10;
 /** The shortest wait for a failure that is not an outage. */
 const minPartialWaitMs = 30_000;
 /** The controls' debt is not in the log, so a new leader needs this long to see whether they are failing too. */

@@ -263,14 +263,14 @@ describe('an outage that is not blamed on the change', () => {
     expect(play([failing(), control(failing())])).toMatchObject({ waitedFor, announced: 320 });
   });
 
-  it("holds the stage after its end, until under four fifths of the stage's work have failed", () => {
-    expect(play([afterOutage(failing(0, 560))])).toMatchObject({ kind: 'pass', at: 705 });
+  it("holds the stage after its end, until under three quarters of the stage's work have failed", () => {
+    expect(play([afterOutage(failing(0, 560))])).toMatchObject({ kind: 'pass', at: 750 });
   });
 
   it('is not diluted by the good work of a holder before its restart', () => {
     const beforeRestart: Pod = { ...failing(0, Infinity, 0.1), isPending: true, life: [0, 100], earlierCount: 6_000 };
     const restarted: Pod = { ...failing(100, 750), life: [100, Infinity] };
-    expect(play([beforeRestart, restarted].map(afterOutage))).toMatchObject({ kind: 'pass', at: 915 });
+    expect(play([beforeRestart, restarted].map(afterOutage))).toMatchObject({ kind: 'pass', at: 970 });
   });
 
   it('holds a short stage whose last reports the ledger has not counted yet', () => {

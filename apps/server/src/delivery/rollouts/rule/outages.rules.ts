@@ -5,7 +5,7 @@ import { addCounts, noCount } from '../../instances/counters.rules';
 import type { Count } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
 import type { Sample } from '../../judging/debt.rules';
-import { failsWithoutChange, isOutage } from '../../judging/failures.rules';
+import { failsWithoutChange, isOutage, minOutageCount } from '../../judging/failures.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { describeCounts } from '../../judging/signals.rules';
 import { sumWork } from '../../judging/work.rules';
@@ -49,6 +49,11 @@ function addWork({ total, latest }: StageCounts, work: Count): StageCounts {
   return { total: addCounts(total, work), latest: addCounts(kept, work) };
 }
 
+/** Reports miss the last seconds before an exit, so a stage must end clearly below the share of an outage. */
+const maxStageShare = 0.75;
+
+const mayBeOutage = ({ all, bad }: Count): boolean => bad >= Math.max(minOutageCount, maxStageShare * all);
+
 /** Takes the scorecards of one app. An app that has not read the change works without it. */
 export function findOutage(
   app: AppProgress,
@@ -57,9 +62,13 @@ export function findOutage(
   if (!app.isRead) return undefined;
   for (const scorecard of scorecards) {
     const { total, latest } = scorecard.stageCounts ?? noStageCounts;
-    const failed = [total, latest].find(isOutage);
-    if (!failed) continue;
-    const counts = { with: failed, without: scorecard.controls.total, before: scorecard.before };
+    const hasStageFailed = mayBeOutage(total);
+    if (!hasStageFailed && !isOutage(latest)) continue;
+    const counts = {
+      with: hasStageFailed ? total : latest,
+      without: scorecard.controls.total,
+      before: scorecard.before,
+    };
     const failures = `${app.app}: ${describeCounts(showSignal(scorecard.signal, app), counts)}.`;
     const hasOtherCause = failsWithoutChange(scorecard, app);
     const cause = hasOtherCause && isOutage(latest) ? ' The change does not end the failure.' : '';
