@@ -17,7 +17,7 @@ import type { OpenWorld, Plan } from './world';
 
 const maxMutantDays = 60;
 
-const usage = `npm run day -- [--days 2000] [--first 1000000] [--setup NAME] [--minutes ${defaultMinutes}] [--trace] [--out DIR]
+const usage = `npm run day -- [--days 2000] [--first 2000000] [--setup NAME] [--minutes ${defaultMinutes}] [--trace] [--out DIR]
        npm run day -- --mutants [--only TEXT]
   --setup    one of ${setupNames.join(', ')}. Otherwise, the seeds take them in turn
   --trace    prints the timeline of each day. The default is then one day
@@ -90,7 +90,7 @@ async function main(): Promise<number> {
     options: { days: text, first: text, setup: text, minutes: text, only: text, out: text, trace: flag, mutants: flag },
   });
   const days = Number(values.days ?? (values.trace ? 1 : 2_000));
-  const first = Number(values.first ?? 1_000_000);
+  const first = Number(values.first ?? 2_000_000);
   const minutes = Number(values.minutes ?? defaultMinutes);
   const setup = setupNames.find((name) => name === values.setup);
   const mutants = dayMutants.filter(({ name }) => name.includes(values.only ?? ''));
