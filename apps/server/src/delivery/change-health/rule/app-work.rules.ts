@@ -17,7 +17,9 @@ function findTrouble({ failures, gate, suspectedSince = Infinity }: WatchedApp):
     return gate?.isSuspected ? { state: 'suspected', since: suspectedSince, affectedInstances } : undefined;
   const isRecovering = ongoing.every(({ recoveringSince }) => recoveringSince !== undefined);
   const since = Math.min(...ongoing.map(({ onsetAt }) => onsetAt));
-  return { state: isRecovering ? 'recovering' : 'worse', since, affectedInstances };
+  const suspects = ongoing.flatMap((failure) => failure.suspects);
+  const newestSuspect = suspects.length > 0 ? Math.max(...suspects) : undefined;
+  return { state: isRecovering ? 'recovering' : 'worse', since, newestSuspect, affectedInstances };
 }
 
 export function toAppWork(app: WatchedApp | undefined): AppWork {

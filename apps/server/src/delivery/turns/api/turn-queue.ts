@@ -4,7 +4,7 @@ import { maxTurnsPerProject, recordTurns } from '../log/record-turns.command';
 import { currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
-import { findTrial, findTroubledInstances, isOnTrial } from '../rule/gate.rules';
+import { findTroubledInstances, isOnTrial } from '../rule/gate.rules';
 import type { AppWork } from '../rule/gate.rules';
 import { decide } from '../rule/grant.rules';
 import type { Ask, Conditions, Decision } from '../rule/grant.rules';
@@ -114,8 +114,7 @@ export class TurnQueue {
     const work = this.dependencies.findWork();
     const { next, decisions } = this.#decideAll(afterResults, { instanceCount, work, now });
     const asks = new Set(decisions.map(({ ask }) => ask));
-    const trials = Array.from(asks, ({ changes }) => findTrial(next.round, changes));
-    if (trials.some((trial) => isOnTrial({ trial }, work, now))) this.#wakeSoon();
+    if ([...asks].some(({ changes }) => isOnTrial(next.round, changes, work, now))) this.#wakeSoon();
     if (next !== logged) {
       const { result } = await consensus.executeAsSystem(recordTurns, toPayload(state, this.name, next));
       // Another node has written first, and this one has now applied that.

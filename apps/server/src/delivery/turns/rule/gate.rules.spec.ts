@@ -67,6 +67,17 @@ describe('the trial of new values', () => {
     expect(app.ask('c')).toBe('granted');
   });
 
+  it('holds an instance that also lacks a proven value, which the first one has replaced with a candidate', () => {
+    app.prove();
+    app.work = { provenIndex: app.index };
+    const candidates = app.startRollout();
+    app.publish('other');
+    const keys = ['env', 'other'];
+    app.ask('a', { keys, candidates });
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    expect(app.ask('b', { keys })).toBe('waiting');
+  });
+
   it('takes 30 s for a candidate, whatever is known about the published values', () => {
     const candidates = app.startRollout();
     app.work = { provenIndex: Infinity };
@@ -88,6 +99,13 @@ it('pauses the restarts during a suspicion, and continues after it', () => {
   ]);
   app.work = { provenIndex: 0 };
   expect(app.askAll('bcd')).toHaveLength(2);
+});
+
+it('gives a fix to the failing instance, although it was published before the first request failed', () => {
+  const newestSuspect = app.prove().index;
+  app.publish('env');
+  app.work = { provenIndex: 0, failingInstances: ['a'], trouble: { state: 'worse', since: ++app.now, newestSuspect } };
+  expect([app.ask('b'), app.ask('a')]).toEqual(['waiting', 'granted']);
 });
 
 describe('an app that is worse after its first restart', () => {

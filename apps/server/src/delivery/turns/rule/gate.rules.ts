@@ -11,6 +11,8 @@ export interface Trouble {
   readonly state: 'suspected' | 'worse' | 'recovering';
   /** Its onset, or Infinity while that is unknown. */
   readonly since: number;
+  /** The log index of the newest change that may have caused it, if there is a verdict with suspects. */
+  readonly newestSuspect?: number | undefined;
   /** If no instance mostly fails, those that fail most. */
   readonly affectedInstances?: readonly string[] | undefined;
 }
@@ -31,8 +33,8 @@ export interface GateAsk {
   readonly changes: readonly Change[];
   /** Set if it also restarts for configs of another project, whose values this project cannot prove. */
   readonly hasForeignChanges: boolean;
-  /** When the newest of the changes was made. */
-  readonly changedAt: number;
+  /** Whether one of the changes is newer than the cause of the app's trouble. */
+  readonly followsTrouble: boolean;
   /** Whether every change is an undo, a restore or the return from a withdrawn candidate. */
   readonly isUndo: boolean;
   /** Whether every change is one of the last two, which return to values that are known to have worked. */
@@ -44,9 +46,21 @@ export const maxTrialMs = 30_000;
 /** The limit if the first instance's latest requests failed. A balancer may have ejected it, and will try it again. */
 const maxFailingTrialMs = 120_000;
 
-/** Returns whether the first instance with new values has yet to show that they work. */
-export function isOnTrial({ trial }: Pick<Round, 'trial'>, work: AppWork, now: number): boolean {
-  if (!trial) return false;
+/** Returns whether these changes must wait, because the first instance with new values has yet to show that they work. */
+export const isOnTrial = (round: Round, changes: readonly Change[], work: AppWork, now: number): boolean =>
+  [round.trial, findUnplannedTrial(round, changes)].some((trial) => trial && isRunning(trial, work, now));
+
+/** An instance restarts with the latest values, so it can be the first with a change that came after its turn began. */
+function findUnplannedTrial(round: Round, changes: readonly Change[]): Trial | undefined {
+  const { lastStart } = round;
+  const unplanned = changes.filter(
+    (change) => isPublished(change) && change.index <= (lastStart?.index ?? 0) && !hasStartedWith(round, [change]),
+  );
+  if (!lastStart || unplanned.length === 0) return undefined;
+  return { ...lastStart, index: Math.max(...unplanned.map(({ index }) => index)) };
+}
+
+function isRunning(trial: Trial, work: AppWork, now: number): boolean {
   const { provenIndex = 0, failingInstances = [], trouble } = work;
   const elapsedMs = now - trial.at;
   // A rollout has no verdict for one instance, but halts within this time if its requests fail.
@@ -64,6 +78,13 @@ export function findFirstInstances({ turns, round }: AppTurns): readonly string[
   const firstTurns = turns.filter(({ changes }) => !hasStartedWith(round, changes));
   return [...firstTurns, ...(round.trial ? [round.trial] : [])].map(({ instance }) => instance);
 }
+
+/** A fix can precede the onset, if it was published while the first instance was starting with the wrong value. */
+export const isAfterCause = (
+  { since, newestSuspect = Infinity }: Trouble,
+  { index }: Change,
+  madeAt: number,
+): boolean => madeAt > since || index > newestSuspect;
 
 export const isFailing = ({ trouble, failingInstances = [] }: AppWork, instance: string): boolean =>
   trouble !== undefined && failingInstances.includes(instance);
@@ -85,31 +106,18 @@ function isJudgedByRollout({ changes }: GateAsk, { provenIndex = 0 }: AppWork): 
   return published.length < changes.length && published.every(({ index }) => index <= provenIndex);
 }
 
-/**
- * Returns the trial that holds these changes. An instance restarts with the latest values, so it can also be the first
- * with a change that came after its turn began.
- */
-export function findTrial(round: Round, changes: readonly Change[]): Trial | undefined {
-  const { lastStart } = round;
-  const unplanned = changes.filter(
-    (change) => isPublished(change) && change.index <= (lastStart?.index ?? 0) && !hasStartedWith(round, [change]),
-  );
-  if (!lastStart || unplanned.length === 0) return round.trial;
-  return { ...lastStart, index: Math.max(...unplanned.map(({ index }) => index)) };
-}
-
 /** Returns the status of an ask that must not get a turn now. */
 export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number): 'waiting' | 'stopped' | undefined {
   const { round } = app;
   const { trouble } = work;
   // Even an undo is only a possible fix, because the undo of a harmless edit returns to the failing value.
-  const mayBeFix = ask.changedAt > (trouble?.since ?? Infinity) || ask.isUndo || ask.hasForeignChanges;
+  const mayBeFix = ask.followsTrouble || ask.isUndo || ask.hasForeignChanges;
   if (mayBeFix && isFailing(work, ask.instance)) return undefined;
   const hasFailed = ask.changes.some((change) => round.outage?.changes.some((it) => isSameChange(it, change)));
   // The value that a withdrawn candidate had replaced can be the one that fails.
   if (ask.isKnownGood) return hasFailed ? 'stopped' : undefined;
-  const trial = findTrial(round, ask.changes);
-  const trialHold = !ask.isUndo && isOnTrial({ trial }, work, now) ? 'waiting' : undefined;
+  const awaitsTrial = isOnTrial(round, ask.changes, work, now);
+  const trialHold = !ask.isUndo && awaitsTrial ? 'waiting' : undefined;
   if (isJudgedByRollout(ask, work)) return trialHold;
   // Change health stops watching an app that does not recover, which is no reason to continue.
   if (!trouble) return hasFailed ? 'stopped' : trialHold;
@@ -119,7 +127,7 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
   const troubled = findTroubledInstances(work);
   if (troubled.length === 0 || troubled.includes(ask.instance)) return trialHold;
-  const wasFixTried = app.turns.length === 0 && !isOnTrial(round, work, now) && hasStartedWith(round, ask.changes);
+  const wasFixTried = app.turns.length === 0 && !awaitsTrial && hasStartedWith(round, ask.changes);
   // If the fix works where it was tried, other failures, such as the cold starts of new instances, only pause it.
   const hasFixFailed = wasFixTried && troubled.some((instance) => instance === round.trial?.instance);
   return hasFixFailed ? troubleHold : 'waiting';

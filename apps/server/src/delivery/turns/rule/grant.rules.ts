@@ -4,7 +4,7 @@
 //
 // Here, a holder is the instance that has a turn, and a client is one of its processes. A turn is stopped if its
 // restart has failed. A round is the restarts for one change. turn.rules.ts defines these terms and the types.
-import { findHold, hasStartedWith, isFailing, recordOutage, withoutEndedOutage } from './gate.rules';
+import { findHold, hasStartedWith, isAfterCause, isFailing, recordOutage, withoutEndedOutage } from './gate.rules';
 import type { AppWork, GateAsk } from './gate.rules';
 import {
   hasReportedFailure,
@@ -28,7 +28,7 @@ export interface Ask extends Client, AskedChanges, GateAsk {
   readonly exits: boolean;
   /** A count such as `2`, or a percentage such as `25%`. */
   readonly maxUnavailable: string;
-  /** Whether every change is an undo, or was made during an outage, which it may end. */
+  /** Whether every change is an undo, or is newer than the cause of an outage, which it may end. */
   readonly isRecovery: boolean;
 }
 
@@ -76,15 +76,19 @@ export function classifyChanges(
   { changes, hasForeignChanges }: AskedChanges,
   originOf: (change: Change) => ChangeOrigin,
   { trouble }: AppWork,
-): Pick<Ask, 'changedAt' | 'isUndo' | 'isKnownGood' | 'isRecovery'> {
-  const origins = changes.map(originOf);
+): Pick<Ask, 'followsTrouble' | 'isUndo' | 'isKnownGood' | 'isRecovery'> {
+  const origins = changes.map((change) => {
+    const { kind, madeAt } = originOf(change);
+    return { kind, followsTrouble: trouble !== undefined && isAfterCause(trouble, change, madeAt) };
+  });
   const areAllKnown = !hasForeignChanges && origins.length > 0;
-  const onsetAt = trouble && trouble.state !== 'suspected' ? trouble.since : Infinity;
+  const hasVerdict = trouble?.state !== 'suspected';
   return {
-    changedAt: Math.max(0, ...origins.map(({ madeAt }) => madeAt)),
+    followsTrouble: origins.some(({ followsTrouble }) => followsTrouble),
     isUndo: areAllKnown && origins.every(({ kind }) => kind !== 'edit'),
     isKnownGood: areAllKnown && origins.every(({ kind }) => kind === 'known-good'),
-    isRecovery: areAllKnown && origins.every(({ kind, madeAt }) => kind !== 'edit' || madeAt > onsetAt),
+    isRecovery:
+      areAllKnown && origins.every((origin) => origin.kind !== 'edit' || (hasVerdict && origin.followsTrouble)),
   };
 }
 

@@ -59,6 +59,7 @@ export class HolderWatch {
       const hasTimedOut = now - turn.grantedAt >= maxTurnMs;
       if (state === 'settled' && durationMs >= graceMs) next = withoutTurn(next, turn);
       else if (isAbsentTooLong || hasTimedOut) next = recordGone(next, turn, now);
+      else if (turn.hasLeft && state === 'restarting' && durationMs > 0) next = recordReturn(next, turn);
     }
     return next;
   }
@@ -70,6 +71,12 @@ export class HolderWatch {
     return 0;
   }
 }
+
+/**
+ * Notes that the holder is back under its own name, so that an additional instance cannot end its turn. This needs two
+ * passes, because the first may have listed the old process just before its goodbye.
+ */
+const recordReturn = (app: AppTurns, turn: Turn): AppTurns => replaceTurn(app, turn, { ...turn, hasLeft: undefined });
 
 /** Stops the turn, which blocks the other instances. If a healthy instance has replaced the holder, it ends instead. */
 const recordGone = (app: AppTurns, turn: Turn, now: number): AppTurns =>

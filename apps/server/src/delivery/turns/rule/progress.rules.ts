@@ -5,7 +5,7 @@
 import { formatCount } from '@config-guardian/values';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
-import { findStoppingOutage, findTrial, isOnTrial, withoutEndedOutage } from './gate.rules';
+import { findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
 import type { AppWork } from './gate.rules';
 import type { Conditions } from './grant.rules';
 import { isPublished } from './turn.rules';
@@ -83,7 +83,7 @@ export function describeRestarts(
 /** Returns the end of a sentence, which says why no instance has a turn. */
 function describeHold(round: Round, published: readonly Change[], work: AppWork, now: number): string {
   if (work.trouble?.state === 'suspected') return ', paused while requests fail';
-  if (isOnTrial({ trial: findTrial(round, published) }, work, now)) return ', checking that the new values work';
+  if (isOnTrial(round, published, work, now)) return ', checking that the new values work';
   return work.trouble ? ', paused until the app has recovered' : '';
 }
 

@@ -216,6 +216,17 @@ describe('a holder that exits in order to restart', () => {
     expect(app.holders).toEqual(['a gone']);
   });
 
+  it('keeps its turn once it is back, although a new instance is healthy first', () => {
+    const app = new App();
+    app.ask('a', { exits });
+    app.leave('a');
+    app.watch(2, [listed('a')]);
+    app.report('new', 'healthy');
+    expect(app.holders).toEqual(['a']);
+    app.report('a', 'healthy', { client: 'a2' });
+    expect(app.holders).toEqual([]);
+  });
+
   it('passes one turn to each process that starts with the values, preferably by name', () => {
     const app = new App().prove();
     app.askAll('bcd', { exits, maxUnavailable: '3' });

@@ -65,7 +65,7 @@ export interface Turn extends Client {
   readonly grantedAt: number;
   /** Set if the holder exits in order to restart, so that another process ends the turn. */
   readonly exits?: true | undefined;
-  /** Set once such a holder has said goodbye. */
+  /** Set once such a holder has said goodbye, until a process with its instance name connects. */
   readonly hasLeft?: true | undefined;
   /**
    * The client ID of a process that may have replaced the holder, but has started without the values. If it asks for a
