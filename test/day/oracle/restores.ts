@@ -1,6 +1,6 @@
 // Invariant 4: Restore ends the outage within the time of the restarts plus 15 s, and keeps every change in the last
 // good values.
-import { formatSeconds, takesTurns } from '../history';
+import { countsRequests, formatSeconds, takesTurns } from '../history';
 import type { Step } from '../history';
 import { supervisorDelayMs } from '../world';
 import type { Edits } from '../world';
@@ -29,6 +29,8 @@ function checkEnd(day: Timeline, { at, outcome }: Step, restore: Change | undefi
   if (harms.length === 0) return [];
   if (harms.every(({ from }) => wasAlreadyFailing(day, from)))
     return [{ check, at, exemption: 'the app was already failing' }];
+  if (!countsRequests(day.plan.setup) && harms.every(({ edit }) => day.effectOf(edit) === 'fails-requests'))
+    return [{ check, at, exemption: 'nothing counts the failed requests' }];
   if (!restore) return [{ check, at, violation: `Restore published nothing: ${outcome.refusal ?? 'it has stages'}` }];
 
   const culprits = harms.map(({ edit }) => edit);
