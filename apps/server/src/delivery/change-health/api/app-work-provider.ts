@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
+import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { AppWorks } from '../../turns/api/app-works';
 import { windowRecorded } from '../log/health.events';
@@ -10,6 +11,7 @@ import { toAppWork } from '../rule/app-work.rules';
 @Injectable()
 export class AppWorkProvider implements OnModuleInit {
   constructor(
+    private readonly consensus: ConsensusService,
     private readonly events: DomainEvents,
     private readonly windows: LoggedWindows,
     private readonly works: AppWorks,
@@ -19,7 +21,8 @@ export class AppWorkProvider implements OnModuleInit {
     this.works.provide(({ projectId, app }) => {
       // Without change health, a healthy start is the only proof that there can be.
       if (!this.windows.isEnabled) return { provenIndex: Infinity };
-      return toAppWork(this.windows.openIn(projectId)?.apps.find((other) => other.app === app));
+      const watched = this.windows.openIn(projectId)?.apps.find((other) => other.app === app);
+      return { ...toAppWork(watched), term: this.consensus.status().term };
     });
     this.events.on(windowRecorded, ({ payload }) => this.works.notifyChange(payload.projectId));
   }

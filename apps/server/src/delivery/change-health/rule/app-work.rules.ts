@@ -17,9 +17,7 @@ function findTrouble({ failures, gate, suspectedSince = Infinity }: WatchedApp):
     return gate?.isSuspected ? { state: 'suspected', since: suspectedSince, affectedInstances } : undefined;
   const isRecovering = ongoing.every(({ recoveringSince }) => recoveringSince !== undefined);
   const since = Math.min(...ongoing.map(({ onsetAt }) => onsetAt));
-  const suspects = ongoing.flatMap((failure) => failure.suspects);
-  const newestSuspect = suspects.length > 0 ? Math.max(...suspects) : undefined;
-  return { state: isRecovering ? 'recovering' : 'worse', since, newestSuspect, affectedInstances };
+  return { state: isRecovering ? 'recovering' : 'worse', since, affectedInstances };
 }
 
 export function toAppWork(app: WatchedApp | undefined): AppWork {

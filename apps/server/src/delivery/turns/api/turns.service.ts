@@ -112,9 +112,10 @@ export class TurnsService implements OnModuleInit {
       const kind = replacesCandidate ? 'known-good' : (kinds.get(change.index) ?? 'edit');
       return { kind, madeAt: this.recoveries.findMadeAt(projectId, change) };
     };
-    return (work) => {
+    return (work, round) => {
       const asked = findCurrentChanges();
-      return { instance, client, command, ...asked, ...classifyChanges(asked, originOf, work), exits, maxUnavailable };
+      const classes = classifyChanges(asked, originOf, work, round);
+      return { instance, client, command, ...asked, ...classes, exits, maxUnavailable };
     };
   }
 

@@ -41,6 +41,16 @@ describe('the trial of new values', () => {
     expect(app.askAll('bcd')).toHaveLength(count);
   });
 
+  it('lasts 90 s without proof if the leader has changed since the first turn began', () => {
+    app.work = { provenIndex: 0, term: 1 };
+    app.prove();
+    app.work = { provenIndex: 0, term: 2 };
+    app.now += 89_000;
+    expect(app.ask('b')).toBe('waiting');
+    app.now += 1_000;
+    expect(app.ask('b')).toBe('granted');
+  });
+
   it('is described, and does not begin again with the next instance', () => {
     app.prove();
     expect(describeApp()?.text).toBe('Restarting: 1 of 2 done, checking that the new values work');
@@ -102,10 +112,12 @@ it('pauses the restarts during a suspicion, and continues after it', () => {
 });
 
 it('gives a fix to the failing instance, although it was published before the first request failed', () => {
-  const newestSuspect = app.prove().index;
-  app.publish('env');
-  app.work = { provenIndex: 0, failingInstances: ['a'], trouble: { state: 'worse', since: ++app.now, newestSuspect } };
+  app.prove().publish('env');
+  setTrouble('worse', 'a');
+  app.now += 20_000;
   expect([app.ask('b'), app.ask('a')]).toEqual(['waiting', 'granted']);
+  app.report('a', 'healthy');
+  expect(app.ask('b')).toBe('waiting');
 });
 
 describe('an app that is worse after its first restart', () => {

@@ -11,8 +11,6 @@ export interface Trouble {
   readonly state: 'suspected' | 'worse' | 'recovering';
   /** Its onset, or Infinity while that is unknown. */
   readonly since: number;
-  /** The log index of the newest change that may have caused it, if there is a verdict with suspects. */
-  readonly newestSuspect?: number | undefined;
   /** If no instance mostly fails, those that fail most. */
   readonly affectedInstances?: readonly string[] | undefined;
 }
@@ -25,6 +23,8 @@ export interface AppWork {
   readonly trouble?: Trouble | undefined;
   /** When the app last recovered from failing work. */
   readonly recoveredAt?: number | undefined;
+  /** The consensus term, which changes with the leader that judges the work. */
+  readonly term?: number | undefined;
 }
 
 /** The parts of an instance's request for a turn that concern its app's work. */
@@ -45,6 +45,10 @@ export interface GateAsk {
 export const maxTrialMs = 30_000;
 /** The limit if the first instance's latest requests failed. A balancer may have ejected it, and will try it again. */
 const maxFailingTrialMs = 120_000;
+/** The limit if the leader has changed since the first turn began. A new leader has to collect its own evidence. */
+const maxTrialWithNewLeaderMs = 90_000;
+/** An onset is estimated from reports, so it can precede the healthy start that caused it by this much. */
+const onsetToleranceMs = 10_000;
 
 /** Returns whether these changes must wait, because the first instance with new values has yet to show that they work. */
 export const isOnTrial = (round: Round, changes: readonly Change[], work: AppWork, now: number): boolean =>
@@ -60,13 +64,13 @@ function findUnplannedTrial(round: Round, changes: readonly Change[]): Trial | u
   return { ...lastStart, index: Math.max(...unplanned.map(({ index }) => index)) };
 }
 
-function isRunning(trial: Trial, work: AppWork, now: number): boolean {
-  const { provenIndex = 0, failingInstances = [], trouble } = work;
+function isRunning(trial: Trial, { provenIndex = 0, failingInstances, trouble, term }: AppWork, now: number): boolean {
   const elapsedMs = now - trial.at;
+  const maxMs = trial.term !== undefined && trial.term !== term ? maxTrialWithNewLeaderMs : maxTrialMs;
   // A rollout has no verdict for one instance, but halts within this time if its requests fail.
-  if (trial.index === undefined) return elapsedMs < maxTrialMs;
-  const awaitsEvidence = !trouble && failingInstances.includes(trial.instance);
-  return provenIndex < trial.index && elapsedMs < (awaitsEvidence ? maxFailingTrialMs : maxTrialMs);
+  if (trial.index === undefined) return elapsedMs < maxMs;
+  const awaitsEvidence = !trouble && failingInstances?.includes(trial.instance);
+  return provenIndex < trial.index && elapsedMs < (awaitsEvidence ? maxFailingTrialMs : maxMs);
 }
 
 /** Returns whether an instance has started healthy with all the changes. */
@@ -79,12 +83,16 @@ export function findFirstInstances({ turns, round }: AppTurns): readonly string[
   return [...firstTurns, ...(round.trial ? [round.trial] : [])].map(({ instance }) => instance);
 }
 
-/** A fix can precede the onset, if it was published while the first instance was starting with the wrong value. */
-export const isAfterCause = (
-  { since, newestSuspect = Infinity }: Trouble,
-  { index }: Change,
-  madeAt: number,
-): boolean => madeAt > since || index > newestSuspect;
+/**
+ * Returns whether a change is too new to have caused the trouble. A fix can precede the onset, if it was published
+ * while the first instance was starting with the wrong value. The trial of that value has then held it back.
+ */
+export function isAfterCause({ trial, lastStart }: Round, { since }: Trouble, index: number, madeAt: number): boolean {
+  if (madeAt > since) return true;
+  const isHeldBack = lastStart !== undefined && lastStart.at > since - maxTrialMs && index > (lastStart.index ?? 0);
+  const wasFirstTriedLater = trial?.index === index && trial.at > since + onsetToleranceMs;
+  return isHeldBack || wasFirstTriedLater;
+}
 
 export const isFailing = ({ trouble, failingInstances = [] }: AppWork, instance: string): boolean =>
   trouble !== undefined && failingInstances.includes(instance);

@@ -76,10 +76,11 @@ export function classifyChanges(
   { changes, hasForeignChanges }: AskedChanges,
   originOf: (change: Change) => ChangeOrigin,
   { trouble }: AppWork,
+  round: Round,
 ): Pick<Ask, 'followsTrouble' | 'isUndo' | 'isKnownGood' | 'isRecovery'> {
   const origins = changes.map((change) => {
     const { kind, madeAt } = originOf(change);
-    return { kind, followsTrouble: trouble !== undefined && isAfterCause(trouble, change, madeAt) };
+    return { kind, followsTrouble: trouble !== undefined && isAfterCause(round, trouble, change.index, madeAt) };
   });
   const areAllKnown = !hasForeignChanges && origins.length > 0;
   const hasVerdict = trouble?.state !== 'suspected';
@@ -185,6 +186,7 @@ export function decide(stored: AppTurns, ask: Ask, { instanceCount, work, now }:
     command,
     changes,
     grantedAt: now,
+    term: work.term,
     exits: exits || undefined,
     isRetry: isRetry || undefined,
     isUrgent: isUrgent(ask, work) || undefined,

@@ -112,10 +112,11 @@ function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, 
   const { finishedCount, finishedIndexes = [], proven, finishers, trial } = app.round;
   const tried = turn.changes.filter((change) => includesChange(values, change));
   const earlier = proven.filter(({ key }) => !tried.some((change) => change.key === key));
+  const start = { instance, at: now, term: turn.term };
   const round = {
     ...app.round,
-    trial: hasStartedWith(app.round, tried) ? trial : beginTrial(tried, instance, now),
-    lastStart: { index: values.index, instance, at: now },
+    trial: hasStartedWith(app.round, tried) ? trial : { ...start, index: findTrialIndex(tried) },
+    lastStart: { ...start, index: values.index },
     finishedCount: finishedCount + 1,
     finishedIndexes: [...finishedIndexes, values.index].slice(-maxFinishers),
     lastFinishedAt: now,
@@ -125,11 +126,8 @@ function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, 
   return { ...withoutTurn(app, turn), round };
 }
 
-const beginTrial = (changes: readonly Change[], instance: string, now: number): Trial => ({
-  index: changes.every(isPublished) ? Math.max(...changes.map(({ index }) => index)) : undefined,
-  instance,
-  at: now,
-});
+const findTrialIndex = (changes: readonly Change[]): Trial['index'] =>
+  changes.every(isPublished) ? Math.max(...changes.map(({ index }) => index)) : undefined;
 
 /** Notes a process that may have replaced the holder, but lacks its values. It gets the turn if it asks for one. */
 function noteReturnWithoutValues(app: AppTurns, turn: Turn, { client }: Start): AppTurns {

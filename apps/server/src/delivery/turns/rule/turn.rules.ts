@@ -63,6 +63,8 @@ export interface Turn extends Client {
   /** The values that the holder restarts for. */
   readonly changes: readonly Change[];
   readonly grantedAt: number;
+  /** The consensus term at that time. */
+  readonly term?: number | undefined;
   /** Set if the holder exits in order to restart, so that another process ends the turn. */
   readonly exits?: true | undefined;
   /** Set once such a holder has said goodbye, until a process with its instance name connects. */
@@ -87,6 +89,8 @@ export interface Trial {
   /** The first instance that was healthy with them, and when. */
   readonly instance: string;
   readonly at: number;
+  /** The `term` of that instance's turn. */
+  readonly term?: number | undefined;
 }
 
 /** Failing work that has stopped the restarts. */
