@@ -197,7 +197,13 @@ export const fleetMutants: readonly FleetMutant[] = [
     'one-stage-restart: not halted in 35 s',
   ),
   without('the warm-up', 'rollouts/rule/warm-up.rules', '17_500', '0', 'cold-starts: not finished'),
-  without('waiting in an outage', 'rollouts/rule/outages.rules', '[total, latest]', '[]', 'earlier-outage: finished'),
+  without(
+    'waiting in an outage',
+    'rollouts/rule/outages.rules',
+    '!hasStageFailed && !isOutage(latest)',
+    'true',
+    'earlier-outage: finished',
+  ),
   without('the waits', 'judging/failures.rules', ' + waitMsOf(view, scorecard)', '', falseSignal),
   without(
     'the wait for a partial failure',

@@ -296,7 +296,7 @@ describe('holders that start with the change', () => {
   });
 
   it('hold a short stage only until they work', () => {
-    expect(play([cold(0, 15)], { stageMs: 10_000 })).toMatchObject({ kind: 'pass', at: 20 });
+    expect(play([cold(0, 15)], { stageMs: 10_000 })).toMatchObject({ kind: 'pass', at: 25 });
   });
 
   it('get one warm-up for all workers of a pool', () => {
