@@ -36,6 +36,11 @@ function checkOutage(day: Timeline, edit: EditName, { from, to: lastFailureAt }:
     : within(day.statements, from, next + 1).some(isWorse);
   const delay = announcedAt > to ? `not in its ${formatSeconds(to - from)}` : formatSeconds(announcedAt - from);
   const isInTime = isShown && announcedAt <= deadline;
+  const haveControlsFailed = within(day.failures, from, deadline).some(
+    ({ failure, edits }) => failure !== 'cold-start' && failure !== 'down' && !edits.includes(edit),
+  );
+  if (rollout && !isInTime && haveControlsFailed)
+    return { check, at: from, exemption: 'instances without the candidate began to fail too' };
   const isMeasured = announcedAt <= to && deadline === from + alarmMs;
   return {
     check,

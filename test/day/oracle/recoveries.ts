@@ -8,6 +8,8 @@ import type { Rollout, Timeline } from './timeline';
 
 /** A failure or a crash is this old before the product can know of it. */
 const reportingMs = 10_000;
+/** After a partial failure, the manual requires up to 80 good requests of each instance. */
+const partialRecoveryMs = 100_000;
 
 export function checkRecoveries(day: Timeline): readonly Finding[] {
   const halted = day.rollouts.filter(({ result }) => result.state === 'halted');
@@ -46,10 +48,20 @@ function checkConfirmation(day: Timeline, rollout: Rollout): Finding | undefined
       };
     if (awaitsRemovedInstance(day, rollout, nextAt))
       return { check, at: deadline, exemption: 'a picked instance was removed or replaced under another name' };
+    const isConfirmedLater =
+      (confirmed?.at ?? Math.min(period.to, watchedUntil)) <= day.deadline(from, partialRecoveryMs);
+    if (isConfirmedLater && hasFailedPartly(day, rollout))
+      return { check, at: deadline, exemption: "only a part of the holders' work had failed" };
     const violation = `the recovery from ${rollout.publish.edit} was not confirmed`;
     return { check, at: deadline, violation: `${violation} after good work since ${formatTime(from)}` };
   }
   return undefined;
+}
+
+function hasFailedPartly(day: Timeline, { publish, from, to }: Rollout): boolean {
+  const requests = within(day.requests, from, to).filter(({ edits }) => edits.includes(publish.edit));
+  const failedCount = requests.filter(({ failure }) => failure).length;
+  return failedCount > 0 && failedCount < requests.length / 2;
 }
 
 /** Only the product knows its picks, because an instance that reads at startup does not show that it was one. */

@@ -26,7 +26,7 @@ import { holdsChange, reportsHealth, youthMs } from '../../judging/process.rules
 import type { HealthReport, InstanceName, Load, ObservedProcess, Process } from '../../judging/process.rules';
 import type { WatchStream } from '../../read/watch/watch-stream';
 import { Watchers } from '../../read/watch/watchers';
-import { expectsReports, nextRecoveryChangeMs } from '../evidence/recovery-window.rules';
+import { expectsReports, nextRecoveryChangeMs, pendingReportMs } from '../evidence/recovery-window.rules';
 import { CandidateFrames } from './candidate-frames';
 import { ProcessRecords, toProcess } from './process-records';
 import { listParts } from './rollout-parts';
@@ -56,8 +56,6 @@ interface Participation {
 
 /** How often a recovery is checked. Editing or withdrawing the halted rollout ends it, but emits no event. */
 const recoveryCheckMs = 1_000;
-/** A process reports a pending config within this time. */
-const pendingReportMs = 15_000;
 
 /** `projectId` is the project of the streams, which may be a consumer. */
 type Attempt = Pick<Rollout, 'projectId' | 'attempt'>;

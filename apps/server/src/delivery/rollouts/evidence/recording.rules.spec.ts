@@ -311,6 +311,11 @@ describe('the recovery', () => {
     expect(recover([pending]).recovery).toEqual({ state: 'recovered', seconds: 5, failing: [], gone: [] });
   });
 
+  it('does not ask to restart a process that became pending only long after the halt', () => {
+    const surveys = [former(1, 0), former(2, 0), former(3, 0), former(20, 0).map(toPending)];
+    expect(recover(surveys).recovery).toEqual({ state: 'recovered', seconds: 5, failing: [], gone: [] });
+  });
+
   it('needs no more work because the holders had worked well before their outage', () => {
     const atHalt = record([100, 105, 110, 115].map((all) => [aProcess('a', 'holder', responses(all, all - 100))]));
     expect(recordRecovery(atHalt, rollout, nextReports(atHalt, former(8, 0))).recoveryWatch?.recovery.state).toBe(

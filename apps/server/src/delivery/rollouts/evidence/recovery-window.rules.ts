@@ -12,6 +12,8 @@ import type { Progress } from '../rule/progress.rules';
 export const recoveryMs = 120_000;
 /** Instances that restart in turns return to the published values one after another, which takes longer. */
 export const maxRecoveryMs = 600_000;
+/** A process reports a pending config within this time. */
+export const pendingReportMs = 15_000;
 /** Reporting begins this long after a halt, so that its traffic does not delay the halt on its way to the holders. */
 const reportingDelayMs = 500;
 

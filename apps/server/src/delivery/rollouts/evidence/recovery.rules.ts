@@ -23,6 +23,7 @@ import type { Evidence } from '../rule/evidence.rules';
 import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
 import { isHarmed, toSignalAtFailure } from './findings.rules';
 import type { Row } from './findings.rules';
+import { pendingReportMs } from './recovery-window.rules';
 import { totalOfProcess } from './tally.rules';
 import type { Tally } from './tally.rules';
 
@@ -39,12 +40,14 @@ export interface Recovery {
   readonly needRestart?: readonly string[];
 }
 
-/** Leaders of release 0.9.0 hand over neither of the added fields. */
+/** Leaders of release 0.9.0 hand over none of the added fields. */
 interface InstanceStreak extends Streak {
   /** The instance's work since the halt. */
   readonly total?: Counters;
   /** Identifies its connected processes, or their pools. */
   readonly processIds?: readonly string[];
+  /** The processes that the halt did not make pending. Only a later change can do so. */
+  readonly currentClients?: readonly string[];
 }
 
 /**
@@ -109,7 +112,9 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
   const haltedAt = rollout.stateChangedAt;
   const recoveryTimes = holders.map((holder) => streakOf(streaks, holder).firstGoodAt ?? observations.now);
   const recovery = toRecovery(results, Math.max(...recoveryTimes) - haltedAt);
-  const needRestart = holders.filter((holder) => needsRestart(holder, rollout)).map(({ name }) => name);
+  const needRestart = holders
+    .filter((holder) => needsRestart(holder, streakOf(streaks, holder), rollout))
+    .map(({ name }) => name);
   return {
     streaks,
     recovery: { ...recovery, ...(needRestart.length > 0 && { needRestart: needRestart.slice(0, maxNames) }) },
@@ -120,8 +125,21 @@ export function watchRecovery(watch: RecoveryWatch, rollout: Progress, observati
  * Returns whether a process still runs with the halted value. Even a process that is older than the rollout can, for
  * example if a lazy Spring bean first read the config during it.
  */
-const needsRestart = ({ connected }: FormerHolder, rollout: Progress): boolean =>
-  connected.some((process) => isPending(process) && mayHaveCandidate(process, rollout));
+const needsRestart = ({ connected }: FormerHolder, { currentClients }: InstanceStreak, rollout: Progress): boolean =>
+  connected.some(
+    (process) => isPending(process) && mayHaveCandidate(process, rollout) && !currentClients?.includes(process.client),
+  );
+
+function listCurrentClients(
+  { connected }: FormerHolder,
+  { currentClients = [] }: InstanceStreak,
+  rollout: Progress,
+): readonly string[] {
+  const settledAt = rollout.stateChangedAt + pendingReportMs;
+  const isCurrent = (process: ObservedProcess): boolean =>
+    currentClients.includes(process.client) || (!isPending(process) && (reportOf(process)?.at ?? 0) >= settledAt);
+  return connected.filter(isCurrent).map(({ client }) => client);
+}
 
 /** A process that cannot have the halted value may still be pending, because of a later change to the same config. */
 function mayHaveCandidate({ isAgent, loads, startedAt }: ObservedProcess, rollout: Progress): boolean {
@@ -181,12 +199,13 @@ function extendStreaks(
     const totals = processes.flatMap((process) => totalOfProcess(tally, 'after', process) ?? []);
     const total = totals.reduce(addCounters, noCounters);
     const processIds = connected.map(({ pool, client }) => pool ?? client);
-    const continued = continueStreak(streakOf(previous, holder), total, processIds);
+    const known = streakOf(previous, holder);
+    const continued = continueStreak(known, total, processIds);
     const streak = extendStreak(continued, total, { app, signals, now });
     // Good work with the halted value proves nothing about the published one.
-    const hasOtherValues = needsRestart(holder, rollout) || awaitsLoad(holder, rollout, now);
+    const hasOtherValues = needsRestart(holder, known, rollout) || awaitsLoad(holder, rollout, now);
     const kept = hasOtherValues ? restartStreak(streak, total) : streak;
-    streaks[name] = { ...kept, total, processIds };
+    streaks[name] = { ...kept, total, processIds, currentClients: listCurrentClients(holder, known, rollout) };
   }
   return streaks;
 }
