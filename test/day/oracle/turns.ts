@@ -36,7 +36,8 @@ function checkContainment(day: Timeline, change: Change): Finding | undefined {
   if (wasAlreadyFailing(day, at)) return { check, at, exemption: 'the app was already failing' };
   const turns = day.runs.filter((run) => hasLoaded(run, edit) && isTurn(day, run));
   const reached = new Set(turns.map((run) => run.instance));
-  if (reached.size > 1 && turns.every((run) => run.previous!.to <= at))
+  const alreadyDown = new Set(turns.filter((run) => run.previous!.to <= at).map((run) => run.instance));
+  if (reached.size > 1 && alreadyDown.size === reached.size)
     return { check, at, exemption: 'several instances were already restarting' };
   const hasHaltedRollout = day.rollouts.some(
     ({ publish, result }) => result.state === 'halted' && turns[0] !== undefined && hasLoaded(turns[0], publish.edit),
