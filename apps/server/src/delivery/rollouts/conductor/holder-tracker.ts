@@ -170,6 +170,14 @@ export class HolderTracker implements OnModuleInit, OnModuleDestroy {
       .map((agent) => toProcess(agent, now));
   }
 
+  /** Returns the agents that follow one of the configs, but skip the attempt. The SDKs in their services can still be holders. */
+  skippingAgentsOf({ projectId, attempt }: Attempt, keys: readonly string[]): readonly Process[] {
+    return this.#streamsIn(projectId)
+      .filter(([follower, { loads }]) => loads && follows(follower, keys))
+      .filter(([follower]) => this.#participations.get(follower)?.skippedAttempts.includes(attempt))
+      .map(([, agent]) => toProcess(agent, this.now));
+  }
+
   processesOf({ projectId, attempt }: Attempt): readonly ObservedProcess[] {
     return this.#recordsIn(projectId).flatMap((records) => (records.attempt === attempt ? records.list() : []));
   }

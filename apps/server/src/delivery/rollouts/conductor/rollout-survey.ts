@@ -78,6 +78,8 @@ interface NodeAgents extends NodeStatus {
 
 interface NodeHolders extends NodeAgents {
   readonly processes: readonly ObservedProcess[];
+  /** See `HolderTracker.skippingAgentsOf`. Nodes of release 0.9.0 do not send this. */
+  readonly skippingAgents?: readonly Process[];
   /** Only the leader sends this. */
   readonly leader?: {
     /** For how long it has been the leader. */
@@ -211,9 +213,13 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const isLeaderNew = !leader || (hasTakenOver && leader.sinceMs < newLeaderMs);
     const checks = leader?.checks ?? [];
     const views = nodes.flatMap(({ clock, processes }) => processes.map((it) => shiftObserved(it, now - clock)));
+    const skipping = nodes.flatMap(({ clock, skippingAgents = [] }) =>
+      skippingAgents.map((it) => shift(it, now - clock)),
+    );
+    const joined = joinAgents(mergeViews(views, mergeObserved), [...otherAgentsOf(nodes, now), ...skipping]);
     return {
       now,
-      processes: withServiceValues(joinAgents(mergeViews(views, mergeObserved), otherAgentsOf(nodes, now)), attempt),
+      processes: withServiceValues(joined, attempt, skipping),
       turns: this.#turnsOf(query),
       recoveredApps: this.#recoveredAppsOf(rollout),
       gap: describeGap(unreachable, starting, isLeaderNew),
@@ -303,6 +309,11 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     return {
       processes: projectsOf(query).flatMap(({ projectId, name }) =>
         this.tracker.processesOf({ projectId, attempt: query.attempt }).map((process) => qualifyName(name, process)),
+      ),
+      skippingAgents: projectsOf(query).flatMap(({ projectId, keys, name }) =>
+        this.tracker
+          .skippingAgentsOf({ projectId, attempt: query.attempt }, keys)
+          .map((agent) => qualifyName(name, agent)),
       ),
       ...this.#statusForAll(query),
       ...(sinceMs !== undefined && {

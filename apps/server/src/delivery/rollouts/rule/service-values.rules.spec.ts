@@ -176,3 +176,13 @@ it('does not take an app for short-lived because cron jobs ran alongside its ser
     isShortLived: false,
   });
 });
+
+it('takes the work of a service as without the change if its agent skips the rollout', () => {
+  const agent = {
+    ...aProcess('a', 'agent', -5, 50, {}),
+    isAgent: true,
+    loads: [{ index: 7, candidates: [], at: -4_000 }],
+  };
+  const joined = joinAgents([aProcess('a', 'worker', -3, 50, {})], [agent]);
+  expect(withServiceValues(joined, 9, [agent])).toMatchObject([{ serviceValues: 'old' }]);
+});

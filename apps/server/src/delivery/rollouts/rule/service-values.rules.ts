@@ -4,15 +4,20 @@
 import { instanceKeyOf } from '../../instances/instance';
 import { loadAt } from '../../judging/agents.rules';
 import { hasUnreadKeys, heardAtOf, reportOf } from '../../judging/process.rules';
-import type { Load, ObservedProcess } from '../../judging/process.rules';
+import type { Load, ObservedProcess, Process } from '../../judging/process.rules';
 
 /**
  * Sets `serviceValues` on each holder whose load lacks the change at the time of its report. Takes the result of
- * `joinAgents`. `attempt` is the log index at which the rollout started.
+ * `joinAgents`. `attempt` is the log index at which the rollout started. `skippingAgents` take no part in it,
+ * so their services keep the old values.
  */
-export function withServiceValues(processes: readonly ObservedProcess[], attempt: number): readonly ObservedProcess[] {
+export function withServiceValues(
+  processes: readonly ObservedProcess[],
+  attempt: number,
+  skippingAgents: readonly Process[] = [],
+): readonly ObservedProcess[] {
   const hasChange = ({ candidates }: Load): boolean => candidates.some((candidate) => candidate.attempt === attempt);
-  const agents = processes.filter((process) => deliversChange(process, hasChange));
+  const agents = [...processes.filter((process) => deliversChange(process, hasChange)), ...skippingAgents];
   if (agents.length === 0) return processes;
   const instances = new Set(agents.map(instanceKeyOf));
   return processes.map((process) => {
