@@ -4,7 +4,7 @@ import { requestIntervalMs } from '../world';
 import type { EditName } from '../world';
 import type { Finding } from './finding';
 import { findValueOutages, isWorse, wasAlreadyFailing } from './outages';
-import { within } from './timeline';
+import { hasLoaded, within } from './timeline';
 import type { Period, Timeline } from './timeline';
 
 export const alarmMs = 35_000;
@@ -41,6 +41,9 @@ function checkOutage(day: Timeline, edit: EditName, { from, to: lastFailureAt }:
   );
   if (rollout && !isInTime && haveControlsFailed)
     return { check, at: from, exemption: 'instances without the candidate began to fail too' };
+  const restartedAt = day.runs.find((run) => hasLoaded(run, edit) && from <= run.to && run.to < deadline)?.to;
+  if (rollout && !isInTime && restartedAt !== undefined && announcedAt <= day.deadline(restartedAt, alarmMs))
+    return { check, at: from, exemption: 'a failing holder was stopped before the halt' };
   const isMeasured = announcedAt <= to && deadline === from + alarmMs;
   return {
     check,
