@@ -4,7 +4,7 @@ import { formatSeconds, formatTime } from '../history';
 import type { Finding } from './finding';
 import { findInstanceOutages } from './outages';
 import { editsAt, within } from './timeline';
-import type { Period, TimedStatements, Timeline } from './timeline';
+import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
 
 const maxFalseGreenMs = 15_000;
 const greenAfterMs = 60_000;
@@ -34,11 +34,11 @@ export function checkGreen(day: Timeline): readonly Finding[] {
       );
       if (watched.length === 0) return [];
       const other = watched.find((statements) => !isGreen(statements));
-      if (other && keepsHaltedCandidate(day, other.at))
+      if (other && mayKeepHaltedCandidate(day, other.at))
         return {
           check: '2 green after good work',
           at: other.at,
-          exemption: 'an instance still runs a halted candidate',
+          exemption: 'an instance may still run a halted candidate',
         };
       const violation = other && `Home said "${other.home.text}" after good work since ${formatTime(from)}`;
       return { check: '2 green after good work', at: other?.at ?? from, violation };
@@ -65,7 +65,10 @@ export function checkNeverGreen(day: Timeline): readonly Finding[] {
   ];
 }
 
-const keepsHaltedCandidate = (day: Timeline, at: number): boolean =>
-  day.rollouts
-    .filter(({ result, to }) => result.state === 'halted' && to <= at)
-    .some(({ publish }) => day.runsAt(at).some((run) => editsAt(run, at).includes(publish.edit)));
+/** The product cannot tell whether a process that started during the rollout read its values before the candidate came. */
+function mayKeepHaltedCandidate(day: Timeline, at: number): boolean {
+  const halted = day.rollouts.filter(({ result, to }) => result.state === 'halted' && to <= at);
+  const mayKeep = (run: Run, { publish, from, to }: Rollout): boolean =>
+    editsAt(run, at).includes(publish.edit) || (day.plan.setup === 'startup-sdk' && from <= run.from && run.from <= to);
+  return halted.some((rollout) => day.runsAt(at).some((run) => mayKeep(run, rollout)));
+}

@@ -4,6 +4,7 @@
 //
 // The input is an `AppContext` (app-context.rules.ts) with `WatchedProcess`es (evidence.rules.ts). A process is placed
 // when a node makes it a reporter, so `placedAt` is null for all others. Times are on the leader's clock.
+import { loadAt } from '../../judging/agents.rules';
 import { restartedGroup } from '../../judging/groups.rules';
 import { earlyLossMs, replacementMs } from '../../judging/losses.rules';
 import { joinWorkers } from '../../judging/pools.rules';
@@ -67,7 +68,8 @@ function toObserved(process: AppProcess, context: AppContext): ObservedProcess {
   const { app, instance, client, pool, startedAt, lastSeenAt, isConnected, wasStopped, placedAt } = process;
   const until = workedUntil(process, window);
   // The shared rules take `roleSince` as the time at which it got the change, and blame a crash that follows soon.
-  const roleSince = Math.max(startedAt, findLastChange(process, context, until)?.at ?? window.startedAt);
+  const changedAt = findLastChange(process, context, until)?.at ?? window.startedAt;
+  const roleSince = Math.max(startedAt, changedAt, loadAt(process, until)?.at ?? startedAt);
 
   // A change can crash a process before it is asked to report.
   const hasEndedBeforePlacement = !isConnected && lastSeenAt < Math.max(window.openedAt, startedAt) + placementMs;

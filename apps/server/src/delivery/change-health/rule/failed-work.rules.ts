@@ -11,7 +11,7 @@
 //
 // In each step, `judgeApp` in verdict.rules.ts calls `findPriorFailures`, `stepTracks` and `findFailedWork`, in this
 // order. Its `view` is the same app in the form that the rules in ../../judging take.
-import { addCounts, noCount, noCounters } from '../../instances/counters.rules';
+import { addCounts, noCount } from '../../instances/counters.rules';
 import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
@@ -27,7 +27,7 @@ import type { AppContext, Symptom } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { isInRollout } from './rollout-holders.rules';
 import { mayBeCold, mayHaveChange } from './running-values.rules';
-import { samplesIn } from './samples.rules';
+import { samplesIn, scoreWork } from './samples.rules';
 import type { NewWork, StepWork } from './samples.rules';
 import { counterPeriods, recentWorkMs, reportMs } from './window.rules';
 import type { NotedChange, UntestedChange } from './window.rules';
@@ -225,7 +225,7 @@ function stepRun(
   const newest = samples.filter(({ isPending }) => !isPending);
   // The shortfall is the failed work beyond what the baseline allows.
   const isFailing = all.shortfall > 0 || scoreSamples(signal, newest, context.app).shortfall > 0;
-  if (!isFailing) return run && { ...run, goodCount: run.goodCount + countEvents(scorecard, step) };
+  if (!isFailing) return run && { ...run, goodCount: run.goodCount + countGoodEvents(scorecard, context, step) };
   return {
     onsetAt: run?.onsetAt ?? inheritedSuspicionOf(context) ?? step.until,
     lastBadAt: step.until,
@@ -237,18 +237,23 @@ function stepRun(
 }
 
 /** It includes the work with a rollout's candidate, or a run could not end while all instances are holders. */
-function countEvents({ signal, group }: Scorecard, { newWork }: TrackStep): number {
-  const counters = newWork.filter(({ process }) => isInScope(process, group)).map(({ work }) => work);
-  return sumWork(signal, counters).all;
+function countGoodEvents({ signal, group }: Scorecard, { app }: AppContext, { newWork }: TrackStep): number {
+  const { shortfall, work } = scoreWork(
+    signal,
+    newWork.filter(({ process }) => isInScope(process, group)),
+    app,
+  );
+  return shortfall > 0 ? 0 : work.all;
 }
 
 const isCold = ({ process, from, at }: NewWork): boolean => mayBeCold(process, { from, to: at });
 
-function hasWarmFailure(signal: string, { app }: AppContext, { judgedWork }: TrackStep): boolean {
-  const warm = judgedWork.filter((item) => !isCold(item));
-  const samples = warm.map(({ work }) => ({ before: noCounters, work }));
-  return scoreSamples(signal, samples, app).shortfall > 0;
-}
+const hasWarmFailure = (signal: string, { app }: AppContext, { judgedWork }: TrackStep): boolean =>
+  scoreWork(
+    signal,
+    judgedWork.filter((item) => !isCold(item)),
+    app,
+  ).shortfall > 0;
 
 function addWorkByChange(
   run: FailureRun | undefined,

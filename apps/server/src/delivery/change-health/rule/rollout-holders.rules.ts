@@ -1,11 +1,13 @@
 // Recognizes the processes that a rollout may have harmed. A rollout gives an unpublished value (its candidate) to some
 // instances (its holders), and judges them itself. Their failures are no evidence against a published change, unless
-// that change is newer than their candidate.
+// that change had not been seen to work before their candidate.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { loadAt } from '../../judging/agents.rules';
+import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import type { UntestedChange } from './window.rules';
+import { minProofMs } from './window.rules';
+import type { UntestedChange, WorkPeriod } from './window.rules';
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
 const candidateAftermathMs = 35_000;
@@ -37,12 +39,19 @@ export function isInRollout(process: WatchedProcess, at: number): boolean {
   return sinceCandidateMs < candidateAftermathMs || mayStillBeStarting || keepsCandidate(process);
 }
 
-/** Returns the published changes that have reached the app since its newest rollout began. */
-export const selectFollowingRollout = (
+/** The time within which a change that fails everything is called worse. */
+const verdictMs = 35_000;
+
+/** Returns the untested changes that had not been seen to work when the newest rollout began, or came after that. */
+export function selectUnprovenAtRollout(
   untested: readonly UntestedChange[],
+  work: readonly WorkPeriod[],
   rolloutStartedAt = Infinity,
-): readonly UntestedChange[] =>
-  untested.filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt);
+): readonly UntestedChange[] {
+  return untested
+    .filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt - verdictMs)
+    .filter((change) => sumCountedWork(work, change, { from: change.at, to: rolloutStartedAt }).healthyMs < minProofMs);
+}
 
 /** Presents a current or former holder of the newest rollout as a process that has only published values. */
 export function withoutCandidate<Process extends WatchedProcess>(

@@ -9,9 +9,11 @@ import { groupBy } from '../../../common/group-by';
 import { addCounts, noCount, noCounters, subtract } from '../../instances/counters.rules';
 import type { Count, Counters } from '../../instances/counters.rules';
 import { loadAt, loadToleranceMs } from '../../judging/agents.rules';
-import type { Sample } from '../../judging/debt.rules';
+import { scoreSamples } from '../../judging/debt.rules';
+import type { Rating, Sample } from '../../judging/debt.rules';
 import { hasMostlyFailed } from '../../judging/failures.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
+import type { AppBaseline } from '../../judging/trial.rules';
 import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import type { AppContext } from './app-context.rules';
 import type { WindowReport } from './evidence.rules';
@@ -101,6 +103,14 @@ export function takeSamples(context: AppContext, previousReports: LastReports): 
   const goodWork = newWork.flatMap((item) => toGoodWork(item, changes));
   return { running, newWork, judgedWork, samples, until, goodWork, lastReports };
 }
+
+/** Compares the work with the app's baseline. */
+export const scoreWork = (signal: string, items: readonly NewWork[], app: AppBaseline): Rating =>
+  scoreSamples(
+    signal,
+    items.map(({ work }) => ({ before: noCounters, work })),
+    app,
+  );
 
 /** Adds up the requests and jobs. */
 export function sumRequests(items: readonly NewWork[]): Count {

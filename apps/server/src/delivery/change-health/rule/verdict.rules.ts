@@ -35,11 +35,11 @@ import { stepStreaks, withRecoveries } from './recovery.rules';
 import type { Streaks } from './recovery.rules';
 import { findReportedFailures } from './reported-failures.rules';
 import { hasChange } from './running-values.rules';
-import { takeSamples } from './samples.rules';
-import type { LastReports } from './samples.rules';
+import { countsRequests, sumRequests, takeSamples } from './samples.rules';
+import type { LastReports, StepWork } from './samples.rules';
 import { covers, findSuspects, indexesOf, isSameKind, toFailure } from './suspects.rules';
 import { isFailingNow, isOngoing, watchMs } from './window.rules';
-import type { Failure, LastGood, WatchedApp } from './window.rules';
+import type { Failure, LastGood, UntestedChange, WatchedApp } from './window.rules';
 import { noLatestWork, stepLatestWork, toGate } from './working.rules';
 import type { LatestWork } from './working.rules';
 
@@ -86,9 +86,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
   // The view is the input of the rules in ../../judging.
   const view = toAppView(context, previous.poolStarts);
   const work = takeSamples(context, previous.lastReports);
-  const runningIndexes = indexesOf(
-    context.untested.filter((change) => work.running.some((it) => hasChange(it, change))),
-  );
+  const runningIndexes = findRunningIndexes(previous.runningIndexes, work, context);
   const step = {
     ...work,
     priorFailures: findPriorFailures(context),
@@ -122,6 +120,16 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
     lastGood: advanceLastGood(next, signsSince),
     ledger: { ...previous, lastReports: step.lastReports, tracks, streaks, runningIndexes, latestWork, recentCounts },
   };
+}
+
+/** A change begins to run with its first request, because a service can take long to start. */
+function findRunningIndexes(known: readonly number[], step: StepWork, context: AppContext): readonly number[] {
+  const hasBegun = (change: UntestedChange): boolean =>
+    known.includes(change.index) ||
+    !countsRequests(context) ||
+    sumRequests(step.newWork.filter(({ values }) => hasChange(values, change))).all > 0;
+  const loaded = context.untested.filter((change) => step.running.some((values) => hasChange(values, change)));
+  return indexesOf(loaded.filter(hasBegun));
 }
 
 const withRecoveryStart = (failure: Failure, streaks: Streaks): Failure =>

@@ -350,8 +350,9 @@ describe('a cold start', () => {
 
 describe('rollouts', () => {
   it('blames no published change for the errors and crashes of holders', () => {
-    publishWithErrors(0, 10);
+    publishWithErrors(0, 20);
     project.hasCandidate = true;
+    project.rolloutStartedAt = project.now;
     project.errorShare = 1;
     project.run(40);
     project.endAll({ hasLeft: false });
@@ -366,7 +367,15 @@ describe('rollouts', () => {
     expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
   });
 
-  it('blames such a change although its failures have halted the rollout', () => {
+  it('blames a change whose failures began just before a rollout', () => {
+    const bad = publishWithErrors(1, 10);
+    project.hasCandidate = true;
+    project.rolloutStartedAt = project.now;
+    project.run(20);
+    expect(statesOf(bad)).toEqual(['worse']);
+  });
+
+  it('blames a change although its failures have halted the rollout', () => {
     project.hasCandidate = true;
     project.rolloutStartedAt = project.now;
     project.run(60);

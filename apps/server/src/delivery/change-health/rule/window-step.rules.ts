@@ -15,7 +15,7 @@ import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
 import { updatePoolStarts } from './pool-starts.rules';
 import type { PoolStarts } from './pool-starts.rules';
 import { followRestarts, followTurns, withRestarts } from './restarts.rules';
-import { selectFollowingRollout, withoutCandidate } from './rollout-holders.rules';
+import { selectUnprovenAtRollout, withoutCandidate } from './rollout-holders.rules';
 import { mayHaveChange, toAppProcesses, valuesOf } from './running-values.rules';
 import { indexesOf } from './suspects.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
@@ -291,7 +291,7 @@ function followApp(
   changes: readonly NotedChange[],
   evidence: WindowEvidence,
   knownPoolStarts: PoolStarts,
-  isFailing = false,
+  watched?: WatchedApp,
 ) {
   const own = evidence.processes.filter((process) => process.app === app);
   const poolStarts = updatePoolStarts(knownPoolStarts, own);
@@ -300,13 +300,14 @@ function followApp(
   // A start with a candidate is also a start with the published values of all other configs.
   const starters = processes.map((process) => withoutCandidate(process, evidence.rolloutStartedAt));
   const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
-  const newerChanges = selectFollowingRollout(followed.untested, evidence.rolloutStartedAt);
+  const isFailing = watched?.failures.some(isOngoing) ?? false;
+  const unproven = selectUnprovenAtRollout(followed.untested, watched?.work ?? [], evidence.rolloutStartedAt);
   const judged = processes.map((process) => {
     const values = valuesOf(process, process.lastSeenAt);
     // Holders also show whether a failure has ended.
     const isJudged =
       isFailing ||
-      newerChanges.some((change) => change.at <= values.at + clockToleranceMs && mayHaveChange(values, change));
+      unproven.some((change) => change.at <= values.at + clockToleranceMs && mayHaveChange(values, change));
     return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
   });
   return { ...followed, processes: judged, failedRestarts, poolStarts };
@@ -327,14 +328,7 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
     const readChanges = selectReadChanges(changes, followed, position, processes);
     const lastGood = lastGoodOf(followed, app.app);
     const untested = findUntested(lastGood, readChanges);
-    const isFailing = app.failures.some(isOngoing);
-    const state = followApp(
-      { ...lastGood, untested },
-      changes,
-      { ...evidence, processes },
-      previous.poolStarts,
-      isFailing,
-    );
+    const state = followApp({ ...lastGood, untested }, changes, { ...evidence, processes }, previous.poolStarts, app);
     const watched = followed.restarts?.filter((restart) => restart.app === app.app) ?? [];
     const restarts = [...state.restarts, ...followTurns(watched, state.processes, now)];
     return { ...state, app, readChanges, restarts, previous };

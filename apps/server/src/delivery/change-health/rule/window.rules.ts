@@ -37,6 +37,8 @@ export const reportMs = reportIntervalOf({ stageMs: watchMs });
 export const counterPeriods = { ...countedPeriods, recentMs: 20_000 } as const;
 /** Good work keeps an app green for this long, and failed work keeps it suspected. */
 export const recentWorkMs = 3 * reportMs;
+/** New values do not cause an outage if they have done good work for this long. */
+export const minProofMs = 10_000;
 /** A longer time without work ends a `WorkPeriod`. */
 export const maxPauseMs = 60_000;
 /** Per window. */

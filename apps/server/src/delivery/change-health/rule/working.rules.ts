@@ -5,7 +5,6 @@ import { groupBy } from '../../../common/group-by';
 import { noCounters } from '../../instances/counters.rules';
 import type { Counters } from '../../instances/counters.rules';
 import { minSampleSize } from '../../judging/baseline.rules';
-import { scoreSamples } from '../../judging/debt.rules';
 import { hasMostlyFailed } from '../../judging/failures.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
@@ -17,9 +16,9 @@ import { hasLeftCleanly } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
 import type { AppProcess } from './running-values.rules';
-import { countsRequests, sumRequests } from './samples.rules';
+import { countsRequests, scoreWork, sumRequests } from './samples.rules';
 import type { NewWork, StepWork } from './samples.rules';
-import { isOngoing, maxPauseMs, recentWorkMs, reportMs } from './window.rules';
+import { isOngoing, maxPauseMs, minProofMs, recentWorkMs, reportMs } from './window.rules';
 import type { Gate, UntestedChange } from './window.rules';
 
 /** The last time at which an instance's requests and jobs mostly failed, or its service was down after a failure. */
@@ -41,9 +40,6 @@ export interface LatestWork {
 
 export const noLatestWork: LatestWork = { failingInstances: new Map(), goodCount: 0, total: noCounters };
 
-/** The first restart with new values must do good work for this long. */
-const minProofMs = 10_000;
-
 export function stepLatestWork(previous: LatestWork, step: StepWork, context: AppContext): LatestWork {
   const { newWork } = step;
   const failingInstances = stepFailingInstances(previous.failingInstances, newWork, context);
@@ -58,9 +54,8 @@ export function stepLatestWork(previous: LatestWork, step: StepWork, context: Ap
 
 /** Work with a rollout's candidate raises no suspicion here, so the good work of other instances could hide its failures. */
 function areHoldersFailing({ newWork, judgedWork }: StepWork, { app }: AppContext): boolean {
-  const counters = newWork.filter((item) => !judgedWork.includes(item)).map(({ work }) => work);
-  const samples = counters.map((work) => ({ before: noCounters, work }));
-  return signalsIn(counters).some((signal) => scoreSamples(signal, samples, app).shortfall > 0);
+  const ofHolders = newWork.filter((item) => !judgedWork.includes(item));
+  return signalsIn(ofHolders.map(({ work }) => work)).some((signal) => scoreWork(signal, ofHolders, app).shortfall > 0);
 }
 
 /** Returns the instances that have failed to start, or have crashed. */
