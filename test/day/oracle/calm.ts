@@ -14,10 +14,10 @@ const alarmTypes = ['health.worsened', 'rollout.halted', 'restarts.stopped'];
 const maxVerdictDelayMs = 240_000;
 /** A start or an end may take this long to show in a count. */
 const countingMs = 10_000;
-const minColdOutageMs = 20_000;
+const maxColdStartMs = 15_000;
 const maxColdPauseMs = 15_000;
 const maxExitDelayMs = 62_000;
-const coldOutage = 'cold starts in a row failed requests for 20 s';
+const coldOutage = 'cold starts in a row failed requests for over 15 s';
 const stopAfterChange = 'an app without an agent was stopped within a minute of a change, and stayed down';
 
 export function checkOperations(day: Timeline): readonly Finding[] {
@@ -42,11 +42,11 @@ function hasReason(day: Timeline, at: number): boolean {
 
 /** One cold start is over before a verdict. Several without a pause of good work between them are a real outage. */
 function hadColdOutage(day: Timeline, at: number): boolean {
-  const cold = within(day.failures, at - 3 * minColdOutageMs, at).filter(({ failure }) => failure === 'cold-start');
+  const cold = within(day.failures, at - 4 * maxColdStartMs, at).filter(({ failure }) => failure === 'cold-start');
   const calmUntil =
     cold.findLast((request, n) => request.at - (cold[n - 1]?.at ?? -Infinity) > maxColdPauseMs)?.at ?? at;
   const seconds = new Set(within(cold, calmUntil, at).map((request) => Math.floor(request.at / 1_000)));
-  return seconds.size * 1_000 >= minColdOutageMs;
+  return seconds.size * 1_000 > maxColdStartMs;
 }
 
 /** An SDK's goodbye has no reason, so the change may have made every instance exit. */

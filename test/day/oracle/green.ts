@@ -3,10 +3,12 @@
 import { formatSeconds, formatTime } from '../history';
 import type { Finding } from './finding';
 import { findInstanceOutages } from './outages';
-import { editsAt, within } from './timeline';
+import { areEqual, editsAt, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
 
 const maxFalseGreenMs = 15_000;
+/** Work is this old before the product is sure to know of it. */
+const reportingMs = 10_000;
 const greenAfterMs = 60_000;
 
 const isGreen = ({ home }: TimedStatements): boolean => home.state === 'working';
@@ -40,6 +42,12 @@ export function checkGreen(day: Timeline): readonly Finding[] {
           at: other.at,
           exemption: 'an instance may still run a halted candidate',
         };
+      if (other && areNewestValuesStarting(day, other.at))
+        return {
+          check: '2 green after good work',
+          at: other.at,
+          exemption: 'all instances with the newest values are starting',
+        };
       const violation = other && `Home said "${other.home.text}" after good work since ${formatTime(from)}`;
       return { check: '2 green after good work', at: other?.at ?? from, violation };
     });
@@ -48,6 +56,13 @@ export function checkGreen(day: Timeline): readonly Finding[] {
 function split({ from, to }: Period, times: readonly number[]): readonly Period[] {
   const starts = [from, ...times.filter((at) => from < at && at < to)];
   return starts.map((start, position) => ({ from: start, to: starts[position + 1] ?? to }));
+}
+
+/** Whether a service has started with values that have done no work in the last seconds. */
+function areNewestValuesStarting(day: Timeline, at: number): boolean {
+  const requests = within(day.requests, at - maxFalseGreenMs, at - reportingMs);
+  const hasWorked = (run: Run): boolean => requests.some(({ edits }) => areEqual(edits, editsAt(run, at)));
+  return day.runsAt(at).some((run) => run.readyAt > at - maxFalseGreenMs && !hasWorked(run));
 }
 
 export function checkNeverGreen(day: Timeline): readonly Finding[] {

@@ -1,5 +1,4 @@
 import { groupBy } from '../../../apps/server/src/common/group-by';
-import { countsRequests } from '../history';
 import type { EditName, ServedRequest, Statements } from '../world';
 import { hasLoaded, maxPauseMs, within } from './timeline';
 import type { Period, Timeline } from './timeline';
@@ -32,10 +31,9 @@ export function findInstanceOutages(day: Timeline): readonly (Period & { readonl
 export const findValueOutages = (day: Timeline, edit: EditName): readonly Period[] =>
   toSteadyPeriods(day.failures.filter(({ failure, edits }) => failure === 'value' && edits.includes(edit)));
 
-/** Returns the time from the first to the last harm that a bad edit did, if it did any that the set-up can show. */
+/** Returns the time from the first to the last harm that a bad edit did, if it did any. */
 export function findHarm(day: Timeline, edit: EditName): Period | undefined {
-  if (day.effectOf(edit) === 'fails-requests')
-    return countsRequests(day.plan.setup) ? findValueOutages(day, edit)[0] : undefined;
+  if (day.effectOf(edit) === 'fails-requests') return findValueOutages(day, edit)[0];
   const crashes = day.crashesWithin(0, Infinity).filter((run) => hasLoaded(run, edit));
   return crashes[0] && { from: crashes[0].to, to: crashes.at(-1)!.to };
 }

@@ -108,6 +108,8 @@ function checkAlarmsEnd(day: Timeline): readonly Finding[] {
     const endedAt = within(day.statements, from, period.to).find((statements) => !hasAlarm(statements))?.at;
     const duration = formatSeconds((endedAt ?? period.to) - from);
     const isLate = endedAt === undefined || endedAt > atDeadline.at;
+    if (isLate && day.runs.some(({ to }) => from < to && to < deadline))
+      return { check: '6 an app is called recovered', at: from, exemption: 'an instance restarted or left meanwhile' };
     const violation = isLate ? `the alarm stayed for ${duration} of good work` : undefined;
     return { check: '6 an app is called recovered', at: from, violation };
   });

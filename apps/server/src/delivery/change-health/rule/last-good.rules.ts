@@ -113,9 +113,10 @@ function awaitsSuccessor({ index, keys }: UntestedChange, { window, app, unteste
   const wasSuspect = app.failures.some(
     (failure) => failure.suspects.includes(index) && (failure.recoveredAt ?? Infinity) >= successor.at,
   );
-  const wasReplacedDuringSigns = window.keys.some(
-    ({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at,
-  );
+  // While the successor is pending, the app's work is that of the change itself.
+  const wasReplacedDuringSigns =
+    !successor.isPending &&
+    window.keys.some(({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at);
   return wasSuspect || wasReplacedDuringSigns;
 }
 
