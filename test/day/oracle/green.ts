@@ -9,6 +9,7 @@ import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline
 const maxFalseGreenMs = 15_000;
 /** Work is this old before the product is sure to know of it. */
 const reportingMs = 10_000;
+const startupMs = 60_000;
 const greenAfterMs = 60_000;
 
 const isGreen = ({ home }: TimedStatements): boolean => home.state === 'working';
@@ -80,10 +81,11 @@ export function checkNeverGreen(day: Timeline): readonly Finding[] {
   ];
 }
 
-/** The product cannot tell whether a process that started during the rollout read its values before the candidate came. */
+/** The product cannot tell whether a process that was starting during the rollout read its values before the candidate came. */
 function mayKeepHaltedCandidate(day: Timeline, at: number): boolean {
   const halted = day.rollouts.filter(({ result, to }) => result.state === 'halted' && to <= at);
   const mayKeep = (run: Run, { publish, from, to }: Rollout): boolean =>
-    editsAt(run, at).includes(publish.edit) || (day.plan.setup === 'startup-sdk' && from <= run.from && run.from <= to);
+    editsAt(run, at).includes(publish.edit) ||
+    (day.plan.setup === 'startup-sdk' && from - startupMs <= run.from && run.from <= to);
   return halted.some((rollout) => day.runsAt(at).some((run) => mayKeep(run, rollout)));
 }
