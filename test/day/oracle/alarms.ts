@@ -5,9 +5,11 @@ import type { EditName } from '../world';
 import type { Finding } from './finding';
 import { findValueOutages, isWorse, wasAlreadyFailing } from './outages';
 import { hasLoaded, within } from './timeline';
-import type { Period, Timeline } from './timeline';
+import type { Period, Rollout, Timeline } from './timeline';
 
 export const alarmMs = 35_000;
+const baselineMs = 600_000;
+const minControlRequests = 20;
 
 export function checkAlarms(day: Timeline): readonly Finding[] {
   return day.steps.flatMap(({ action }) => {
@@ -44,6 +46,8 @@ function checkOutage(day: Timeline, edit: EditName, { from, to: lastFailureAt }:
   const restartedAt = day.runs.find((run) => hasLoaded(run, edit) && from <= run.to && run.to < deadline)?.to;
   if (rollout && !isInTime && restartedAt !== undefined && announcedAt <= day.deadline(restartedAt, alarmMs))
     return { check, at: from, exemption: 'a failing holder was stopped before the halt' };
+  if (rollout && !isInTime && followsUnwatchedOutage(day, rollout, from))
+    return { check, at: from, exemption: 'nothing showed that an earlier outage had ended' };
   const isMeasured = announcedAt <= to && deadline === from + alarmMs;
   return {
     check,
@@ -51,4 +55,20 @@ function checkOutage(day: Timeline, edit: EditName, { from, to: lastFailureAt }:
     violation: isInTime ? undefined : `${edit} failed every request; ${eventType}: ${delay}; shown in time: ${isShown}`,
     measurement: isMeasured ? { name: `first failure to ${eventType}`, ms: announcedAt - from } : undefined,
   };
+}
+
+/** Clients report their work before a rollout as one total, which does not show when the failures happened. */
+function followsUnwatchedOutage(day: Timeline, { publish, from }: Rollout, failedAt: number): boolean {
+  const runs = day.runsAt(from);
+  const before = within(day.requests, from - baselineMs, from).filter(({ instance, at }) =>
+    runs.some((run) => run.instance === instance && run.from <= at),
+  );
+  const hasMostlyFailed = before.filter(({ failure }) => failure).length >= before.length / 2;
+  const wasAnnounced = within(day.announcements, from - baselineMs, from).some(
+    ({ type }) => type === 'health.recovered',
+  );
+  const withoutCandidate = within(day.requests, from, failedAt + 15_000).filter(
+    ({ edits }) => !edits.includes(publish.edit),
+  );
+  return before.length > 0 && hasMostlyFailed && !wasAnnounced && withoutCandidate.length < minControlRequests;
 }

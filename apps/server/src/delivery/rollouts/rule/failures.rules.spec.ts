@@ -315,6 +315,11 @@ describe('a new leader', () => {
     expect(play([restarted, control()], { newLeaderAt: 15 })).toMatchObject({ kind: 'halt', at: 70 });
   });
 
+  it('holds a stage for an outage that ended under the previous leader', () => {
+    const pods = [{ ...failing(0, 560), earlierShare: 1 }];
+    expect(play(pods, { newLeaderAt: 570 })).toMatchObject({ kind: 'pass', at: 750 });
+  });
+
   it('keeps the time since which the holders have been failing', () => {
     expect(play([failing(100), control()], { newLeaderAt: 150 })).toMatchObject({ kind: 'halt', at: 240 });
   });

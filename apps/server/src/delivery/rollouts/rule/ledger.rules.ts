@@ -13,7 +13,7 @@
 // epoch.
 import { groupBy } from '../../../common/group-by';
 import { addCounts, noCount, noCounters, subtract } from '../../instances/counters.rules';
-import type { Count } from '../../instances/counters.rules';
+import type { Count, Counters } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
 import type { Sample } from '../../judging/debt.rules';
 import { isOutage } from '../../judging/failures.rules';
@@ -28,7 +28,7 @@ import { countSuccesses, signalsIn, sumWork } from '../../judging/work.rules';
 import { extendGoodStreak, withoutEndedDebts } from './ended-failures.rules';
 import type { WorkWithoutChange } from './ended-failures.rules';
 import type { Evidence } from './evidence.rules';
-import { addStageCounts } from './outages.rules';
+import { addStageCounts, inheritStageCounts } from './outages.rules';
 import type { StageCounts } from './outages.rules';
 import type { AppProgress, Progress } from './progress.rules';
 import { runsOldValues, spansLoad } from './service-values.rules';
@@ -147,7 +147,8 @@ function stepApp(
     const withChange = addCounts(known?.withChange ?? noCount, sumWork(signal, workWithChange));
     const goodStreak = extendGoodStreak(signal, samples, known?.goodStreak);
     if (!isResponsesOrOutcomes(signal)) return { ...next, withChange, goodStreak };
-    const stageCounts = addStageCounts(signal, samples, isNewStage ? undefined : known?.stageCounts);
+    const earlier = known?.stageCounts ?? inheritStageCounts(sumWork(signal, listMissedTotals(reported, evidence)));
+    const stageCounts = addStageCounts(signal, samples, isNewStage ? undefined : earlier);
     return { ...next, withChange, goodStreak, stageCounts };
   });
 }
@@ -167,6 +168,13 @@ function isOnsetKnown(reported: readonly ReportedWork[], evidence: Evidence): bo
     .filter(isResponsesOrOutcomes)
     .some((signal) => isOutage(sumWork(signal, totals)));
 }
+
+/** Returns the totals of the holders with the whole change that began to count under an earlier leader. */
+const listMissedTotals = (reported: readonly ReportedWork[], evidence: Evidence): readonly Counters[] =>
+  reported
+    .filter(({ process }) => process.role === 'holder' && !isPending(process))
+    .filter(({ process }) => isBeforeLeaderChange(process.roleSince, evidence))
+    .flatMap(({ report }) => report.counters?.since ?? []);
 
 const isBeforeLeaderChange = (time: number, { leaderChangedAt }: Evidence): boolean =>
   leaderChangedAt !== undefined && time < leaderChangedAt;

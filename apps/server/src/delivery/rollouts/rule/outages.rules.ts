@@ -54,6 +54,13 @@ const maxStageShare = 0.75;
 
 const mayBeOutage = ({ all, bad }: Count): boolean => bad >= Math.max(minOutageCount, maxStageShare * all);
 
+/**
+ * A new leader has only the holders' totals since they got the change. It keeps those that would hold the stage, and no
+ * others, because good work in earlier stages must not dilute an outage.
+ */
+export const inheritStageCounts = (total: Count): StageCounts =>
+  mayBeOutage(total) ? { total, latest: noCount, hasWholeChange: true } : noStageCounts;
+
 /** Takes the scorecards of one app. An app that has not read the change works without it. */
 export function findOutage(
   app: AppProgress,
