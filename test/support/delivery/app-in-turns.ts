@@ -69,7 +69,7 @@ export class App implements CurrentValues {
     const defaults = { instance, client: instance, command: 'web', exits: false, maxUnavailable: '25%' };
     const asked = findChanges(keys, { index, candidates }, this);
     const originOf = (change: Change) => ({ madeAt: this.#madeAt.get(change.index) ?? 0, kind });
-    const ask = { ...defaults, ...asked, ...classifyChanges(asked, originOf, this.work, this.state.round), ...fields };
+    const ask = { ...defaults, ...asked, ...classifyChanges(asked, originOf, this.work, this.state), ...fields };
     const { status, app } = decide(this.state, ask, { instanceCount: 8, work: this.work, now: ++this.now });
     this.#state = app;
     return status;

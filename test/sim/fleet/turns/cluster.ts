@@ -157,7 +157,7 @@ export class Cluster implements CurrentValues {
       const originOf = ({ key }: Change) =>
         ({ madeAt: 0, kind: ask.dropsCandidate ? 'known-good' : kindOf(key) }) as const;
       const { exits, maxUnavailable } = this.scenario;
-      const classes = classifyChanges(asked, originOf, work, this.turns.round);
+      const classes = classifyChanges(asked, originOf, work, this.turns);
       const fullAsk = { ...client, ...asked, ...classes, exits, maxUnavailable };
       const { status, app } = decide(this.turns, fullAsk, { instanceCount, work, now: this.clock.now() });
       this.#turns = app;

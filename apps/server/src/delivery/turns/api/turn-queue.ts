@@ -8,7 +8,7 @@ import { findTroubledInstances, isOnTrial } from '../rule/gate.rules';
 import type { AppWork } from '../rule/gate.rules';
 import { decide } from '../rule/grant.rules';
 import type { Ask, Conditions, Decision } from '../rule/grant.rules';
-import type { AppTurns, CurrentValues, Round } from '../rule/turn.rules';
+import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 
 /** An instance that waits for a turn on this node. */
 export interface Waiter {
@@ -16,7 +16,7 @@ export interface Waiter {
   /** Equal for waiters that get the same decision, unless one of them holds a turn or is failing. */
   readonly kind: string;
   /** Returns its ask, given the current values. */
-  toAsk(work: AppWork, round: Round): Ask;
+  toAsk(work: AppWork, app: AppTurns): Ask;
   /** A granted turn is always in the log. Other decisions can be followed by more. */
   onDecision(status: Decision['status'], ask: Ask): void;
 }
@@ -147,7 +147,7 @@ export class TurnQueue {
         decisions.push({ waiter, ...refusal });
         continue;
       }
-      const ask = waiter.toAsk(conditions.work, next.round);
+      const ask = waiter.toAsk(conditions.work, next);
       const { status, app: decided } = decide(next, ask, conditions);
       next = decided;
       decisions.push({ waiter, status, ask });

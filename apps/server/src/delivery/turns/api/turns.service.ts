@@ -112,9 +112,9 @@ export class TurnsService implements OnModuleInit {
       const kind = replacesCandidate ? 'known-good' : (kinds.get(change.index) ?? 'edit');
       return { kind, madeAt: this.recoveries.findMadeAt(projectId, change) };
     };
-    return (work, round) => {
+    return (work, app) => {
       const asked = findCurrentChanges();
-      const classes = classifyChanges(asked, originOf, work, round);
+      const classes = classifyChanges(asked, originOf, work, app);
       return { instance, client, command, ...asked, ...classes, exits, maxUnavailable };
     };
   }

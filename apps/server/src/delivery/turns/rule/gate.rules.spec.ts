@@ -120,6 +120,17 @@ it('gives a fix to the failing instance, although it was published before the fi
   expect(app.ask('b')).toBe('waiting');
 });
 
+it('does not take a change for a fix if an incident begins during its first restart', () => {
+  app.prove().publish('env');
+  app.work = { provenIndex: 10 };
+  app.ask('a');
+  setTrouble('worse', 'abc');
+  expect(app.ask('b')).toBe('stopped');
+  app.now += 20_000;
+  app.report('a', 'healthy');
+  expect(app.ask('b')).toBe('stopped');
+});
+
 describe('an app that is worse after its first restart', () => {
   beforeEach(() => {
     app.prove();

@@ -47,8 +47,6 @@ export const maxTrialMs = 30_000;
 const maxFailingTrialMs = 120_000;
 /** The limit if the leader has changed since the first turn began. A new leader has to collect its own evidence. */
 const maxTrialWithNewLeaderMs = 90_000;
-/** An onset is estimated from reports, so it can precede the healthy start that caused it by this much. */
-const onsetToleranceMs = 10_000;
 
 /** Returns whether these changes must wait, because the first instance with new values has yet to show that they work. */
 export const isOnTrial = (round: Round, changes: readonly Change[], work: AppWork, now: number): boolean =>
@@ -87,10 +85,13 @@ export function findFirstInstances({ turns, round }: AppTurns): readonly string[
  * Returns whether a change is too new to have caused the trouble. A fix can precede the onset, if it was published
  * while the first instance was starting with the wrong value. The trial of that value has then held it back.
  */
-export function isAfterCause({ trial, lastStart }: Round, { since }: Trouble, index: number, madeAt: number): boolean {
+export function isAfterCause({ turns, round }: AppTurns, { since }: Trouble, index: number, madeAt: number): boolean {
   if (madeAt > since) return true;
+  // A turn from before the onset may take the change along.
+  if (turns.some(({ grantedAt }) => grantedAt <= since)) return false;
+  const { trial, lastStart } = round;
   const isHeldBack = lastStart !== undefined && lastStart.at > since - maxTrialMs && index > (lastStart.index ?? 0);
-  const wasFirstTriedLater = trial?.index === index && trial.at > since + onsetToleranceMs;
+  const wasFirstTriedLater = trial?.index === index && (trial.grantedAt ?? 0) > since;
   return isHeldBack || wasFirstTriedLater;
 }
 

@@ -76,11 +76,11 @@ export function classifyChanges(
   { changes, hasForeignChanges }: AskedChanges,
   originOf: (change: Change) => ChangeOrigin,
   { trouble }: AppWork,
-  round: Round,
+  app: AppTurns,
 ): Pick<Ask, 'followsTrouble' | 'isUndo' | 'isKnownGood' | 'isRecovery'> {
   const origins = changes.map((change) => {
     const { kind, madeAt } = originOf(change);
-    return { kind, followsTrouble: trouble !== undefined && isAfterCause(round, trouble, change.index, madeAt) };
+    return { kind, followsTrouble: trouble !== undefined && isAfterCause(app, trouble, change.index, madeAt) };
   });
   const areAllKnown = !hasForeignChanges && origins.length > 0;
   const hasVerdict = trouble?.state !== 'suspected';

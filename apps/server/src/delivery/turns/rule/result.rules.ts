@@ -112,7 +112,7 @@ function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, 
   const { finishedCount, finishedIndexes = [], proven, finishers, trial } = app.round;
   const tried = turn.changes.filter((change) => includesChange(values, change));
   const earlier = proven.filter(({ key }) => !tried.some((change) => change.key === key));
-  const start = { instance, at: now, term: turn.term };
+  const start = { instance, at: now, grantedAt: turn.grantedAt, term: turn.term };
   const round = {
     ...app.round,
     trial: hasStartedWith(app.round, tried) ? trial : { ...start, index: findTrialIndex(tried) },

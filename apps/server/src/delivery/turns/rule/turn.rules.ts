@@ -89,7 +89,8 @@ export interface Trial {
   /** The first instance that was healthy with them, and when. */
   readonly instance: string;
   readonly at: number;
-  /** The `term` of that instance's turn. */
+  /** These two are copied from that instance's turn. */
+  readonly grantedAt?: number | undefined;
   readonly term?: number | undefined;
 }
 
