@@ -25,10 +25,13 @@ export function checkFalseGreen(day: Timeline): readonly Finding[] {
 }
 
 export function checkGreen(day: Timeline): readonly Finding[] {
-  // Work belongs to the values that did it, so the 60 s begin again with each change, and with its first use.
+  // Work belongs to the values that did it, so the 60 s begin again with each change, and with its first use. A new
+  // leader has seen none of the earlier work.
   const candidates = day.rollouts.map(({ from, publish }) => ({ offeredAt: from, added: [publish.edit], removed: [] }));
   const firstUses = [...day.changes, ...candidates].map((change) => day.firstUseOf(change));
-  const newValueTimes = [...day.changes.map(({ at }) => at), ...firstUses].sort((a, b) => a - b);
+  const newValueTimes = [...[...day.changes, ...day.stepsOf(['change-leader'])].map(({ at }) => at), ...firstUses].sort(
+    (a, b) => a - b,
+  );
   return day.goodPeriods
     .flatMap((period) => split(period, newValueTimes))
     .flatMap(({ from, to }): Finding | [] => {
@@ -84,8 +87,8 @@ export function checkNeverGreen(day: Timeline): readonly Finding[] {
 /** The product cannot tell whether a process that was starting during the rollout read its values before the candidate came. */
 function mayKeepHaltedCandidate(day: Timeline, at: number): boolean {
   const halted = day.rollouts.filter(({ result, to }) => result.state === 'halted' && to <= at);
+  const readsAtStartup = ['startup-sdk', 'starter'].includes(day.plan.setup);
   const mayKeep = (run: Run, { publish, from, to }: Rollout): boolean =>
-    editsAt(run, at).includes(publish.edit) ||
-    (day.plan.setup === 'startup-sdk' && from - startupMs <= run.from && run.from <= to);
+    editsAt(run, at).includes(publish.edit) || (readsAtStartup && from - startupMs <= run.from && run.from <= to);
   return halted.some((rollout) => day.runsAt(at).some((run) => mayKeep(run, rollout)));
 }

@@ -1,5 +1,6 @@
 // Defines what the rules that judge one app take and return. window.rules.ts defines window, step, failure and suspect.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
+import { newLeaderWatchMs } from '../../judging/failures.rules';
 import type { FailedRestart } from './evidence.rules';
 import type { AppProcess } from './running-values.rules';
 import type { Failure, HealthWindow, NotedChange, Restart, UntestedChange, WatchedApp } from './window.rules';
@@ -30,6 +31,10 @@ export interface Symptom {
   /** The difference between the last good values and those of the failing processes. */
   readonly changes: readonly UntestedChange[];
 }
+
+/** Returns whether another leader opened the window, and this one has not had the time to find failures again. */
+export const isLeaderNew = ({ window, watchedSince, now }: AppContext): boolean =>
+  watchedSince > window.openedAt && now - watchedSince < newLeaderWatchMs;
 
 /** Returns the changes that have reached the app, oldest first. One that needed a restart has the time of that restart. */
 export function listArrivals({ readChanges, untested, restarts }: AppContext): readonly NotedChange[] {

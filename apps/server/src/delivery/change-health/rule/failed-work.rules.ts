@@ -22,7 +22,7 @@ import type { Scorecard } from '../../judging/scorecard.rules';
 import { isFailureSignal } from '../../judging/signals.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { signalsIn, sumWork } from '../../judging/work.rules';
-import { listArrivals } from './app-context.rules';
+import { isLeaderNew, listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { isInRollout } from './rollout-holders.rules';
@@ -169,9 +169,10 @@ function forgetEndedRun(track: Track, { readChanges, processes, window }: AppCon
 function restartColdRun(track: Track, now: number): Track {
   const { scorecard, run } = track;
   if (!run?.isCold) return track;
+  const maxDebt = run.goodCount > 0 ? 0 : failingDebt / 2;
   return {
     ...track,
-    scorecard: withoutEpisode(scorecard, Math.min(scorecard.holders.debt, failingDebt / 2)),
+    scorecard: withoutEpisode(scorecard, Math.min(scorecard.holders.debt, maxDebt)),
     run: { ...run, onsetAt: now, workByChange: new Map() },
   };
 }
@@ -288,12 +289,10 @@ function isInFailingValues({ index, isPending }: UntestedChange, { workByChange 
  * Returns the onset of a suspicion that an earlier leader stored. Debts are not in the log, so the suspicion stands
  * until this leader has had the time to rebuild them.
  */
-export function inheritedSuspicionOf({ app, window, watchedSince, now }: AppContext): number | undefined {
-  const { suspectedSince } = app;
-  // The window was opened before this leader began to watch, so another leader opened it.
-  const isLeaderNew = watchedSince > window.openedAt && now - watchedSince < newLeaderWatchMs;
-  const isFromEarlierLeader = suspectedSince !== undefined && suspectedSince < watchedSince;
-  return isLeaderNew && isFromEarlierLeader ? suspectedSince : undefined;
+export function inheritedSuspicionOf(context: AppContext): number | undefined {
+  const { suspectedSince } = context.app;
+  const isFromEarlierLeader = suspectedSince !== undefined && suspectedSince < context.watchedSince;
+  return isLeaderNew(context) && isFromEarlierLeader ? suspectedSince : undefined;
 }
 
 /**

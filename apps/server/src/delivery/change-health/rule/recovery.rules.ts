@@ -20,7 +20,7 @@ import { isFailureSignal } from '../../judging/signals.rules';
 import { extendStreak, newStreak } from '../../judging/streak.rules';
 import type { AppView } from '../../judging/trial.rules';
 import { noWork, sumWork } from '../../judging/work.rules';
-import { listArrivals } from './app-context.rules';
+import { isLeaderNew, listArrivals } from './app-context.rules';
 import type { AppContext } from './app-context.rules';
 import { lowerBaseline } from './baseline.rules';
 import { findEndedProcesses, findLatestLost, findMissing, holdersOf } from './ended-processes.rules';
@@ -162,6 +162,8 @@ function includesCrashes(failure: Failure, context: AppContext, view: AppView): 
 
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
   if (hasOnlyPendingSurvivors(failure, context)) return undefined;
+  // A new leader does not know which instances are down, and one that is starting again looks well.
+  if (isServiceFailure(failure) && isLeaderNew(context)) return undefined;
   // Only a failure to apply a config has a `key`.
   const concernsConfig = failure.key !== undefined;
   if (concernsConfig && !isApplied(failure, context)) return undefined;

@@ -119,6 +119,20 @@ describe('reported failures', () => {
     expect(statesOf(bad)).toEqual(['recovered']);
   });
 
+  it('lets a new leader see no recovery from a failed start in its first minute', () => {
+    const bad = publishWithErrors(0, 5);
+    project.failedRestarts = [
+      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
+    ];
+    project.run(20);
+    project.ledger = undefined;
+    project.failedRestarts = [];
+    publishWithErrors(0, 50);
+    expect(statesOf(bad)).toEqual(['worse']);
+    project.run(20);
+    expect(statesOf(bad)).toEqual(['recovered']);
+  });
+
   it('announces one failure and one recovery if a failed restart leads to a crash loop', () => {
     project.start('c');
     const bad = project.publish();

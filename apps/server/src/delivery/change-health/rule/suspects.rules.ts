@@ -46,6 +46,15 @@ export function findSuspects(symptom: Symptom, app: WatchedApp): readonly NotedC
 
 export const indexesOf = (changes: readonly NotedChange[]): readonly number[] => changes.map(({ index }) => index);
 
+/** Adds the untested changes that have arrived while the app seemed to recover from the failure. */
+export function withLaterSuspects(failure: Failure, { untested }: AppContext): Failure {
+  const { recoveringSince = Infinity } = failure;
+  const later = untested.filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > recoveringSince);
+  if (later.length === 0) return failure;
+  const suspects = [...new Set([...indexesOf(later).toReversed(), ...failure.suspects])].slice(0, maxSuspects);
+  return { ...failure, suspects, lessLikely: undefined };
+}
+
 /** Turns a conclusive symptom into a failure with its suspects. */
 export function toFailure(symptom: Symptom, context: AppContext): Failure {
   const { app } = context;

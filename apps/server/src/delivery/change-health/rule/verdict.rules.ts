@@ -37,7 +37,7 @@ import { findReportedFailures } from './reported-failures.rules';
 import { hasChange } from './running-values.rules';
 import { countsRequests, sumRequests, takeSamples } from './samples.rules';
 import type { LastReports, StepWork } from './samples.rules';
-import { covers, findSuspects, indexesOf, isSameKind, toFailure } from './suspects.rules';
+import { covers, findSuspects, indexesOf, isSameKind, toFailure, withLaterSuspects } from './suspects.rules';
 import { isFailingNow, isOngoing, watchMs } from './window.rules';
 import type { Failure, LastGood, UntestedChange, WatchedApp } from './window.rules';
 import { noLatestWork, stepLatestWork, toGate } from './working.rules';
@@ -106,7 +106,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
   const tracks = hasRecovered ? allTracks.filter(isDeteriorating) : allTracks;
   const judged = hasRecovered ? recovered : judgeSymptoms(context, view, tracks, step);
 
-  const failures = judged.failures.map((failure) => withRecoveryStart(failure, streaks));
+  const failures = judged.failures.map((failure) => withRecoveryStart(failure, streaks, context));
   const next = { ...context, app: { ...judged, failures, workedAt: latestWork.workedAt } };
   const isSuspected =
     tracks.some((track) => isSuspectedNow(track, view)) || inheritedSuspicionOf(context) !== undefined;
@@ -132,8 +132,13 @@ function findRunningIndexes(known: readonly number[], step: StepWork, context: A
   return indexesOf(loaded.filter(hasBegun));
 }
 
-const withRecoveryStart = (failure: Failure, streaks: Streaks): Failure =>
-  isOngoing(failure) ? { ...failure, recoveringSince: streaks.get(failure.signal)?.since } : failure;
+/** Notes whether the failure seems to be over. If it returns, the changes that have arrived since are suspects too. */
+function withRecoveryStart(failure: Failure, streaks: Streaks, context: AppContext): Failure {
+  if (!isOngoing(failure)) return failure;
+  const recoveringSince = streaks.get(failure.signal)?.since;
+  const hasReturned = failure.recoveringSince !== undefined && recoveringSince === undefined;
+  return { ...(hasReturned ? withLaterSuspects(failure, context) : failure), recoveringSince };
+}
 
 /** Returns the app with its new failures and suspicions or, if it has none, with the good work of this step. */
 function judgeSymptoms(context: AppContext, view: AppView, tracks: readonly Track[], step: TrackStep): WatchedApp {

@@ -173,6 +173,14 @@ describe('failed work', () => {
     ]);
   });
 
+  it('adds a suspect that ends a recovery before it is proven', () => {
+    const first = publishWithErrors(1, 40);
+    const fix = publishWithErrors(0, 12);
+    const second = publishWithErrors(1, 15);
+    expect(project.healthOf(second)).toMatchObject({ state: 'worse', suspects: [second, first] });
+    expect(statesOf(fix)).toEqual(['failing-before']);
+  });
+
   it('lists ten suspects, the last one before the onset first', () => {
     const earlier = Array.from({ length: 12 }, () => publishWithErrors(0, 5));
     const culprit = publishWithErrors(0.4, 15);
