@@ -2,7 +2,7 @@
 // after 60 s of good work. Invariant 9: a set-up that counts no requests is never green.
 import { formatSeconds, formatTime } from '../history';
 import type { Finding } from './finding';
-import { findInstanceOutages } from './outages';
+import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
 import { areEqual, editsAt, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
 
@@ -40,18 +40,8 @@ export function checkGreen(day: Timeline): readonly Finding[] {
       );
       if (watched.length === 0) return [];
       const other = watched.find((statements) => !isGreen(statements));
-      if (other && mayKeepHaltedCandidate(day, other.at))
-        return {
-          check: '2 green after good work',
-          at: other.at,
-          exemption: 'an instance may still run a halted candidate',
-        };
-      if (other && areNewestValuesStarting(day, other.at))
-        return {
-          check: '2 green after good work',
-          at: other.at,
-          exemption: 'all instances with the newest values are starting',
-        };
+      const exemption = other && findExemption(day, other);
+      if (other && exemption) return { check: '2 green after good work', at: other.at, exemption };
       const violation = other && `Home said "${other.home.text}" after good work since ${formatTime(from)}`;
       return { check: '2 green after good work', at: other?.at ?? from, violation };
     });
@@ -60,6 +50,14 @@ export function checkGreen(day: Timeline): readonly Finding[] {
 function split({ from, to }: Period, times: readonly number[]): readonly Period[] {
   const starts = [from, ...times.filter((at) => from < at && at < to)];
   return starts.map((start, position) => ({ from: start, to: starts[position + 1] ?? to }));
+}
+
+function findExemption(day: Timeline, statements: TimedStatements): string | undefined {
+  const { at } = statements;
+  if (mayKeepHaltedCandidate(day, at)) return 'an instance may still run a halted candidate';
+  if (areNewestValuesStarting(day, at)) return 'all instances with the newest values are starting';
+  const hasRestarted = day.runs.some(({ to }) => at - recoveryMs < to && to < at);
+  return hasAlarm(statements) && hasRestarted ? 'an instance restarted or left meanwhile' : undefined;
 }
 
 /** Whether a service has started with values that have done no work in the last seconds. */

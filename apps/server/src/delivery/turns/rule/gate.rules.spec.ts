@@ -73,6 +73,7 @@ describe('the trial of new values', () => {
     app.publish('env');
     app.report('b', 'healthy');
     expect(app.ask('c')).toBe('waiting');
+    expect(findFirstInstances(app.state)).toContain('b');
     app.now += 30_000;
     expect(app.ask('c')).toBe('granted');
   });

@@ -78,7 +78,9 @@ export const hasStartedWith = ({ proven }: Round, changes: readonly Change[]): b
 /** Returns the instances that are the first to restart with new values, and whose work a trial therefore needs. */
 export function findFirstInstances({ turns, round }: AppTurns): readonly string[] {
   const firstTurns = turns.filter(({ changes }) => !hasStartedWith(round, changes));
-  return [...firstTurns, ...(round.trial ? [round.trial] : [])].map(({ instance }) => instance);
+  // The latest start may have picked up values that its turn was not for.
+  const starts = [...firstTurns, round.trial, round.lastStart];
+  return [...new Set(starts.flatMap((start) => start?.instance ?? []))];
 }
 
 /**
