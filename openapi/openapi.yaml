@@ -21858,6 +21858,23 @@ components:
         skipRemoved:
           type: boolean
           description: Leaves out the configs whose version at that time was pruned or erased, and lists them in `skippedKeys`. By default, such a config fails the request with `version-gone`. Defaults to `false`.
+    ChangedSecretDto:
+      type: object
+      properties:
+        name:
+          type: string
+          example: database-password
+        lastGoodValue:
+          type: string
+          enum:
+            - previous
+            - older
+            - not-kept
+          example: previous
+          description: With `previous`, an undo of the latest rotation restores the last good value. With `older`, the secret has changed more than once, so an undo would restore a value that is not known to work.
+      required:
+        - name
+        - lastGoodValue
     RestorationDto:
       type: object
       properties:
@@ -21894,6 +21911,11 @@ components:
           type: array
           items:
             type: string
+        secretDetails:
+          description: "With `lastGood`: one for each of `changedSecrets`."
+          type: array
+          items:
+            $ref: "#/components/schemas/ChangedSecretDto"
         skippedKeys:
           example:
             - database.primary

@@ -1,6 +1,6 @@
 import { WindowConductor } from '../../../apps/server/src/delivery/change-health/observation/window-conductor';
 import { Recoveries } from '../../../apps/server/src/delivery/turns/api/recoveries';
-import { CommandLine } from '../../support/cli/command-line';
+import { CommandLine, like } from '../../support/cli/command-line';
 import { aConsumer } from '../../support/delivery/linked-projects';
 import { longStages } from '../../support/delivery/rollouts';
 import { recordWorseApp } from '../../support/delivery/worse-apps';
@@ -40,6 +40,17 @@ async function propose({ id }: TestProject = suite.shop, caller = editor) {
 
 const submit = (items: readonly object[], path = '/v1/changesets', fields = {}) =>
   suite.world.as(editor, 'post', path).send({ title: 'Restore', isRollback: true, items, ...fields });
+
+async function cgIn({ name }: TestProject, ...args: string[]) {
+  const { url, admin } = suite.world;
+  const shell = new CommandLine({ CG_URL: url, CG_TOKEN: admin.accessToken, CG_PROJECT: name });
+  return shell.with({}, 'a-new-password', ...args).finally(() => shell.remove());
+}
+
+async function rotate(value: string, fields = {}): Promise<number> {
+  const request = suite.world.asAdmin('put', `/v1/projects/${suite.shop.id}/secrets/db`);
+  return Number((await request.send({ value, ...fields }).expect(200)).headers['x-config-index']);
+}
 
 const stagesRequired = { body: { code: 'stages-required' } };
 const keywordsOf = ({ preview }: { preview: { errors: { keyword: string }[] }[] }) =>
@@ -146,15 +157,44 @@ it('deletes a config that was created since, but lets an editor restore the rest
   await submit([menu, prices]).expect(201);
 });
 
-it('names a rotated secret, and does not restore it', async () => {
+it('names a rotated secret, and advises its undo only if that restores the last good value', async () => {
   const { world, shop } = suite;
-  const rotate = (value: string) => world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value });
-  await rotate('right-password').expect(200);
+  await rotate('right-password');
   await write({ prices: { $secret: 'db' } });
-  const { headers } = await rotate('wrong-password').expect(200);
-  await recordWorseApp(world, shop, [{ index: Number(headers['x-config-index']), keys: ['prices'] }]);
+  await recordWorseApp(world, shop, [
+    { index: await rotate('wrong-password', { keepPrevious: true }), keys: ['prices'] },
+  ]);
 
   expect(await propose()).toMatchObject({ worseApps: ['web'], items: [], changedSecrets: ['db'] });
+  const waited = await cgIn(shop, 'wait', 'prices');
+  expect(waited).toMatchObject({ code: 1, err: like(/Worse after.*run: cg secret undo db/s) });
+  expect(waited.err).not.toContain('cg restore');
+
+  const rotated = await cgIn(shop, 'secret', 'set', 'db');
+  const restored = await cgIn(shop, 'restore', '--last-good', '--yes');
+  for (const { err } of [rotated, restored]) {
+    expect(err).toMatch(/last good value .*is older than/);
+    expect(err).not.toContain('cg secret undo');
+  }
+});
+
+it('reports that the last good value of a secret was not kept', async () => {
+  await rotate('right-password');
+  await write({ prices: { $secret: 'db' } });
+  const index = await rotate('wrong-password', { keepPrevious: false });
+  await recordWorseApp(suite.world, suite.shop, [{ index, keys: ['prices'] }]);
+
+  expect((await propose()).secretDetails).toEqual([{ name: 'db', lastGoodValue: 'not-kept' }]);
+});
+
+it('skips a copy whose secret was rotated in its owner', async () => {
+  const { world, shop } = suite;
+  await rotate('right-password');
+  await write({ prices: { $secret: 'db' } });
+  const consumer = await aConsumer(world, shop, 'prices');
+  await recordWorseApp(world, consumer, [{ index: await rotate('wrong-password'), keys: ['prices'] }]);
+
+  expect(await propose(consumer, world.admin)).toMatchObject({ linkedConfigs: [{ key: 'prices' }] });
 });
 
 it("restores a shared config in its owner when a consumer's app is worse", async () => {
@@ -169,10 +209,12 @@ it("restores a shared config in its owner when a consumer's app is worse", async
     items: [{ key: 'private' }],
     linkedConfigs: [{ key: 'menu', source: { projectId: shop.id } }],
   });
+  expect((await cgIn(consumer, 'restore', '--last-good')).err).toContain(`cg restore --last-good -p ${shop.name}`);
   const proposal = await propose();
   expect(proposal).toMatchObject({ worseApps: [`${consumer.name}:web`], items: [{ projectId: shop.id, key: 'menu' }] });
   await submit(proposal.items).expect(201);
   expect(await suite.served()).toMatchObject({ discount: 'wrong fix' });
+  expect(await propose(consumer, world.admin)).not.toHaveProperty('linkedConfigs');
 });
 
 it('does not return a shared config to a time before the consumer linked it', async () => {

@@ -254,9 +254,11 @@ it('webhook create --chat includes environments, and --format slack gets the sam
     includeEnvironments: true,
     events: expect.arrayContaining(['request.opened', 'request.failed', 'config.emergency', 'rollout.halted']),
   });
-  expect(await create('--chat', '-p', `${name}/live`, '--events', 'rollout.halted')).toMatchObject({
+  expect(
+    await create('--chat', '-p', `${name}/live`, '--events', 'rollout.halted,secret.rotated', 'webhook.disabled'),
+  ).toMatchObject({
     includeEnvironments: false,
-    events: ['rollout.halted'],
+    events: ['rollout.halted', 'secret.rotated', 'webhook.disabled'],
   });
   expect(await create('--format', 'slack', '-p', name)).toMatchObject({
     includeEnvironments: false,

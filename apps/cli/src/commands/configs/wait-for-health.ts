@@ -5,10 +5,11 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
-import { describeRestores, formatProject } from '../activity/show-activity.command';
+import { formatProject } from '../activity/show-activity.command';
 import { retryDuringOutage } from '../change-requests/stages/follow-rollout';
 import { type Context, parseDurationMs } from '../shared/command';
 import { listRevisions, type Revision } from '../shared/revisions';
+import { findWaysBack } from './last-good-advice';
 import { describeRestarts, fetchInstances } from './pending-restarts';
 
 type Change = ApiSchemas['ActivityDto'];
@@ -124,26 +125,46 @@ function cannotTell({ label }: AwaitedVersion, reasons: readonly string[]): neve
   abortCommand('differs', hangingIndent([`Cannot tell whether ${label} is healthy:`, ...reasons.map(escapeControls)]));
 }
 
+export async function fetchChange({ api }: Context, project: Project, index: number): Promise<Change | undefined> {
+  const { items } = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', { projectId: project.id, index });
+  return items[0];
+}
+
 /** Returns the change that published the version. Fails if an app got worse after it, even if that has recovered. */
-export async function requireNotWorse(
-  { api, targetFlags, profileFlags }: Context,
-  target: AwaitedVersion,
-): Promise<Change> {
-  const query = { projectId: target.project.id, index: target.modIndex };
-  const page = await api.get<ApiSchemas['PageOfActivityDto']>('/v1/activity', query);
-  const change = page.items[0] ?? cannotTell(target, ['The server has no record of this change.']);
+export async function requireNotWorse(context: Context, target: AwaitedVersion): Promise<Change> {
+  const change = await fetchChange(context, target.project, target.modIndex);
+  if (!change) return cannotTell(target, ['The server has no record of this change.']);
+  await requireNoAppIn(['worse', 'recovered'], context, target, change);
+  return change;
+}
+
+/** Fails only if an app is known to be worse after the change, and has not recovered. */
+export async function requireNotWorseNow(context: Context, target: AwaitedVersion): Promise<void> {
+  const change = await fetchChange(context, target.project, target.modIndex);
+  if (change) await requireNoAppIn(['worse'], context, target, change);
+}
+
+async function requireNoAppIn(
+  states: readonly AppHealth['state'][],
+  context: Context,
+  { project, label }: AwaitedVersion,
+  change: Change,
+): Promise<void> {
   const { apps = [], suspects = [], lessLikely = [] } = change.health ?? {};
-  const worseApps = apps.filter(({ state }) => state === 'worse' || state === 'recovered');
-  if (worseApps.length === 0) return change;
-  return abortCommand('differs', [
-    ...hangingIndent([`Worse after ${target.label}:`, ...worseApps.map(({ message }) => escapeControls(message))]),
+  const worseApps = apps.filter(({ state }) => states.includes(state));
+  if (worseApps.length === 0) return;
+  const waysBack = await findWaysBack(context, project);
+  const hasRotationAdvice = change.rotation !== undefined && waysBack.length > 0;
+  abortCommand('differs', [
+    ...hangingIndent([`Worse after ${label}:`, ...worseApps.map(({ message }) => escapeControls(message))]),
     ...(suspects.length > 1 ? [`Suspects in cg activity, most likely first: ${suspects.join(', ')}.`] : []),
     ...(lessLikely.length > 0 ? [`Less likely suspects: ${lessLikely.join(', ')}.`] : []),
-    ...describeRestores([change], profileFlags),
-    describeUndo(change, targetFlags),
+    ...waysBack,
+    ...(hasRotationAdvice ? [] : [describeUndo(change, context.targetFlags)]),
   ]);
 }
 
+/** Never advises the undo of a rotation, because the change alone does not show whether the previous value worked. */
 export function describeUndo(
   { index, isUndone, rotation, undoableSecret, items }: Change,
   targetFlags: string,
@@ -152,9 +173,10 @@ export function describeUndo(
   const source = items.find((item) => item.source)?.source;
   if (source) return `This change came from ${formatProject(source)}. Ask one of its editors to run: cg undo ${index}`;
   if (!rotation) return `To undo this change, run: cg undo ${index}${targetFlags}`;
-  return undoableSecret
-    ? `To undo this rotation, run: cg secret undo ${rotation.name}${targetFlags}`
-    : `The rotation is already undone, or its previous value is not kept. To set a value, run: cg secret set ${rotation.name}${targetFlags}`;
+  const reason = undoableSecret
+    ? `The previous value of ${rotation.name} is not known to be good.`
+    : 'The rotation is already undone, or its previous value is not kept.';
+  return `${reason} To set a value, run: cg secret set ${rotation.name}${targetFlags}`;
 }
 
 /** The server keeps measuring after a later version, which may have fixed this one. */

@@ -1,6 +1,8 @@
+import type { ApiSchemas } from '../../api/api-schemas';
 import type { Rollout } from '../change-requests/stages/rollout';
 import { describeArrival, describeFailures, listBlockers, requireNoFailure } from './wait-for-version.command';
 import { describeRestarts, type Instances } from './pending-restarts';
+import { trackProgress } from './restart-turns';
 import { hasWorkedFor } from './wait-for-health';
 
 const createInstance = (instance: string, overrides: object = {}): Instances['items'][number] => ({
@@ -130,6 +132,19 @@ describe('describeRestarts', () => {
       '  web: a, b and 10 more',
       '  jobs: c',
     ]);
+  });
+});
+
+describe('trackProgress', () => {
+  const paused = { app: 'web', state: 'restarting', instances: [] } as unknown as ApiSchemas['AppRestartsDto'];
+
+  it('counts a pause between turns as progress, for up to 15 minutes after the last turn', () => {
+    const isProgressing = trackProgress(0);
+    expect(isProgressing([], 0)).toBe(false);
+    expect(isProgressing([paused], 120_000)).toBe(true);
+    expect(isProgressing([{ ...paused, instances: ['a'] }], 600_000)).toBe(true);
+    expect(isProgressing([paused], 1_400_000)).toBe(true);
+    expect(isProgressing([paused], 1_500_000)).toBe(false);
   });
 });
 

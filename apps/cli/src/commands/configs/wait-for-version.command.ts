@@ -9,8 +9,14 @@ import { warnAboutFailedCheck } from '../change-requests/failed-checks';
 import { defineCommand, parseDurationMs, withContext, parsePositiveInteger } from '../shared/command';
 import type { Context } from '../shared/command';
 import { describeRestarts, fetchInstances, type Instances } from './pending-restarts';
-import { describeTurns, isProgressing, isStopped, requireNotStopped, selectRestarts } from './restart-turns';
-import { type AwaitedVersion, parseHealthyFor, requireNotWorse, waitForHealth } from './wait-for-health';
+import { describeTurns, isStopped, requireNotStopped, selectRestarts, trackProgress } from './restart-turns';
+import {
+  type AwaitedVersion,
+  parseHealthyFor,
+  requireNotWorse,
+  requireNotWorseNow,
+  waitForHealth,
+} from './wait-for-health';
 import { abortCommand } from '../../terminal/command-error';
 import { escapeControls, hangingIndent } from '../../terminal/terminal-text';
 import type { Project } from '../../api/find-project';
@@ -71,9 +77,10 @@ export const waitCommand = (): Command =>
     .option('--delivered', 'Wait only for the delivery, and just name the instances that failed or need a restart')
     .addHelpText(
       'after',
-      '\nExits with 1 if an instance has failed on the value, and waits while one needs a restart to use it.\n' +
+      '\nExits with 1 if an instance has failed on the value, or if an app is already worse after the change.\n' +
+        'Waits while an instance needs a restart to use the value.\n' +
         'Waits for instances that restart in turns, and exits with 1 if their restarts have stopped.\n' +
-        'With --healthy-for, exits with 1 if an app is worse after the change, or if it cannot tell.',
+        'With --healthy-for, also exits with 1 if an app gets worse in that time, or if it cannot tell.',
     )
     .action((key: string, flags: Omit<Options, 'hasDefaultTimeout'>, command: Command) => {
       const hasDefaultTimeout = command.getOptionValueSource('timeout') === 'default';
@@ -96,6 +103,7 @@ async function waitForVersion(context: Context, key: string, options: Options): 
   );
   const retry = <Result>(call: () => Promise<Result>): Promise<Result> =>
     retryDuringOutage(context, call, deadline - Date.now());
+  if (goal === 'used') await retry(() => requireNotWorseNow(context, target));
   const rollouts = await retry(() => fetchUnfinishedRollouts(api, project.id, key)).catch(
     warnAboutFailedCheck({ out }, 'rollouts'),
   );
@@ -170,6 +178,7 @@ async function waitForDelivery(
   };
   let deadline = firstDeadline;
   let lastBlockedAt = -Infinity;
+  const isProgressing = trackProgress(Date.now());
   let shownProgress: readonly string[] = [];
   for (;;) {
     const instances = await retryDuringOutage(context, poll, deadline - Date.now());
@@ -181,7 +190,9 @@ async function waitForDelivery(
     const blockers = [...turns, ...listBlockers(instances, modIndex), ...pending];
     if (blockers.length === 0) return { instances, lastBlockedAt, deadline };
     lastBlockedAt = Date.now();
-    if (hasDefaultTimeout && restarts.some(isProgressing)) deadline = lastBlockedAt + timeout;
+    if (hasDefaultTimeout && isProgressing(restarts, lastBlockedAt)) deadline = lastBlockedAt + timeout;
+    if (goal === 'used')
+      await retryDuringOutage(context, () => requireNotWorseNow(context, target), deadline - Date.now());
     if (lastBlockedAt > deadline)
       abortCommand(
         'differs',

@@ -5,6 +5,7 @@ import { ApiError } from '../../api/api-error';
 import { opensChangeRequest } from '../change-requests/change-options';
 import type { Context } from '../shared/command';
 import { warnAboutBlockedRequests } from '../change-requests/remaining-requests';
+import { previewLastGood } from '../configs/last-good-advice';
 import { defineCommand, defineGroup, withContext, parsePositiveInteger } from '../shared/command';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { abortCommand } from '../../terminal/command-error';
@@ -161,9 +162,17 @@ async function setSecret(context: Context, name: string, options: SetOptions): P
     : `Set secret ${name} in ${project.name} (version ${secret.version}).`;
   out.object(secret, result);
   if (secret.isUnchanged) return;
-  if (secret.undoableUntil) out.message(`To undo it within seven days, run: cg secret undo ${name}${targetFlags}`);
+  if (secret.undoableUntil) out.message(await adviseOnUndo(context, project, name));
   await reportSecretUsage(context, project, secret);
   await warnAboutUnresolvedReferences({ api, out, targetFlags }, project, secret);
+}
+
+/** A rotation may be the fix of a wrong one, whose value an undo would restore. */
+async function adviseOnUndo(context: Context, project: Project, name: string): Promise<string> {
+  const { secretDetails = [] } = await previewLastGood(context, project);
+  return secretDetails.some((secret) => secret.name === name && secret.lastGoodValue === 'older')
+    ? 'Do not undo this rotation: the last good value is older than the previous one.'
+    : `To undo it within seven days, run: cg secret undo ${name}${context.targetFlags}`;
 }
 
 const undoCommand = (): Command =>

@@ -5,7 +5,7 @@ import { quoteForShell } from '../../terminal/shell-quoting';
 import type { Finding } from './risky-changes';
 
 export const describeSecretRemedy = (name: string, targetFlags: string): string =>
-  `Use cg secret undo if its previous value was kept, or run: cg secret set ${quoteForShell(name)}${targetFlags}`;
+  `cg secret undo reverses only its latest rotation. To set a value, run: cg secret set ${quoteForShell(name)}${targetFlags}`;
 
 export async function findAdvice(
   api: () => Api,

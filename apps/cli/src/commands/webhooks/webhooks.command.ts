@@ -79,7 +79,14 @@ const createCommand = (): Command =>
         'Send chat messages about changes, change requests, emergencies, rotations, rollouts and health, in all environments',
       ).implies({ format: 'slack', events: chatEventTypes }),
     )
-    .option('--events <names...>', 'Send only these events')
+    .option(
+      '--events <names...>',
+      'Send only these events, separated by commas or spaces',
+      (text: string, earlier: readonly string[] = []) => [
+        ...earlier,
+        ...text.split(',').flatMap((name) => name.trim() || []),
+      ],
+    )
     .addOption(
       new Option('--format <format>', 'Payload format. Use slack or teams for chat messages').choices([
         'standard',

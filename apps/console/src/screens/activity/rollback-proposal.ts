@@ -61,6 +61,7 @@ export async function proposeRollback(targets: readonly RollbackTarget[]): Promi
     batches: fitsInOne ? [items] : parts.map((part) => part.items),
     worseApps: parts.flatMap((part) => part.worseApps ?? []),
     changedSecrets,
+    secretDetails: parts.flatMap((part) => part.secretDetails ?? []),
     linkedConfigs: parts.flatMap((part) => part.linkedConfigs ?? []),
     skippedKeys: [...new Set(parts.flatMap((part) => part.skippedKeys ?? []))],
   };

@@ -207,9 +207,25 @@ it('shows a dismissed banner again if the same app fails again', async () => {
   await waitFor(() => expect(shownChanges()).toEqual(['Change 1']));
 });
 
-it('undoes a rotation in two clicks', async () => {
+function showRotation(lastGoodValue: string) {
   const undoableSecret = { projectId: 'production', name: 'db', version: 2 };
-  const { user } = show([suspect(1, 'production', { undo: null, rotation: { name: 'db' }, undoableSecret })]);
+  return show([suspect(1, 'production', { undo: null, rotation: { name: 'db' }, undoableSecret })], '/', {
+    'POST /v1/projects/production/restorations': {
+      items: [],
+      preview: [],
+      secretDetails: [{ name: 'db', lastGoodValue }],
+    },
+  });
+}
+
+it('offers no undo of a rotation whose previous value is not the last good one', async () => {
+  showRotation('older');
+  await screen.findByText(/the last good value is older than the previous one/);
+  expect(screen.queryByRole('button', { name: /Undo/ })).toBeNull();
+});
+
+it('undoes a rotation in two clicks', async () => {
+  const { user } = showRotation('previous');
   await user.click(await screen.findByRole('button', { name: 'Undo the rotation of db' }));
   await user.click(await screen.findByRole('button', { name: 'Undo' }));
   await waitFor(() => expect(postedBodies('/secrets/db/undo')).toHaveLength(1));

@@ -1,11 +1,11 @@
-import { useQueries } from '@tanstack/react-query';
+import { useQueries, useQuery } from '@tanstack/react-query';
 import { type Activity, changesOnlyCopies } from '../../api/activity';
 import { projectPermissionsQuery } from '../../api/queries';
 import { UndoRotationButton } from '../../editing/secret-inputs/undo-rotation-button';
 import { InlineLink } from '../../ui/links';
 import { UserText } from '../../ui/user-text';
 import type { Incident } from './incidents';
-import { RestoreValues } from './restore-values';
+import { lastGoodQuery, RestoreValues } from './restore-values';
 import { SharedChangeRemedies } from './shared-change-remedy';
 import { UndoButton } from './undo-button';
 
@@ -36,7 +36,7 @@ export function Remedies({ incident: { id, change, otherSuspects, apps } }: { re
       {!apps[0].isUnexplained && <RestoreValues incidentId={id} projectIds={editableIds} />}
       {change.undo?.isExact && <UndoButton change={change} variant="default" />}
       {latestRotationsOf(ownSuspects).map((suspect) => (
-        <RotationRemedy key={suspect.index} change={suspect} projectId={apps[0].projectId} />
+        <RotationRemedy key={suspect.index} incidentId={id} change={suspect} projectId={apps[0].projectId} />
       ))}
     </>
   );
@@ -61,9 +61,20 @@ function latestRotationsOf(suspects: readonly Activity[]): readonly Activity[] {
   return [...new Map(oldestFirst.map((change) => [change.rotation?.name, change])).values()];
 }
 
-function RotationRemedy({ change, projectId }: { readonly change: Activity; readonly projectId: string }) {
+interface RotationProps {
+  readonly incidentId: string;
+  readonly change: Activity;
+  readonly projectId: string;
+}
+
+/** Offers the undo only if it restores the last good value. */
+function RotationRemedy({ incidentId, change, projectId }: RotationProps) {
   const { undoableSecret, rotation } = change;
-  if (undoableSecret)
+  const projectIds = [undoableSecret?.projectId ?? projectId];
+  const { data: proposal, isPending } = useQuery(lastGoodQuery({ incidentId, projectIds }));
+  if (isPending) return null;
+  const { lastGoodValue } = proposal?.secretDetails?.find(({ name }) => name === rotation?.name) ?? {};
+  if (undoableSecret && lastGoodValue === 'previous')
     return (
       <span>
         <UndoRotationButton secret={undoableSecret} size="xs" variant="filled" color="red" /> the rotation of{' '}
@@ -72,10 +83,18 @@ function RotationRemedy({ change, projectId }: { readonly change: Activity; read
     );
   return (
     <span>
-      The rotation of <UserText isCode>{rotation?.name}</UserText> is already undone, or its previous value is not kept.{' '}
+      The rotation of <UserText isCode>{rotation?.name}</UserText>{' '}
+      {explainMissingUndo(change, lastGoodValue === 'older')}{' '}
       <InlineLink to="/projects/$projectId/secrets" params={{ projectId }} c="inherit">
         View secrets
       </InlineLink>
     </span>
   );
+}
+
+function explainMissingUndo({ undoableSecret }: Activity, isLastGoodOlder: boolean): string {
+  if (isLastGoodOlder) return 'should not be undone: the last good value is older than the previous one.';
+  return undoableSecret
+    ? 'replaced a value that is not known to be good.'
+    : 'is already undone, or its previous value is not kept.';
 }

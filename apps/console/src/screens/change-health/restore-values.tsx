@@ -1,6 +1,6 @@
 import { Button, Modal } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
-import { useQuery } from '@tanstack/react-query';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import { proposeRollback } from '../activity/rollback-proposal';
 import { PublishItems } from '../drafts/publish-items';
 
@@ -15,16 +15,20 @@ const title = 'Restore the last good values';
 /** Each poll is a dry run on the server. The user's own changes refresh it immediately. */
 const pollIntervalMs = 30_000;
 
+const proposeLastGood = (projectIds: readonly string[]) =>
+  proposeRollback(projectIds.map((projectId) => ({ projectId, lastGood: true })));
+
+export const lastGoodQuery = ({ incidentId, projectIds }: RestoreValuesProps) =>
+  queryOptions({
+    queryKey: ['activity', 'restore', projectIds, incidentId],
+    queryFn: () => proposeLastGood(projectIds),
+    refetchInterval: pollIntervalMs,
+  });
+
 /** Offers the server's proposal, which also discards the failed fixes that came after the suspects. */
 export function RestoreValues({ incidentId, projectIds }: RestoreValuesProps) {
   const [isOpen, dialog] = useDisclosure();
-  const queryKey = ['restore', projectIds];
-  const fetchProposal = () => proposeRollback(projectIds.map((projectId) => ({ projectId, lastGood: true })));
-  const { data: proposal, isError } = useQuery({
-    queryKey: ['activity', ...queryKey, incidentId],
-    queryFn: fetchProposal,
-    refetchInterval: pollIntervalMs,
-  });
+  const { data: proposal, isError } = useQuery(lastGoodQuery({ incidentId, projectIds }));
   const { items = [], worseApps = [], skippedKeys = [], changedSecrets = [], linkedConfigs = [] } = proposal ?? {};
   // The dialog explains an error, or why a config is skipped.
   const isOffered = isError || items.length + skippedKeys.length > 0;
@@ -40,8 +44,8 @@ export function RestoreValues({ incidentId, projectIds }: RestoreValuesProps) {
       {isOpen && (
         <Modal opened onClose={dialog.close} size="xl" title={title}>
           <PublishItems
-            queryKey={queryKey}
-            fetchProposal={fetchProposal}
+            queryKey={['restore', projectIds]}
+            fetchProposal={() => proposeLastGood(projectIds)}
             title={title}
             submitLabel="Restore"
             successMessage={(subject) => `Restored ${subject}.`}

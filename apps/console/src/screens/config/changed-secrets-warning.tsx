@@ -14,8 +14,8 @@ export function ChangedSecretsWarning({ names = [] }: { names: readonly string[]
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="status">
       {names.length === 1 ? 'This secret has' : 'These secrets have'} changed since then:{' '}
-      <UserText isCode>{names.join(', ')}</UserText>. A rollback does not restore the value of a secret, so undo its
-      rotation or set it again on the Secrets page.
+      <UserText isCode>{names.join(', ')}</UserText>. A rollback does not restore the value of a secret, so set it again
+      on the Secrets page if its current value is wrong.
     </Alert>
   );
 }

@@ -43,7 +43,10 @@ export type Proposal = ApiSchemas['ProposedChangesDto'] &
   Partial<Pick<UndoPlan, 'reverts' | 'leftAlone' | 'newOverrides'>> &
   Pick<ApiSchemas['ProposedReplacementDto'], 'warnings'> &
   Partial<Pick<ApiSchemas['RestorationDto'], 'isRollback'>> &
-  Pick<ApiSchemas['RestorationDto'], 'worseApps' | 'changedSecrets' | 'skippedKeys' | 'linkedConfigs'> & {
+  Pick<
+    ApiSchemas['RestorationDto'],
+    'worseApps' | 'changedSecrets' | 'secretDetails' | 'skippedKeys' | 'linkedConfigs'
+  > & {
     /** For each item, the patch that a change request gets in its place, if there is one. */
     readonly patches?: readonly ChangeItem['patch'][];
     /** The items, split into changesets. By default, they form one changeset. */

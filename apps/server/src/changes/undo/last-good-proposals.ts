@@ -3,16 +3,18 @@ import type { RequestContext } from '../../common/http/request-context';
 import { configs } from '../../content/configs/tables/configs.table';
 import { findChangedSecrets } from '../../content/secrets/changed-secrets';
 import type { ChangedSecretsLookup } from '../../content/secrets/changed-secrets';
+import { keptValueOf } from '../../content/secret-values/secret.rules';
+import { secrets } from '../../content/secret-values/secrets.table';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import type { ChangeInput } from '../changesets/change-input';
 import { linkedConfigsField, omitIfCopy } from '../changesets/linked-configs';
 import type { LinkedConfigDto } from '../changesets/linked-configs.dto';
 import { LastGoodValues } from './last-good-values';
-import type { LastGoodVersion } from './last-good-values';
+import type { LastGoodConfig, LastGoodVersion } from './last-good-values';
 import { ProposedChanges } from './proposed-changes';
 import type { Proposal } from './proposed-changes';
-import type { RestorationDto, RestoreDto } from './restorations.dto';
+import type { ChangedSecretDto, RestorationDto, RestoreDto } from './restorations.dto';
 
 /** Previews the restore of the last good values of a project's worse apps. */
 @Injectable()
@@ -31,43 +33,92 @@ export class LastGoodProposals {
   ): Promise<Proposal & Omit<RestorationDto, keyof Proposal>> {
     const { worseApps, versions } = await this.lastGood.find(projectId, context);
     const ownVersions = versions.filter((version) => !this.lastGood.isLinked(version));
-    const linkedConfigs = versions.flatMap((version) => this.#describeCopy(version) ?? []);
+    const linkedVersions = versions.filter((version) => this.lastGood.isLinked(version));
+    const linkedConfigs = await this.#findChangedCopies(linkedVersions, context);
     const skippedKeys = ownVersions.filter(({ isRemoved }) => isRemoved).map(({ key }) => key);
     const available = ownVersions.filter(({ key, isRemoved }) => !isRemoved && key > after);
 
-    const changedSecrets = new Set<string>();
+    const changedSecrets = new Map<string, LastGoodConfig>();
     const changes = this.#generateChanges(available, changedSecrets, context);
     const asOrdinaryWrite = await this.proposals.propose(changes, context);
     // The preview must show the errors of the write itself, which is recognized only if it is complete.
     const planned = await this.lastGood.recognize(asOrdinaryWrite.items, { isRollback: true }, context);
     const isRecognized = planned.some((item) => item.planned);
     const proposal = isRecognized ? await this.proposals.propose(planned, context) : asOrdinaryWrite;
+    const secretDetails = await this.#describeSecrets(changedSecrets, context);
     return {
       ...proposal,
       hasMore: asOrdinaryWrite.hasMore,
       isRollback: true,
       worseApps,
-      ...(changedSecrets.size > 0 && { changedSecrets: [...changedSecrets].sort() }),
+      ...(changedSecrets.size > 0 && { changedSecrets: secretDetails.map(({ name }) => name), secretDetails }),
       ...(skippedKeys.length > 0 && { skippedKeys }),
       ...linkedConfigsField(linkedConfigs),
     };
   }
 
-  /** Secrets are not restored, so this also collects those that the last good contents use and that have changed. */
+  /**
+   * Secrets are not restored, so this also collects those that the last good contents use and that have changed, each
+   * with the oldest such content.
+   */
   async *#generateChanges(
     versions: readonly LastGoodVersion[],
-    changedSecrets: Set<string>,
-    { deadline }: RequestContext,
+    changedSecrets: Map<string, LastGoodConfig>,
+    context: RequestContext,
   ): AsyncGenerator<ChangeInput, void> {
-    const lookupsByIndex = new Map<number, ChangedSecretsLookup>();
-    for await (const { projectId, index, content, change } of this.lastGood.compare(versions)) {
-      const changedSecretsIn =
-        lookupsByIndex.get(index) ??
-        (await findChangedSecrets(this.consensus, this.history, { projectId, after: index }, deadline));
-      lookupsByIndex.set(index, changedSecretsIn);
-      for (const name of changedSecretsIn(content)) changedSecrets.add(name);
-      if (change) yield change;
+    for await (const { config, secretNames } of this.#compare(versions, context)) {
+      for (const name of secretNames)
+        if (config.index < (changedSecrets.get(name)?.index ?? Infinity)) changedSecrets.set(name, config);
+      if (config.change) yield config.change;
     }
+  }
+
+  /** Yields each last good config with those of its secrets that have changed since. A copy uses its owner's secrets. */
+  async *#compare(
+    versions: readonly LastGoodVersion[],
+    { deadline }: RequestContext,
+  ): AsyncGenerator<{ readonly config: LastGoodConfig; readonly secretNames: readonly string[] }, void> {
+    const lookups = new Map<string, ChangedSecretsLookup>();
+    for await (const config of this.lastGood.compare(versions)) {
+      const range = { projectId: config.sourceProjectId ?? config.projectId, after: config.index };
+      const id = `${range.projectId} ${range.after}`;
+      const changedSecretsIn =
+        lookups.get(id) ?? (await findChangedSecrets(this.consensus, this.history, range, deadline));
+      lookups.set(id, changedSecretsIn);
+      yield { config, secretNames: changedSecretsIn(config.content) };
+    }
+  }
+
+  /** An undo reverses only the latest rotation, so it restores the last good value only if no other came before it. */
+  async #describeSecrets(
+    changedSecrets: ReadonlyMap<string, LastGoodConfig>,
+    { deadline }: RequestContext,
+  ): Promise<readonly ChangedSecretDto[]> {
+    const { state, now } = this.consensus;
+    const details: ChangedSecretDto[] = [];
+    for (const [name, { projectId, index, content }] of changedSecrets) {
+      const { modIndex = 0, version = 0 } = state.of(secrets).get(projectId, name) ?? {};
+      const beforeLatest = { projectId, after: index, upTo: modIndex - 1 };
+      const changedEarlierIn = await findChangedSecrets(this.consensus, this.history, beforeLatest, deadline);
+      const isKept = keptValueOf(state, { projectId, name }, now)?.version === version - 1;
+      if (changedEarlierIn(content).includes(name)) details.push({ name, lastGoodValue: 'older' });
+      else details.push({ name, lastGoodValue: isKept ? 'previous' : 'not-kept' });
+    }
+    return details.sort((a, b) => (a.name < b.name ? -1 : 1));
+  }
+
+  /** Leaves out the copies that have their last good values, for example because the owner has restored them. */
+  async #findChangedCopies(
+    versions: readonly LastGoodVersion[],
+    context: RequestContext,
+  ): Promise<readonly LinkedConfigDto[]> {
+    const available = versions.filter(({ isRemoved }) => !isRemoved);
+    const unchangedKeys = new Set<string>();
+    for await (const { config, secretNames } of this.#compare(available, context)) {
+      const current = this.consensus.state.of(configs).get(config.projectId, config.key);
+      if (config.content === (current?.content ?? null) && secretNames.length === 0) unchangedKeys.add(config.key);
+    }
+    return versions.filter(({ key }) => !unchangedKeys.has(key)).flatMap((past) => this.#describeCopy(past) ?? []);
   }
 
   #describeCopy(past: LastGoodVersion): LinkedConfigDto | undefined {

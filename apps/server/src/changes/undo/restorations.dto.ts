@@ -76,6 +76,22 @@ export class RestoreDto {
   readonly skipRemoved?: boolean;
 }
 
+const lastGoodValues = ['previous', 'older', 'not-kept'] as const;
+
+export class ChangedSecretDto {
+  @ApiProperty({ example: 'database-password' })
+  readonly name: string;
+
+  @ApiProperty({
+    enum: lastGoodValues,
+    example: 'previous',
+    description:
+      'With `previous`, an undo of the latest rotation restores the last good value. With `older`, the secret has ' +
+      'changed more than once, so an undo would restore a value that is not known to work.',
+  })
+  readonly lastGoodValue: (typeof lastGoodValues)[number];
+}
+
 export class RestorationDto extends ProposedChangesDto {
   @ApiProperty({ type: Boolean, description: 'Always true. Submit it with the items, so that no risk refuses them.' })
   readonly isRollback: true;
@@ -97,6 +113,9 @@ export class RestorationDto extends ProposedChangesDto {
       'restore the values of secrets. Absent if there are none.',
   })
   readonly changedSecrets?: readonly string[];
+
+  @ApiPropertyOptional({ type: [ChangedSecretDto], description: 'With `lastGood`: one for each of `changedSecrets`.' })
+  readonly secretDetails?: readonly ChangedSecretDto[];
 
   @ApiPropertyOptional({
     type: [String],

@@ -24,7 +24,7 @@ describe('a message about a failing app', () => {
   it('names the likely change and the command that ends the failure', () => {
     expect(textFor({ suspects: [41] })).toBe(
       'An app in shop / production got worse after change 41: `web: 9 of 9 failed`\n' +
-        'To restore the last good values, run `cg restore --last-good -p shop`.',
+        'For the way back to the last good values, run `cg restore --last-good -p shop`.',
     );
   });
 

@@ -1,6 +1,5 @@
 import { formatCount, truncate } from '@config-guardian/values';
 import type { ProtectionSummary } from '../../common/problems/released-messages';
-import type { AppRestartsDto } from '../instances/app-restarts.dto';
 import type { EventChange, WebhookEvent } from './webhook-message';
 
 /** Display names for the IDs in an event. */
@@ -41,7 +40,7 @@ const quoted = (input: string): string => `“${escapeChatText(input)}”`;
 /** Formats an event as a human-readable chat message. */
 export function formatChatMessage(event: WebhookEvent, names: ChatNames, link?: string): string {
   const warning = event.rollout?.untested === undefined ? '' : 'Published untested: ';
-  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeRestore(event)}${describeWayOut(event.restarts)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
+  return `${warning}${describeEvent(event, names)}${endingOf(event)}${describeRestore(event)}${describeWayOut(event)}${describeApprovers(names)}${describeStoppedSchedules(names)}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
 
 const describeApprovers = ({ approvers = [] }: ChatNames): string =>
@@ -52,16 +51,21 @@ function describeStoppedSchedules({ stoppedSchedules: titles = [] }: ChatNames):
   return titles.length === 0 ? '' : `\nOutdated and no longer scheduled: ${formatList(titles.map(quoted))}.`;
 }
 
+/** After a rotation, or a change of a shared config, that command prints the one that helps. */
+const adviseRestore = (projectId: string): string =>
+  `\nFor the way back to the last good values, run \`cg restore --last-good -p ${projectId}\`.`;
+
 function describeRestore({ type, projectId, health }: WebhookEvent): string {
   if (type !== 'health.worsened' || !health) return '';
   const { suspects, lessLikely = [] } = health.failure;
-  if (suspects.length > 0) return `\nTo restore the last good values, run \`cg restore --last-good -p ${projectId}\`.`;
+  if (suspects.length > 0) return adviseRestore(projectId);
   return `\nNo change is a likely cause. Less likely: ${formatList(lessLikely.map((index) => `change ${index}`))}.`;
 }
 
-function describeWayOut(restarts: AppRestartsDto | undefined): string {
+function describeWayOut({ projectId, restarts }: WebhookEvent): string {
   if (!restarts) return '';
   if (restarts.stop?.kind === 'gone') return '\nIf that instance is lost, restart any instance to continue.';
+  if (restarts.stop?.kind === 'worse') return adviseRestore(projectId);
   const [index] = restarts.changes;
   return index === undefined ? '' : `\nTo undo the change, run \`cg undo ${index}\`.`;
 }
