@@ -57,7 +57,7 @@ describe('the trial of new values', () => {
     app.now += 30_000;
     app.askAll('bc');
     app.report('b', 'healthy');
-    expect([app.askAll('def'), findFirstInstances(app.state)]).toEqual([['d'], ['a']]);
+    expect([app.askAll('def'), findFirstInstances(app.state)]).toEqual([['d'], ['a', 'b']]);
   });
 
   it('holds a further edit, which may still have the untested value, but not an undo', () => {
