@@ -53,7 +53,14 @@ function hadColdOutage(day: Timeline, at: number): boolean {
 function wasStoppedAfterChange(day: Timeline, alarmAt: number): boolean {
   const stop = day.stepsOf(['stop-app', 'start-app'], 0, alarmAt).at(-1);
   if (takesTurns(day.plan.setup) || stop?.action.kind !== 'stop-app') return false;
-  return day.changes.some((change) => change.at <= stop.at && stop.at - change.at <= maxExitDelayMs);
+  const stageStarts = day.rollouts.flatMap(({ from, statements }) =>
+    statements.flatMap(({ stage }, position) => {
+      const previous = statements[position - 1];
+      return stage === previous?.stage ? [] : (previous?.at ?? from);
+    }),
+  );
+  const offerTimes = [...day.changes.map(({ at }) => at), ...stageStarts];
+  return offerTimes.some((at) => at <= stop.at && stop.at - at <= maxExitDelayMs);
 }
 
 export function checkCounts(day: Timeline): readonly Finding[] {
