@@ -56,6 +56,29 @@ it('calls a change worse if one holder of eight fails to start, and offers the u
   }
 });
 
+it('announces once that failing work has stopped the restarts', async () => {
+  const { world, fixture } = suite;
+  const receiver = await WebhookReceiver.start();
+  try {
+    const webhook = { url: receiver.url, format: 'slack', events: ['restarts.stopped'] };
+    await world.asAdmin('post', fixture.path('webhooks')).send(webhook).expect(201);
+    const index = await suite.publish('fails every job');
+    await app.ask(index);
+    const [first] = await app.takeGrants(1);
+    await app.finish(first, index);
+    await suite.run(40, (instance) => (instance === first.instance ? 'bad' : 'good'));
+    await eventually(async () => ((await readRestarts()) as AppRestartsDto[])[0]?.state === 'stopped');
+    await watchTurns(5);
+    await watchTurns(5);
+
+    const { body } = await receiver.waitFor('the stop', () => true);
+    expect(body).toMatch(/Restarts stopped after 1 of 8: requests or jobs are failing.*cg restore --last-good/);
+    expect(receiver.received).toHaveLength(1);
+  } finally {
+    await receiver.stop();
+  }
+});
+
 it('stops without blaming the change if a holder is lost, and continues after any restart', async () => {
   const index = await suite.publish('harmless');
   await app.ask(index);

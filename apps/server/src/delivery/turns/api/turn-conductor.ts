@@ -7,17 +7,18 @@ import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { recordTurns } from '../log/record-turns.command';
 import { currentValuesOf, loadProjectTurns, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
-import { restartTurns } from '../log/turns.table';
+import { restartRounds } from '../log/turns.table';
 import { describeRestarts } from '../rule/progress.rules';
 import type { ListedInstance } from '../rule/progress.rules';
-import { announceStops, HolderWatch } from '../rule/holder-watch';
+import { announceStops, findUnannouncedOutage, HolderWatch } from '../rule/holder-watch';
 import type { AppTurns } from '../rule/turn.rules';
 import { AppWorks } from './app-works';
 import { TurnTakers } from './turn-takers';
 
 const passIntervalMs = 2_000;
 
-const needsWatching = ({ turns }: AppTurns): boolean => turns.some(({ stop }) => !stop?.isAnnounced);
+const needsWatching = (app: AppTurns): boolean =>
+  app.turns.some(({ stop }) => !stop?.isAnnounced) || findUnannouncedOutage(app) !== undefined;
 
 /** The leader's task that notices holders that are gone, and announces stopped restarts. */
 @Injectable()
@@ -45,7 +46,7 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
     if (performance.now() - this.#lastPassAt >= passIntervalMs) void this.runPass();
   }
 
-  /** Takes one step for each app that has turns, or joins the pass that is under way. */
+  /** Takes one step for each app that has turns or an outage to announce, or joins the pass that is under way. */
   runPass(): Promise<void> {
     this.#lastPassAt = performance.now();
     this.#pass ??= this.#stepAll()
@@ -58,7 +59,7 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
     const { term } = this.consensus.status();
     if (term !== this.#term) this.#holders = new HolderWatch();
     this.#term = term;
-    const projectIds = new Set(Array.from(this.consensus.state.of(restartTurns).all(), (row) => row.projectId));
+    const projectIds = new Set(Array.from(this.consensus.state.of(restartRounds).all(), (row) => row.projectId));
     await Promise.all(Array.from(projectIds, (projectId) => this.#stepProject(projectId)));
   }
 
@@ -76,7 +77,9 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
     const { app: next, isNews } = announceStops(watched, now);
     if (next === logged) return;
     const situation = { work: this.works.of(name), now, current: currentValuesOf(state, name.projectId) };
-    const stop = isNews ? JSON.stringify(describeRestarts(name.app, next, connected, situation)) : null;
+    const restarts = isNews ? describeRestarts(name.app, next, connected, situation) : undefined;
+    // An outage may have ended in the meantime.
+    const stop = restarts?.state === 'stopped' ? JSON.stringify(restarts) : null;
     await this.consensus.executeAsSystem(recordTurns, { ...toPayload(state, name, next), stop });
   }
 }

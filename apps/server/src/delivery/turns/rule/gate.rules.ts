@@ -155,7 +155,8 @@ export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: nu
   if (changes.length === 0 || (isCurrent && added.length === 0)) return app;
   const instance = findTroubledInstances(work)[0] ?? known?.instance ?? app.round.lastStart?.instance ?? ask.instance;
   const onsetAt = work.trouble?.since ?? known?.onsetAt ?? now;
-  return { ...app, round: { ...app.round, outage: { changes, instance, onsetAt, at: now } } };
+  const isAnnounced = isCurrent ? known.isAnnounced : undefined;
+  return { ...app, round: { ...app.round, outage: { changes, instance, onsetAt, at: now, isAnnounced } } };
 }
 
 /**

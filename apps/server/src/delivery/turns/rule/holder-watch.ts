@@ -5,7 +5,7 @@
 import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from './progress.rules';
 import { replaceTurn, withoutTurn } from './turn.rules';
-import type { AppTurns, Turn } from './turn.rules';
+import type { AppTurns, Outage, Turn } from './turn.rules';
 
 /**
  * - absent: no process of the holder's instance is connected.
@@ -82,6 +82,10 @@ const recordReturn = (app: AppTurns, turn: Turn): AppTurns => replaceTurn(app, t
 const recordGone = (app: AppTurns, turn: Turn, now: number): AppTurns =>
   turn.hasSuccessor ? withoutTurn(app, turn) : replaceTurn(app, turn, { ...turn, stop: { kind: 'gone', at: now } });
 
+/** An outage stops the restarts only once no instance has a turn. */
+export const findUnannouncedOutage = ({ turns, round: { outage } }: AppTurns): Outage | undefined =>
+  turns.length === 0 && !outage?.isAnnounced ? outage : undefined;
+
 /**
  * Marks the stops that are old enough as announced. `isNews` asks the caller to send a webhook. It is false if the app
  * already has an announced stop.
@@ -93,6 +97,9 @@ export function announceStops(app: AppTurns, now: number): { readonly app: AppTu
     if (stop && !stop.isAnnounced && now - stop.at >= announcementDelayMs)
       next = replaceTurn(next, turn, { ...turn, stop: { ...stop, isAnnounced: true } });
   }
+  const outage = findUnannouncedOutage(app);
+  if (outage && now - outage.at >= announcementDelayMs)
+    next = { ...next, round: { ...next.round, outage: { ...outage, isAnnounced: true } } };
   const wasAnnounced = app.turns.some(({ stop }) => stop?.isAnnounced);
   return { app: next, isNews: next !== app && !wasAnnounced };
 }

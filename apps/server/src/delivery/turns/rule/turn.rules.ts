@@ -103,6 +103,8 @@ export interface Outage {
   readonly onsetAt: number;
   /** When it last stopped the restarts. */
   readonly at: number;
+  /** Whether webhooks have been notified. */
+  readonly isAnnounced?: true | undefined;
 }
 
 /** The progress of the restarts for the latest change. */
