@@ -121,15 +121,21 @@ it('gives a fix to the failing instance, although it was published before the fi
   expect(app.ask('b')).toBe('waiting');
 });
 
-it('does not take a change for a fix if an incident begins during its first restart', () => {
+it.each([
+  ['stops if the first instance fails too', 'abc', 'stopped'],
+  ['gives it to a failing instance if the first one works', 'bc', 'granted'],
+])('awaits the trial of a change whose first restart overlaps the onset, and %s', (_name, failing, status) => {
   app.prove().publish('env');
   app.work = { provenIndex: 10 };
   app.ask('a');
   setTrouble('worse', 'abc');
-  expect(app.ask('b')).toBe('stopped');
+  expect(app.ask('b')).toBe('waiting');
   app.now += 20_000;
   app.report('a', 'healthy');
-  expect(app.ask('b')).toBe('stopped');
+  expect(app.ask('b')).toBe('waiting');
+  app.now += 30_000;
+  setTrouble('worse', failing);
+  expect(app.ask('b')).toBe(status);
 });
 
 describe('an app that is worse after its first restart', () => {

@@ -134,14 +134,19 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   if (!trouble) return hasFailed ? 'stopped' : trialHold;
 
   const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
-  if (!mayBeFix) return troubleHold;
-  // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
   const troubled = findTroubledInstances(work);
+  const wasTried = !awaitsTrial && hasStartedWith(round, ask.changes);
+  const failsWhereTried = troubled.some((instance) => instance === round.trial?.instance);
+  if (!mayBeFix) {
+    if (!isFailing(work, ask.instance)) return troubleHold;
+    // This instance fails without the values, so they may still be its fix. The first instance with them shows that.
+    if (wasTried) return failsWhereTried ? troubleHold : undefined;
+    return awaitsTrial || app.turns.length > 0 ? 'waiting' : troubleHold;
+  }
+  // The failing instances try a fix first. If there are none, another instance must, or the fix would never be tried.
   if (troubled.length === 0 || troubled.includes(ask.instance)) return trialHold;
-  const wasFixTried = app.turns.length === 0 && !awaitsTrial && hasStartedWith(round, ask.changes);
   // If the fix works where it was tried, other failures, such as the cold starts of new instances, only pause it.
-  const hasFixFailed = wasFixTried && troubled.some((instance) => instance === round.trial?.instance);
-  return hasFixFailed ? troubleHold : 'waiting';
+  return app.turns.length === 0 && wasTried && failsWhereTried ? troubleHold : 'waiting';
 }
 
 /** Records that an outage has stopped the restarts for these changes. Returns the same object if that is known. */
