@@ -3,7 +3,7 @@ import { formatSeconds } from '../history';
 import { requestIntervalMs } from '../world';
 import type { EditName } from '../world';
 import type { Finding } from './finding';
-import { findValueOutages, isWorse, wasAlreadyFailing } from './outages';
+import { failsWithoutEdit, findValueOutages, isWorse, othersFailed, wasAlreadyFailing } from './outages';
 import { hasLoaded, within } from './timeline';
 import type { Period, Rollout, Timeline } from './timeline';
 
@@ -38,11 +38,8 @@ function checkOutage(day: Timeline, edit: EditName, { from, to: lastFailureAt }:
     : within(day.statements, from, next + 1).some(isWorse);
   const delay = announcedAt > to ? `not in its ${formatSeconds(to - from)}` : formatSeconds(announcedAt - from);
   const isInTime = isShown && announcedAt <= deadline;
-  const haveControlsFailed = within(day.failures, from, deadline).some(
-    ({ failure, edits }) => failure !== 'cold-start' && failure !== 'down' && !edits.includes(edit),
-  );
-  if (rollout && !isInTime && haveControlsFailed)
-    return { check, at: from, exemption: 'instances without the candidate began to fail too' };
+  if (!isInTime && failsWithoutEdit(day, edit, { from, to: deadline }))
+    return { check, at: from, exemption: othersFailed };
   const restartedAt = day.runs.find((run) => hasLoaded(run, edit) && from <= run.to && run.to < deadline)?.to;
   if (rollout && !isInTime && restartedAt !== undefined && announcedAt <= day.deadline(restartedAt, alarmMs))
     return { check, at: from, exemption: 'a failing holder was stopped before the halt' };

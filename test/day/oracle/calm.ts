@@ -15,7 +15,8 @@ const maxVerdictDelayMs = 240_000;
 /** A start or an end may take this long to show in a count. */
 const countingMs = 10_000;
 const maxColdStartMs = 15_000;
-const maxColdPauseMs = 15_000;
+/** This much good work separates two failures. */
+const minCalmMs = 15_000;
 const maxExitDelayMs = 62_000;
 const coldOutage = 'cold starts in a row failed requests for over 15 s';
 const stopAfterChange = 'an app without an agent was stopped within a minute of a change, and stayed down';
@@ -36,16 +37,15 @@ export function checkOperations(day: Timeline): readonly Finding[] {
 /** Whether trouble that is recent, that no good work has followed, or whose alarm has not ended, can explain an alarm. */
 function hasReason(day: Timeline, at: number): boolean {
   const hadAlarm = within(day.statements, at - 5_000, at - 2_000).some(hasAlarm);
-  const from = Math.min(at - (hadAlarm ? maxVerdictDelayMs : 60_000), day.findStartOfGoodWork(at, 10_000));
+  const from = Math.min(at - (hadAlarm ? maxVerdictDelayMs : 60_000), day.findStartOfGoodWork(at, minCalmMs));
   return day.hasTrouble(from, at + 1);
 }
 
 /** One cold start is over before a verdict. Several without a pause of good work between them are a real outage. */
 function hadColdOutage(day: Timeline, at: number): boolean {
-  const cold = within(day.failures, at - 4 * maxColdStartMs, at).filter(({ failure }) => failure === 'cold-start');
-  const calmUntil =
-    cold.findLast((request, n) => request.at - (cold[n - 1]?.at ?? -Infinity) > maxColdPauseMs)?.at ?? at;
-  const seconds = new Set(within(cold, calmUntil, at).map((request) => Math.floor(request.at / 1_000)));
+  const from = Math.max(at - 6 * maxColdStartMs, day.findStartOfGoodWork(at, minCalmMs));
+  const cold = within(day.failures, from, at).filter(({ failure }) => failure === 'cold-start');
+  const seconds = new Set(cold.map((request) => Math.floor(request.at / 1_000)));
   return seconds.size * 1_000 > maxColdStartMs;
 }
 

@@ -7,8 +7,8 @@ import { areEqual, editsAt, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
 
 const maxFalseGreenMs = 15_000;
-/** Work is this old before the product is sure to know of it. */
-const reportingMs = 10_000;
+/** Work is this old before the product knows of it. */
+const reportingMs = 5_000;
 const startupMs = 60_000;
 const greenAfterMs = 60_000;
 
@@ -62,7 +62,7 @@ function findExemption(day: Timeline, statements: TimedStatements): string | und
 
 /** Whether a service has started with values that have done no work in the last seconds. */
 function areNewestValuesStarting(day: Timeline, at: number): boolean {
-  const requests = within(day.requests, at - maxFalseGreenMs, at - reportingMs);
+  const requests = within(day.requests, at - 2 * reportingMs, at - reportingMs);
   const hasWorked = (run: Run): boolean => requests.some(({ edits }) => areEqual(edits, editsAt(run, at)));
   return day.runsAt(at).some((run) => run.readyAt > at - maxFalseGreenMs && !hasWorked(run));
 }

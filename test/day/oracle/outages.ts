@@ -51,6 +51,13 @@ export function wasAlreadyFailing(day: Timeline, at: number): boolean {
   return isProlonged || day.hasTrouble(from, at);
 }
 
+export const othersFailed = 'instances without the change began to fail too';
+
+export const failsWithoutEdit = (day: Timeline, edit: EditName, { from, to }: Period): boolean =>
+  within(day.failures, from, to).some(
+    ({ failure, edits }) => failure !== 'cold-start' && failure !== 'down' && !edits.includes(edit),
+  );
+
 export const isWorse = ({ changes }: Statements): boolean => changes.some(({ state }) => state === 'worse');
 export const hasAlarm = (statements: Statements): boolean => isWorse(statements) || statements.home.state === 'failing';
 

@@ -3,7 +3,15 @@
 import { formatTime } from '../history';
 import { alarmMs } from './alarms';
 import type { Finding } from './finding';
-import { findBlames, findHarm, hasAlarm, likelyChangesOf, wasAlreadyFailing } from './outages';
+import {
+  failsWithoutEdit,
+  findBlames,
+  findHarm,
+  hasAlarm,
+  likelyChangesOf,
+  othersFailed,
+  wasAlreadyFailing,
+} from './outages';
 import { within } from './timeline';
 import type { Change, Timeline } from './timeline';
 
@@ -22,6 +30,8 @@ export function checkCulprits(day: Timeline): readonly Finding[] {
     const alarms = within(day.statements, from, Math.min(harm.to, removedAt)).filter(hasAlarm);
     if (alarms.length === 0) return [];
     const wrong = alarms.find((statements) => !likelyChangesOf(statements).includes(change.index));
+    if (wrong && failsWithoutEdit(day, edit, { from: harm.from, to: wrong.at }))
+      return { check, at: wrong.at, exemption: othersFailed };
     const suspects = [...new Set(wrong && likelyChangesOf(wrong))].join(', ') || 'none';
     const violation = wrong && `${edit} (#${change.index}) is the culprit, but the suspects are: ${suspects}`;
     return { check, at: wrong?.at ?? harm.from, violation };

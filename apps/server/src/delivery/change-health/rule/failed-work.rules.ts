@@ -14,7 +14,6 @@
 import { addCounts, noCount } from '../../instances/counters.rules';
 import type { Count } from '../../instances/counters.rules';
 import { stepAppScorecards } from '../../judging/app-scorecards.rules';
-import { minSampleSize } from '../../judging/baseline.rules';
 import { failingDebt, scoreSamples } from '../../judging/debt.rules';
 import { isSuspicious, judgeFailure, newLeaderWatchMs } from '../../judging/failures.rules';
 import { isInScope, wholeApp } from '../../judging/groups.rules';
@@ -75,6 +74,7 @@ const minPriorFailures = 3;
 const minRunDebt = 0.5;
 /** A run ends only after this long without failed work. */
 const minCalmMs = 2 * reportMs;
+const minCalmCount = 10;
 
 /**
  * The app's baseline covers the ten minutes before the window, which hides a fresh incident. So clients also report
@@ -132,12 +132,9 @@ function precedesWindow({ signal, onsetAt, count }: PriorFailure, { app, window 
   return isInBaseline && latestBeginning < window.startedAt - toleranceMs;
 }
 
-/**
- * A run has ended after some calm seconds with enough good events: twice as many as have failed, but at most
- * `minSampleSize` are needed.
- */
+/** A run has ended after some calm seconds with twice as many good events as have failed, or with `minCalmCount`. */
 function hasEnded({ lastBadAt, badCount, goodCount }: FailureRun, now: number): boolean {
-  const minGoodCount = Math.min(minSampleSize, 2 * badCount);
+  const minGoodCount = Math.min(minCalmCount, 2 * badCount);
   return now - lastBadAt >= minCalmMs && goodCount >= minGoodCount;
 }
 
@@ -187,7 +184,7 @@ export function stepTracks(
   view: AppView,
   step: TrackStep,
 ): readonly Track[] {
-  const { window, watchedSince, now } = context;
+  const { window, untested, watchedSince, now } = context;
   const tracks = previous
     .map((track) => forgetEndedRun(track, context))
     .map((track) => (step.hasNewChange ? restartColdRun(track, now) : track));
@@ -199,8 +196,9 @@ export function stepTracks(
     seconds: Math.min(now - window.observedUntil, 2 * reportMs) / 1_000,
     // A new change is treated like a new stage of a rollout: a failure right after it needs less time for a verdict.
     isWidened: step.hasNewChange,
-    // A leader that took over long after the change cannot tell whether a failure began right after it.
-    hasMissedStart: watchedSince - lastChangeAt > newLeaderWatchMs,
+    // A leader that took over long after the change cannot tell whether a failure began right after it, unless
+    // the change is still untested.
+    hasMissedStart: watchedSince - lastChangeAt > newLeaderWatchMs && untested.every(({ isPending }) => isPending),
     // An app that uses none of the changes can fail too. Its failure then has no suspects.
     mayUseChange: true,
   });

@@ -162,8 +162,8 @@ function includesCrashes(failure: Failure, context: AppContext, view: AppView): 
 
 function findRecoveryTime(failure: Failure, context: AppContext, view: AppView, streaks: Streaks): number | undefined {
   if (hasOnlyPendingSurvivors(failure, context)) return undefined;
-  // A new leader does not know which instances are down, and one that is starting again looks well.
-  if (isServiceFailure(failure) && isLeaderNew(context)) return undefined;
+  // A new leader does not yet know which instances fail or are down.
+  if (isLeaderNew(context)) return undefined;
   // Only a failure to apply a config has a `key`.
   const concernsConfig = failure.key !== undefined;
   if (concernsConfig && !isApplied(failure, context)) return undefined;

@@ -3,11 +3,8 @@
 // that change had not been seen to work before their candidate.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { loadAt } from '../../judging/agents.rules';
-import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
-import { minProofMs } from './window.rules';
-import type { UntestedChange, WorkPeriod } from './window.rules';
 
 /** A request that hangs counts as failed after 30 s, and so may outlast the candidate that it began with. */
 const candidateAftermathMs = 35_000;
@@ -37,20 +34,6 @@ export function isInRollout(process: WatchedProcess, at: number): boolean {
   if (isAgent && loads) return sinceCandidateMs < clockToleranceMs;
   const mayStillBeStarting = haltedKeys !== undefined && at - startedAt < maxStartMs;
   return sinceCandidateMs < candidateAftermathMs || mayStillBeStarting || keepsCandidate(process);
-}
-
-/** The time within which a change that fails everything is called worse. */
-const verdictMs = 35_000;
-
-/** Returns the untested changes that had not been seen to work when the newest rollout began, or came after that. */
-export function selectUnprovenAtRollout(
-  untested: readonly UntestedChange[],
-  work: readonly WorkPeriod[],
-  rolloutStartedAt = Infinity,
-): readonly UntestedChange[] {
-  return untested
-    .filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt - verdictMs)
-    .filter((change) => sumCountedWork(work, change, { from: change.at, to: rolloutStartedAt }).healthyMs < minProofMs);
 }
 
 /** Presents a current or former holder of the newest rollout as a process that has only published values. */

@@ -179,6 +179,7 @@ describe('failed work', () => {
     const second = publishWithErrors(1, 15);
     expect(project.healthOf(second)).toMatchObject({ state: 'worse', suspects: [second, first] });
     expect(statesOf(fix)).toEqual(['failing-before']);
+    expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'worsened' }]);
   });
 
   it('lists ten suspects, the last one before the onset first', () => {
@@ -522,10 +523,20 @@ describe('the watch', () => {
     for (const errorShare of [1, 1, 0]) {
       project.ledger = undefined;
       project.errorShare = errorShare;
-      project.run(40);
+      project.run(70);
     }
     expect(statesOf(good, bad)).toEqual(['no-harm-seen', 'recovered']);
     expect(project.transitions).toHaveLength(2);
+  });
+
+  it('leaves a new leader no suspicion that has ended', () => {
+    publishWithErrors(0, 115);
+    project.errorShare = 1;
+    project.run(15);
+    project.errorShare = 0;
+    project.run(40);
+    project.ledger = undefined;
+    expect(statesOf(publishWithErrors(1, 40))).toEqual(['worse']);
   });
 
   it('cannot tell during a gap, or after a long one', () => {

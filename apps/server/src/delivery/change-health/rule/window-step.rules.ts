@@ -10,13 +10,10 @@ import { newLeaderWatchMs } from '../../judging/failures.rules';
 import { carryOverBaselines, openApp } from './baseline.rules';
 import { clockToleranceMs, earliestOf, followsAny } from './evidence.rules';
 import type { WatchedProcess, WindowEvidence } from './evidence.rules';
+import { followApp } from './followed-app.rules';
 import { carryOverLastGood, findUntested, lastGoodOf } from './last-good.rules';
 import { windowChangesOf, exceedsOffer, offeredKeysOf } from './noted-changes';
-import { updatePoolStarts } from './pool-starts.rules';
-import type { PoolStarts } from './pool-starts.rules';
-import { followRestarts, followTurns, withRestarts } from './restarts.rules';
-import { selectUnprovenAtRollout, withoutCandidate } from './rollout-holders.rules';
-import { mayHaveChange, toAppProcesses, valuesOf } from './running-values.rules';
+import { followTurns, withRestarts } from './restarts.rules';
 import { indexesOf } from './suspects.rules';
 import { judgeApp, newAppLedger, signsSinceOf } from './verdict.rules';
 import type { AppLedger } from './verdict.rules';
@@ -32,16 +29,7 @@ import {
   watchMs,
   worseAppsOf,
 } from './window.rules';
-import type {
-  HealthWindow,
-  LastGood,
-  NotedChange,
-  Period,
-  Restart,
-  Transition,
-  WatchedApp,
-  WatchedKey,
-} from './window.rules';
+import type { HealthWindow, NotedChange, Period, Restart, Transition, WatchedApp, WatchedKey } from './window.rules';
 
 export interface WindowLedger {
   /** The current state, which is newer than the logged one. */
@@ -116,7 +104,8 @@ export function stepWindow(observed: StepInput): StepResult {
       return { ledger: { ...next, window: successor }, writes: [closeWindow(window, now), successor], transitions };
     }
     case 'continue': {
-      const hasNewVerdict = fingerprintVerdicts(window) !== fingerprintVerdicts(logged);
+      const hasNewVerdict =
+        fingerprintVerdicts(window) !== fingerprintVerdicts(logged) || hasOutdatedSuspicion(logged, window);
       const intervalMs = hasNewLastGood(window, logged) ? lastGoodCheckpointMs : checkpointMs;
       const isCheckpointDue = now - logged.observedUntil >= intervalMs;
       return { ledger: next, writes: hasNewVerdict || isCheckpointDue ? [window] : [], transitions };
@@ -136,6 +125,12 @@ function fingerprintVerdicts({ apps, keys, restarts = [], lastGood = [] }: Healt
   const waitingApps = lastGood.filter(({ untested }) => untested.some(({ isPending }) => isPending));
   return JSON.stringify([failureStates, replacedKeys.sort(), gates, restarts.length, waitingApps.length]);
 }
+
+/** A new leader would date the next failure by a suspicion that has ended. */
+const hasOutdatedSuspicion = (logged: HealthWindow, { apps }: HealthWindow): boolean =>
+  logged.apps.some(
+    ({ suspectedSince }, position) => suspectedSince !== undefined && apps[position]?.suspectedSince === undefined,
+  );
 
 /** Restore reads the last good values from the log during a failure. A new leader needs them once they have settled. */
 function hasNewLastGood({ apps, lastGood = [] }: HealthWindow, logged: HealthWindow): boolean {
@@ -283,34 +278,6 @@ function selectReadChanges(
     if (keys.length === 0) return [];
     return keys.length === change.keys.length ? change : { ...change, keys };
   });
-}
-
-/** Returns an app's processes with their values, and what their starts mean for its untested changes. */
-function followApp(
-  { app, untested }: LastGood,
-  changes: readonly NotedChange[],
-  evidence: WindowEvidence,
-  knownPoolStarts: PoolStarts,
-  watched?: WatchedApp,
-) {
-  const own = evidence.processes.filter((process) => process.app === app);
-  const poolStarts = updatePoolStarts(knownPoolStarts, own);
-  const processes = toAppProcesses(own, [...untested, ...changes], poolStarts);
-  const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app) ?? [];
-  // A start with a candidate is also a start with the published values of all other configs.
-  const starters = processes.map((process) => withoutCandidate(process, evidence.rolloutStartedAt));
-  const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
-  const isFailing = watched?.failures.some(isOngoing) ?? false;
-  const unproven = selectUnprovenAtRollout(followed.untested, watched?.work ?? [], evidence.rolloutStartedAt);
-  const judged = processes.map((process) => {
-    const values = valuesOf(process, process.lastSeenAt);
-    // Holders also show whether a failure has ended.
-    const isJudged =
-      isFailing ||
-      unproven.some((change) => change.at <= values.at + clockToleranceMs && mayHaveChange(values, change));
-    return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
-  });
-  return { ...followed, processes: judged, failedRestarts, poolStarts };
 }
 
 /** Judges each app of the window, and then updates what is known about each changed config. */

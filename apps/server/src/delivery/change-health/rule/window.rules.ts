@@ -280,7 +280,8 @@ export function transitionsOf(previous: HealthWindow | undefined, next: HealthWi
       const known = previous?.apps[position]?.failures.findLast(
         ({ signal, key, onsetAt }) => signal === failure.signal && key === failure.key && onsetAt === failure.onsetAt,
       );
-      if (!known) return [{ kind: 'worsened', app, failure }];
+      // A failure is announced again if a further change has brought it back before its recovery.
+      if (!known || known.suspects[0] !== failure.suspects[0]) return [{ kind: 'worsened', app, failure }];
       return isOngoing(known) && !isOngoing(failure) ? [{ kind: 'recovered', app, failure }] : [];
     }),
   );

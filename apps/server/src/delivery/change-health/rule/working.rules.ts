@@ -14,7 +14,6 @@ import type { RecentCounts } from './affected-instances.rules';
 import type { AppContext } from './app-context.rules';
 import { hasLeftCleanly } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
-import { hasEndedProcesses, isServiceFailure } from './failure-kinds.rules';
 import type { AppProcess } from './running-values.rules';
 import { countsRequests, scoreWork, sumRequests } from './samples.rules';
 import type { NewWork, StepWork } from './samples.rules';
@@ -60,11 +59,11 @@ function areHoldersFailing({ newWork, judgedWork }: StepWork, { app }: AppContex
 
 /** Returns the instances that have failed to start, or have crashed. */
 function findDownInstances({ app, processes, failedRestarts, now }: AppContext): readonly string[] {
-  const isCrashing = app.failures.some((it) => isOngoing(it) && (hasEndedProcesses(it) || isServiceFailure(it)));
+  const isFailing = app.failures.some(isOngoing);
   const hasJustCrashed = (process: AppProcess): boolean =>
     !process.isConnected && !hasLeftCleanly(process) && now - process.lastSeenAt < recentWorkMs;
   // Only a process that takes turns is sure to say goodbye when it is stopped.
-  const crashed = processes.filter((process) => (isCrashing || process.takesTurns) && hasJustCrashed(process));
+  const crashed = processes.filter((process) => (isFailing || process.takesTurns) && hasJustCrashed(process));
   return instancesOf([...failedRestarts, ...crashed]);
 }
 

@@ -1,0 +1,54 @@
+// Prepares one app's evidence for a step: the values that each process runs, the restarts that have first used a change,
+// and which of a rollout's holders are judged here too. window.rules.ts defines the terms.
+import { sumCountedWork } from './counted-work.rules';
+import { clockToleranceMs } from './evidence.rules';
+import type { WindowEvidence } from './evidence.rules';
+import { updatePoolStarts } from './pool-starts.rules';
+import type { PoolStarts } from './pool-starts.rules';
+import { followRestarts } from './restarts.rules';
+import { withoutCandidate } from './rollout-holders.rules';
+import { mayHaveChange, toAppProcesses, valuesOf } from './running-values.rules';
+import { isOngoing, minProofMs } from './window.rules';
+import type { LastGood, NotedChange, UntestedChange, WatchedApp, WorkPeriod } from './window.rules';
+
+/** The time within which a change that fails everything is called worse. */
+const verdictMs = 35_000;
+
+/** Returns the untested changes that had not been seen to work when the newest rollout began, or came after that. */
+function selectUnprovenAtRollout(
+  untested: readonly UntestedChange[],
+  work: readonly WorkPeriod[],
+  rolloutStartedAt = Infinity,
+): readonly UntestedChange[] {
+  return untested
+    .filter(({ at, restartedAt = at, isPending }) => !isPending && restartedAt > rolloutStartedAt - verdictMs)
+    .filter((change) => sumCountedWork(work, change, { from: change.at, to: rolloutStartedAt }).healthyMs < minProofMs);
+}
+
+/** Returns an app's processes with their values, and what their starts mean for its untested changes. */
+export function followApp(
+  { app, untested }: LastGood,
+  changes: readonly NotedChange[],
+  evidence: WindowEvidence,
+  knownPoolStarts: PoolStarts,
+  watched?: WatchedApp,
+) {
+  const own = evidence.processes.filter((process) => process.app === app);
+  const poolStarts = updatePoolStarts(knownPoolStarts, own);
+  const processes = toAppProcesses(own, [...untested, ...changes], poolStarts);
+  const failedRestarts = evidence.failedRestarts?.filter((failed) => failed.app === app) ?? [];
+  // A start with a candidate is also a start with the published values of all other configs.
+  const starters = processes.map((process) => withoutCandidate(process, evidence.rolloutStartedAt));
+  const followed = followRestarts(untested, { app, processes: starters, failedRestarts, now: evidence.now });
+  const isFailing = watched?.failures.some(isOngoing) ?? false;
+  const unproven = selectUnprovenAtRollout(followed.untested, watched?.work ?? [], evidence.rolloutStartedAt);
+  const judged = processes.map((process) => {
+    const values = valuesOf(process, process.lastSeenAt);
+    // Holders also show whether a failure has ended.
+    const isJudged =
+      isFailing ||
+      unproven.some((change) => change.at <= values.at + clockToleranceMs && mayHaveChange(values, change));
+    return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
+  });
+  return { ...followed, processes: judged, failedRestarts, poolStarts };
+}
