@@ -22,7 +22,7 @@ describeConsole('the console while an app is worse', () => {
     await suite.connect({ instance: 'a' });
     await rotateTo('right-password');
     await suite.publish({ $secret: 'db' });
-    await suite.run(30, 'good');
+    await suite.run(90, 'good');
     await rotateTo('wrong-password');
     await suite.run(40, 'bad');
 

@@ -36,7 +36,7 @@ describe('cg wait --healthy-for', () => {
     const index = await suite.publish('bad');
     await suite.run(30, 'bad');
     expect(await wait()).toMatchObject(
-      failure(new RegExp(`^.*Worse after.*\\s+web: .*\n.*cg restore --last-good .*\n.*cg undo ${index}\n`)),
+      failure(new RegExp(`^.*Worse after.*\\s+web: .*\n.*cg restore --last-good\n.*cg undo ${index}\n`)),
     );
     expect((await shell.cg('activity')).out).toContain('health: worse. web: ');
     await shell.cg('undo', String(index));
@@ -106,7 +106,7 @@ describe('cg wait --healthy-for', () => {
   it('prints the command that undoes a rotation', async () => {
     await shell.with({}, 'right-password', 'secret', 'set', 'db');
     await suite.publish({ password: { $secret: 'db' } });
-    await suite.run(30, 'good');
+    await suite.run(90, 'good');
     await shell.with({}, 'wrong-password', 'secret', 'set', 'db', '--keep');
     await suite.run(40, 'bad');
     expect(await wait()).toMatchObject(failure(/run: cg secret undo db\n/));
