@@ -284,7 +284,7 @@ it('keeps the verdict on a deletion when older versions are pruned', async () =>
   expect(await suite.healthOf(deletion)).toMatchObject({ state: 'no-harm-seen' });
 });
 
-it('prunes a health event with the last of its suspects, and then gives up its delivery', async () => {
+it.each(['suspects', 'lessLikely'])('prunes a health event with its %s, and gives up its delivery', async (list) => {
   const { world, fixture } = suite;
   const eventsAfterPruning = async (versions: number): Promise<unknown> => {
     await world.asAdmin('put', fixture.path('retention')).send({ versions, days: 0 }).expect(200);
@@ -304,8 +304,9 @@ it('prunes a health event with the last of its suspects, and then gives up its d
     };
     await suite.connect({ instance: 'a' });
     const [first, second] = [await suite.publish(2), await suite.publish(3)];
-    await suite.run(60, 'bad');
-    expect(await suite.healthOf(second)).toMatchObject({ suspects: expect.arrayContaining([first, second]) });
+    if (list === 'lessLikely') await suite.run(100, 'good');
+    await suite.run(list === 'suspects' ? 60 : 170, 'bad');
+    expect(await suite.healthOf(second)).toMatchObject({ [list]: expect.arrayContaining([first, second]) });
     await fixture.update('menu', 4);
     const [deliveryId] = await eventually(async () => {
       const ids = await listDeliveryIds();

@@ -66,7 +66,7 @@ const redactionSql = `WITH revisions AS (
     DELETE FROM health_events WHERE $5 = 'pruned' AND project_id = $1 AND index > ${indexOfVersion('$3')} AND index < $7::bigint AND (
       SELECT bool_and(content_removed IS NOT NULL OR (key = $2 AND version BETWEEN $3 AND $4)) FROM config_revisions
       WHERE project_id = $1
-        AND mod_index = ANY (string_to_array(substring(summary FROM '"suspects":[[]([0-9,]*)'), ',')::bigint[])
+        AND mod_index = ANY (string_to_array(substring(summary FROM '"(?:suspects|lessLikely)":[[]([0-9,]+)'), ',')::bigint[])
     )
   )
   UPDATE takeovers SET inverse = NULL, content_removed = $5

@@ -162,7 +162,7 @@ function forgetEndedRun(track: Track, { readChanges, processes, window }: AppCon
   return hasChangedSince || isRepaid ? { scorecard: withoutEpisode(scorecard, 0), endedAt: run.lastBadAt } : track;
 }
 
-/** A cold start must neither date nor dilute a failure of the values that come after it, nor be enough for a verdict on them. */
+/** A cold start must not date or dilute a failure of the values that follow it, or suffice for a verdict on them. */
 function restartColdRun(track: Track, now: number): Track {
   const { scorecard, run } = track;
   if (!run?.isCold) return track;

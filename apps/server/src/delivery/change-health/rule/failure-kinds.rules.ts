@@ -20,7 +20,8 @@ export const hasEndedProcesses = ({ signal }: Pick<Failure, 'signal'>): boolean 
   signal === 'losses' || signal === 'exits';
 
 /** Failing responses and ended processes can explain any other failure of work. */
-export const isOutage = (failure: Failure): boolean => failure.signal === 'responses' || hasEndedProcesses(failure);
+export const explainsOthers = (failure: Failure): boolean =>
+  failure.signal === 'responses' || hasEndedProcesses(failure);
 
 /** For a failure that agents report, `after` counts instances: the `bad` ones out of `all`. */
 export const isServiceOutage = (failure: Failure): boolean =>

@@ -25,7 +25,7 @@ import type { AppContext } from './app-context.rules';
 import { lowerBaseline } from './baseline.rules';
 import { findEndedProcesses, findLatestLost, findMissing, holdersOf } from './ended-processes.rules';
 import { priorFailureShare } from './failed-work.rules';
-import { hasEndedProcesses, isOutage, isServiceFailure } from './failure-kinds.rules';
+import { hasEndedProcesses, explainsOthers, isServiceFailure } from './failure-kinds.rules';
 import { failureReportsOf, provesFailure, runningOf } from './reported-failures.rules';
 import { hasChange, valuesOf } from './running-values.rules';
 import type { AppProcess } from './running-values.rules';
@@ -190,7 +190,7 @@ export function withRecoveries(context: AppContext, view: AppView, streaks: Stre
   if (justEnded.length === 0) return app;
   const goodWork = justEnded.flatMap(({ signal }) => streaks.get(signal)?.total ?? []);
   // Crashes during an outage count as a part of it, and must not be announced after it.
-  const haveCrashesEnded = justEnded.some((failure) => isOutage(failure) || isServiceFailure(failure));
+  const haveCrashesEnded = justEnded.some((failure) => explainsOthers(failure) || isServiceFailure(failure));
   // This is the time from `findRecoveryFromCrashes`. Later losses count towards a new failure.
   const lossesClearedAt = haveCrashesEnded ? now - reportMs : app.lossesClearedAt;
   // The baseline may include the failure, so the good work lowers it. A proven streak has enough events for that, and

@@ -58,8 +58,8 @@ const findSourcesOf = ({ instance, at }: FailureReport, { processes }: AppContex
   );
 
 /**
- * A failed service is explained by all untested changes that it ran, which can be more than its turn was for. A value that could not be
- * parsed or started with is a suspect itself, even if it has worked elsewhere.
+ * A failed service is explained by all untested changes that it ran, which can be more than its turn was for. A value
+ * that could not be parsed or started with is a suspect itself, even if it has worked elsewhere.
  */
 function findNamedChanges(
   reports: readonly FailureReport[],

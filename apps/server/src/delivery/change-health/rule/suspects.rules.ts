@@ -3,7 +3,7 @@
 // minutes are less likely causes. window.rules.ts defines the other terms.
 import { listArrivals } from './app-context.rules';
 import type { AppContext, Symptom } from './app-context.rules';
-import { isOutage, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
+import { explainsOthers, isServiceFailure, isServiceOutage } from './failure-kinds.rules';
 import { isOngoing, maxSuspects, wasFailingAt, watchMs } from './window.rules';
 import type { Failure, NotedChange, UntestedChange, WatchedApp } from './window.rules';
 
@@ -14,15 +14,15 @@ export function isSameKind(known: Failure, { failure }: Symptom): boolean {
 }
 
 /**
- * Returns whether the symptom may be an effect of a known failure. Failing responses and ended processes (`isOutage`)
+ * Returns whether the symptom may be an effect of a known failure. Failing responses and ended processes (`explainsOthers`)
  * show in many signals, whereas one failing job must not hide a change that breaks every response.
  */
 export function covers(known: Failure, symptom: Symptom): boolean {
   // Failed reloads and crashes that agents report on many instances (`isServiceOutage`) explain only more of the same.
-  if (isServiceFailure(symptom.failure)) return isOutage(known) || isServiceOutage(known);
+  if (isServiceFailure(symptom.failure)) return explainsOthers(known) || isServiceOutage(known);
   // No other failure explains a config that could not be parsed, or a listener that threw.
   if (symptom.failure.key !== undefined) return false;
-  return isOutage(known) || isSameKind(known, symptom);
+  return explainsOthers(known) || isSameKind(known, symptom);
 }
 
 /** Returns the changes that arrived before the symptom, and before any failure that lasts. The newest comes first. */

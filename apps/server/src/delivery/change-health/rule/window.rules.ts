@@ -53,7 +53,7 @@ export interface NotedChange {
   readonly keys: readonly string[];
   /** Set if `at` is the time of a restart that first used the change. */
   readonly isRestart?: true;
-  /** If a rollout has published it after all stages, the apps in which that tested it. */
+  /** If a rollout has published it after all stages, the apps that it has tested the change in. */
   readonly testedIn?: readonly string[] | undefined;
 }
 
