@@ -108,17 +108,23 @@ it('calls no app working while its holder fails, nor while that keeps the halted
   const holder = reporters.find(({ identity }) => identity.instance === instance)!;
   expect(await workingApps()).toEqual(['web']);
 
-  for (let seconds = 5; seconds <= 60; seconds += 5) {
-    await suite.run(5, 'good');
-    const counters = {
-      before: { seconds: 600, responses: { all: 6_000, bad: 0 } },
-      since: { seconds, responses: { all: 10 * seconds, bad: 6 * seconds } },
-    };
-    const times = { uptimeMs: holder.uptimeMs, healthyMs: seconds * 1_000 };
-    await holder.post('health', { rollout: id, attempt, status: 'healthy', used: true, counters, ...times });
-    await world.app.get(RolloutConductor).runPass();
-  }
+  const since = { seconds: 0, responses: { all: 0, bad: 0 } };
+  const runHolder = async (seconds: number, failuresPerSecond: number): Promise<void> => {
+    for (let step = 0; step < seconds / 5; step++) {
+      await suite.run(5, 'good');
+      since.seconds += 5;
+      since.responses.all += 50;
+      since.responses.bad += 5 * failuresPerSecond;
+      const counters = { before: { seconds: 600, responses: { all: 6_000, bad: 0 } }, since };
+      const times = { uptimeMs: holder.uptimeMs, healthyMs: since.seconds * 1_000 };
+      await holder.post('health', { rollout: id, attempt, status: 'healthy', used: true, counters, ...times });
+      await world.app.get(RolloutConductor).runPass();
+    }
+  };
+  await runHolder(60, 6);
   expect([(await rollouts.get(id)).state, await workingApps()]).toEqual(['running', []]);
+  await runHolder(25, 0);
+  expect(await workingApps()).toEqual(['web']);
 
   const restarted = await suite.connect({ instance });
   restarted.uptimeMs = 0;

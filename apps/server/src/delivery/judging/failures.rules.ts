@@ -73,6 +73,13 @@ export function isSuspicious(
   return holders.debt * 1_000 >= thresholdMs;
 }
 
+/** Good work repays this much debt in about 15 s. */
+const recentRepayment = 0.75;
+
+/** Returns whether the holders have a suspicious debt that rose in the last seconds. */
+export const isFailingLately = ({ holders, episode }: Scorecard): boolean =>
+  episode !== undefined && holders.debt >= Math.max(suspiciousDebt, episode.peakDebt - recentRepayment);
+
 /** Decides whether the failures of a suspicious scorecard have lasted long enough to blame the change. */
 export function judgeFailure(
   view: AppView,

@@ -48,6 +48,6 @@ import { SafeguardsController } from './api/safeguards.controller';
     RolloutSurvey,
     RolloutsService,
   ],
-  exports: [HolderTracker, RolloutSurvey],
+  exports: [HolderTracker, RolloutLedgers, RolloutSurvey],
 })
 export class RolloutsModule {}

@@ -11,6 +11,11 @@ import { offeredKeysOf } from '../rule/noted-changes';
 import { findAppsWithHaltedCandidate } from '../rule/rollout-holders.rules';
 import { stepWindow } from '../rule/window-step.rules';
 import type { WindowLedger } from '../rule/window-step.rules';
+import { isActive } from '../../../content/write-gate/rollout.rules';
+import { qualifyApp } from '../../instances/consumers.rules';
+import { isFailingLately } from '../../judging/failures.rules';
+import { RolloutLedgers } from '../../rollouts/conductor/rollout-ledgers';
+import { listParts } from '../../rollouts/conductor/rollout-parts';
 import { reportMs, workingAppsOf } from '../rule/window.rules';
 import type { HealthWindow, Transition } from '../rule/window.rules';
 import type { HealthWindowEntity } from '../log/health.entity';
@@ -68,6 +73,7 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     private readonly changes: RecentChanges,
     private readonly survey: WindowSurvey,
     private readonly restarts: RestartSurvey,
+    private readonly rolloutLedgers: RolloutLedgers,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -117,10 +123,24 @@ export class WindowConductor implements LeaderTask, OnModuleInit {
     return Object.fromEntries(windows.map(([id, window]) => [id, window && this.#workingAppsIn(id, window)]));
   }
 
-  /** Omits the apps that may still use a halted candidate, whose good work says nothing about the published values. */
+  /**
+   * Omits the apps whose instances fail with a rollout's candidate, or may still use a halted one. A window does not
+   * judge those instances, so the good work of the others could hide their failures.
+   */
   #workingAppsIn(projectId: string, window: HealthWindow): readonly string[] {
+    const { state, now } = this.consensus;
+    // The rollouts in which the project takes part: its own, and those of the shared configs that it links.
+    const running = listParts(state, projectId).filter(({ rollout }) => isActive(rollout));
+    const hasFailingHolders = (app: string): boolean =>
+      running.some(({ rollout, consumerName }) =>
+        this.rolloutLedgers
+          .scorecardsOf(rollout)
+          .some((scorecard) => scorecard.app === qualifyApp(consumerName, app) && isFailingLately(scorecard)),
+      );
     const known = this.#stateByProject.get(projectId);
-    return workingAppsOf(window, this.consensus.now).filter((app) => !known?.appsWithHaltedCandidate.has(app));
+    return workingAppsOf(window, now).filter(
+      (app) => !hasFailingHolders(app) && !known?.appsWithHaltedCandidate.has(app),
+    );
   }
 
   #localWindows(projectIds: readonly string[]): LiveWindows {

@@ -92,7 +92,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
     priorFailures: findPriorFailures(context),
     hasNewChange: runningIndexes.some((index) => !previous.runningIndexes.includes(index)),
   };
-  const latestWork = stepLatestWork(previous.latestWork, step, context);
+  const latestWork = stepLatestWork(previous.latestWork, step.newWork, context);
   const recentCounts = stepRecentCounts(previous.recentCounts, step.newWork, context);
   const allTracks = stepTracks(previous.tracks, context, view, step);
   // The good work of the other instances proves no recovery while one still fails, or is down.

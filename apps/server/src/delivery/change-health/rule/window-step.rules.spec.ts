@@ -394,17 +394,6 @@ describe('rollouts', () => {
     expect(statesOf(bad)).toEqual(['worse']);
   });
 
-  it('lists an app as working only while its holders work well', () => {
-    publishWithErrors(0, 100);
-    project.hasCandidate = true;
-    project.errorShare = 0.3;
-    project.run(15);
-    expect(workingAppsOf(project.ledger!.window, project.now)).toEqual([]);
-    project.errorShare = 0;
-    project.run(15);
-    expect(workingAppsOf(project.ledger!.window, project.now)).toEqual(['web']);
-  });
-
   it('finds damage that begins after a rollout has finished', () => {
     project.hasCandidate = true;
     project.run(60);

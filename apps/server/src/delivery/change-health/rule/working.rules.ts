@@ -8,15 +8,15 @@ import { minSampleSize } from '../../judging/baseline.rules';
 import { hasMostlyFailed } from '../../judging/failures.rules';
 import { replacementMs } from '../../judging/losses.rules';
 import { instancesOf, silentAfterMs } from '../../judging/process.rules';
-import { addCounters, countSuccesses, signalsIn } from '../../judging/work.rules';
+import { addCounters, countSuccesses } from '../../judging/work.rules';
 import { findAffectedInstances } from './affected-instances.rules';
 import type { RecentCounts } from './affected-instances.rules';
 import type { AppContext } from './app-context.rules';
 import { hasLeftCleanly } from './app-view.rules';
 import { sumCountedWork } from './counted-work.rules';
 import type { AppProcess } from './running-values.rules';
-import { countsRequests, scoreWork, sumRequests } from './samples.rules';
-import type { NewWork, StepWork } from './samples.rules';
+import { countsRequests, sumRequests } from './samples.rules';
+import type { NewWork } from './samples.rules';
 import { isOngoing, maxPauseMs, minProofMs, recentWorkMs, reportMs } from './window.rules';
 import type { Gate, UntestedChange } from './window.rules';
 
@@ -39,22 +39,15 @@ export interface LatestWork {
 
 export const noLatestWork: LatestWork = { failingInstances: new Map(), goodCount: 0, total: noCounters };
 
-export function stepLatestWork(previous: LatestWork, step: StepWork, context: AppContext): LatestWork {
-  const { newWork } = step;
+export function stepLatestWork(previous: LatestWork, newWork: readonly NewWork[], context: AppContext): LatestWork {
   const failingInstances = stepFailingInstances(previous.failingInstances, newWork, context);
-  if (failingInstances.size > 0 || areHoldersFailing(step, context)) return { ...noLatestWork, failingInstances };
+  if (failingInstances.size > 0) return { ...noLatestWork, failingInstances };
   const total = newWork.map(({ work }) => work).reduce(addCounters, previous.total);
   const good = newWork.filter(({ isBehind, work }) => !isBehind && countSuccesses([work]) > 0);
   if (good.length === 0) return { ...previous, failingInstances, total };
   const goodCount = previous.goodCount + countSuccesses(good.map(({ work }) => work));
   const workedAt = goodCount >= minSampleSize ? Math.max(...good.map(({ at }) => at)) : undefined;
   return { failingInstances, goodCount, workedAt, total };
-}
-
-/** Work with a rollout's candidate raises no suspicion here, so the good work of other instances could hide its failures. */
-function areHoldersFailing({ newWork, judgedWork }: StepWork, { app }: AppContext): boolean {
-  const ofHolders = newWork.filter((item) => !judgedWork.includes(item));
-  return signalsIn(ofHolders.map(({ work }) => work)).some((signal) => scoreWork(signal, ofHolders, app).shortfall > 0);
 }
 
 /** Returns the instances that have failed to start, or have crashed. */
