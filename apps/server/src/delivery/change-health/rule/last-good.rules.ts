@@ -89,8 +89,8 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
   const keepUntested = (change: UntestedChange): UntestedChange | [] => {
     if (isSuspectIn(app, change)) return change;
-    if (change.index <= fixIndex && !change.isPending && hasWorked(change, context)) return [];
     if (awaitsSuccessor(change, context)) return change;
+    if (change.index <= fixIndex && !change.isPending && hasWorked(change, context)) return [];
     if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
     if (signsSince !== undefined || change.isPending) return change;
     const ageMs = now - (change.restartedAt ?? change.at);

@@ -185,6 +185,19 @@ describe('a change that agents apply', () => {
     expect(project.transitions).toMatchObject([{}, { kind: 'recovered' }, { failure: { suspects: [bad] } }]);
   });
 
+  it('does not join the last good values before its fix has worked', () => {
+    const bad = publish(5);
+    restart(instances[0], bad);
+    project.run(15);
+    instances[0].service.shares = { errors: 1 };
+    project.run(30);
+    restart(instances[0], project.publish());
+    instances[0].service.isIdle = true;
+    project.run(100);
+    expect(project.healthOf(bad)?.state).toBe('recovered');
+    expect([...findLastGoodIndexes(project.ledger!.window, 'web')]).toEqual([['checkout', bad - 1]]);
+  });
+
   it('recovers without an instance that has crashed, and was then removed', () => {
     const bad = publish(5);
     const { agent, service } = instances[0];
