@@ -87,10 +87,13 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   );
   // The values that have ended a failure are good, so the next Restore does not undo that fix.
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
+  const isPartOfFix = (change: UntestedChange): boolean =>
+    change.index <= fixIndex && !change.isPending && hasWorked(change, context);
   const keepUntested = (change: UntestedChange): UntestedChange | [] => {
     if (isSuspectIn(app, change)) return change;
-    if (awaitsSuccessor(change, context)) return change;
-    if (change.index <= fixIndex && !change.isPending && hasWorked(change, context)) return [];
+    const successor = findAwaitedSuccessor(change, context);
+    if (isPartOfFix(successor ?? change)) return [];
+    if (successor) return change;
     if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
     if (signsSince !== undefined || change.isPending) return change;
     const ageMs = now - (change.restartedAt ?? change.at);
@@ -107,9 +110,12 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
 }
 
 /** A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it. */
-function awaitsSuccessor({ index, keys }: UntestedChange, { window, app, untested }: AppContext): boolean {
+function findAwaitedSuccessor(
+  { index, keys }: UntestedChange,
+  { window, app, untested }: AppContext,
+): UntestedChange | undefined {
   const successor = untested.find((later) => later.index > index && later.keys.some((key) => keys.includes(key)));
-  if (!successor) return false;
+  if (!successor) return undefined;
   const wasSuspect = app.failures.some(
     (failure) => failure.suspects.includes(index) && (failure.recoveredAt ?? Infinity) >= successor.at,
   );
@@ -117,7 +123,7 @@ function awaitsSuccessor({ index, keys }: UntestedChange, { window, app, unteste
   const wasReplacedDuringSigns =
     !successor.isPending &&
     window.keys.some(({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at);
-  return wasSuspect || wasReplacedDuringSigns;
+  return wasSuspect || wasReplacedDuringSigns ? successor : undefined;
 }
 
 function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: number): boolean {
