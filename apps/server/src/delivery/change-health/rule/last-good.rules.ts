@@ -87,13 +87,16 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   );
   // The values that have ended a failure are good, so the next Restore does not undo that fix.
   const fixIndex = Math.max(0, ...app.failures.filter(affectsWholeApp).map(({ recoveredAfter = 0 }) => recoveredAfter));
-  const isPartOfFix = (change: UntestedChange): boolean =>
-    change.index <= fixIndex && !change.isPending && hasWorked(change, context);
-  const keepUntested = (change: UntestedChange): UntestedChange | [] => {
-    if (isSuspectIn(app, change)) return change;
-    const successor = findAwaitedSuccessor(change, context);
-    if (isPartOfFix(successor ?? change)) return [];
-    if (successor) return change;
+  /** `later` has the newer changes that stay untested, oldest first. */
+  const keepUntested = (change: UntestedChange, later: readonly UntestedChange[]): UntestedChange | [] => {
+    const successor = untested.find(
+      ({ index, keys }) => index > change.index && keys.some((key) => change.keys.includes(key)),
+    );
+    const untestedSuccessor = later.find(({ index }) => index === successor?.index);
+    // A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it.
+    if (isSuspectIn(app, change) || (untestedSuccessor && wasSuspectAt(change, untestedSuccessor, app))) return change;
+    if (change.index <= fixIndex && !change.isPending && hasWorked(change, context)) return [];
+    if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return change;
     if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
     if (signsSince !== undefined || change.isPending) return change;
     const ageMs = now - (change.restartedAt ?? change.at);
@@ -105,26 +108,21 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
   return {
     app: app.app,
     index: Math.max(lastGoodOf(window, app.app).index, examined?.index ?? 0, fixIndex),
-    untested: addUntested(untested, unlisted).flatMap(keepUntested),
+    untested: addUntested(untested, unlisted).reduceRight<readonly UntestedChange[]>(
+      (later, change) => [keepUntested(change, later), later].flat(),
+      [],
+    ),
   };
 }
 
-/** A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it. */
-function findAwaitedSuccessor(
-  { index, keys }: UntestedChange,
-  { window, app, untested }: AppContext,
-): UntestedChange | undefined {
-  const successor = untested.find((later) => later.index > index && later.keys.some((key) => keys.includes(key)));
-  if (!successor) return undefined;
-  const wasSuspect = app.failures.some(
-    (failure) => failure.suspects.includes(index) && (failure.recoveredAt ?? Infinity) >= successor.at,
-  );
-  // While the successor is pending, the app's work is that of the change itself.
-  const wasReplacedDuringSigns =
-    !successor.isPending &&
-    window.keys.some(({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at);
-  return wasSuspect || wasReplacedDuringSigns ? successor : undefined;
-}
+/** Returns whether the change was the suspect of a failure that had not ended when its successor was made. */
+const wasSuspectAt = ({ index }: UntestedChange, successor: UntestedChange, { failures }: WatchedApp): boolean =>
+  failures.some(({ suspects, recoveredAt = Infinity }) => suspects.includes(index) && recoveredAt >= successor.at);
+
+/** While the successor is pending, the app's work is that of the change itself, which can then prove it. */
+const wasReplacedDuringSigns = ({ keys }: UntestedChange, successor: UntestedChange, window: HealthWindow): boolean =>
+  !successor.isPending &&
+  window.keys.some(({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at);
 
 function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: number): boolean {
   const { count, healthyMs } = sumCountedWork(work, change, { from: change.at, to: until });
