@@ -43,10 +43,14 @@ it('keeps the order of the loads if an earlier report arrives late', () => {
   expect(record([0, 1, 0], [9_000, 2, 0], [9_100, 1, 8_900])).toEqual([load(1, 0), load(2, 9_000)]);
 });
 
-it('keeps the last five loads', () => {
-  const reports = [1, 2, 3, 4, 5, 6].map((index): Report => [index * 10_000, index, 0]);
+it.each([
+  ['that were in effect in the last ten minutes', 250_000, 4],
+  ['up to a limit', 10_000, 20],
+])('keeps the loads %s', (_name, intervalMs, count) => {
+  const reports = Array.from({ length: 30 }, (_, n): Report => [n * intervalMs, n + 1, 0]);
 
-  expect(record(...reports).map(({ index }) => index)).toEqual([2, 3, 4, 5, 6]);
+  const indexes = record(...reports).map(({ index }) => index);
+  expect([indexes.length, indexes.at(-1)]).toEqual([count, 30]);
 });
 
 it('unites the lists of two nodes', () => {

@@ -25,7 +25,9 @@ export interface ServiceReport extends Pick<Load, 'index' | 'candidates'> {
   readonly stopAgeMs?: number | undefined;
 }
 
-const maxLoads = 5;
+const maxLoads = 20;
+/** A node remembers an ended process for this long, and its load shows whether the agent ordered that end. */
+const memoryMs = 600_000;
 /** A node derives times from ages, so they are late by the time that a report was under way. */
 const toleranceMs = 1_000;
 
@@ -44,7 +46,9 @@ function combine(older: Load, newer: Load): Load {
 function addLoad(loads: readonly Load[], load: Load): readonly Load[] {
   const known = loads.findLast((other) => isSameLoad(other, load));
   const others = loads.filter((other) => other !== known);
-  return [...others, known ? combine(known, load) : load].sort((a, b) => a.at - b.at).slice(-maxLoads);
+  const sorted = [...others, known ? combine(known, load) : load].sort((a, b) => a.at - b.at);
+  const lastOldPosition = sorted.findLastIndex(({ at }) => at < load.at - memoryMs);
+  return sorted.slice(Math.max(0, lastOldPosition)).slice(-maxLoads);
 }
 
 /** Unites two nodes' lists. Where they describe the same load, `newer` has its current values. */
