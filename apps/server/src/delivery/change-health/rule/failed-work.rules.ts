@@ -247,7 +247,7 @@ function countGoodEvents({ signal, group }: Scorecard, { app }: AppContext, { ne
 
 const isCold = ({ process, from, at }: NewWork): boolean => mayBeCold(process, { from, to: at });
 
-const hasWarmFailure = (signal: string, { app }: AppContext, { judgedWork }: TrackStep): boolean =>
+export const hasWarmFailure = (signal: string, { app }: AppContext, { judgedWork }: TrackStep): boolean =>
   scoreWork(
     signal,
     judgedWork.filter((item) => !isCold(item)),

@@ -21,6 +21,7 @@ import { earliestOf } from './evidence.rules';
 import {
   findFailedWork,
   findPriorFailures,
+  hasWarmFailure,
   inheritedSuspicionOf,
   isDeteriorating,
   isSuspectedNow,
@@ -106,7 +107,7 @@ export function judgeApp(input: AppContext, previous: AppLedger): JudgedApp {
   const tracks = hasRecovered ? allTracks.filter(isDeteriorating) : allTracks;
   const judged = hasRecovered ? recovered : judgeSymptoms(context, view, tracks, step);
 
-  const failures = judged.failures.map((failure) => withRecoveryStart(failure, streaks, context));
+  const failures = judged.failures.map((failure) => withRecoveryStart(failure, streaks, context, step));
   const next = { ...context, app: { ...judged, failures, workedAt: latestWork.workedAt } };
   const isSuspected =
     tracks.some((track) => isSuspectedNow(track, view)) || inheritedSuspicionOf(context) !== undefined;
@@ -132,11 +133,17 @@ function findRunningIndexes(known: readonly number[], step: StepWork, context: A
   return indexesOf(loaded.filter(hasBegun));
 }
 
-/** Notes whether the failure seems to be over. If it returns, the changes that have arrived since are suspects too. */
-function withRecoveryStart(failure: Failure, streaks: Streaks, context: AppContext): Failure {
+/**
+ * Notes whether the failure seems to be over. If it returns, and not with a cold start, the changes that have arrived
+ * since are suspects too.
+ */
+function withRecoveryStart(failure: Failure, streaks: Streaks, context: AppContext, step: TrackStep): Failure {
   if (!isOngoing(failure)) return failure;
   const recoveringSince = streaks.get(failure.signal)?.since;
-  const hasReturned = failure.recoveringSince !== undefined && recoveringSince === undefined;
+  const hasReturned =
+    recoveringSince === undefined &&
+    failure.recoveringSince !== undefined &&
+    hasWarmFailure(failure.signal, context, step);
   return { ...(hasReturned ? withLaterSuspects(failure, context) : failure), recoveringSince };
 }
 

@@ -349,6 +349,15 @@ describe('a cold start', () => {
     expect(statesOf(publishWithErrors(1, 30))).toEqual(['worse']);
   });
 
+  it('makes no change a suspect by interrupting a recovery', () => {
+    publishWithErrors(1, 40);
+    publishWithErrors(0, 12);
+    publishWithErrors(0, 1);
+    deploy();
+    project.run(60);
+    expect(project.transitions).toMatchObject([{ kind: 'worsened' }, { kind: 'recovered' }]);
+  });
+
   it('does not date the failure of a change that follows it without a pause', () => {
     publishWithErrors(0, 100);
     deploy();
