@@ -179,7 +179,8 @@ export class WatchedProject {
   #step(): void {
     const { now, window, ledger, hasGap, failedRestarts, rolloutStartedAt } = this;
     const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
-    const evidence = { now, processes, hasGap, failedRestarts, rolloutStartedAt };
+    const candidateKeys = this.hasCandidate ? ['checkout'] : [];
+    const evidence = { now, processes, hasGap, failedRestarts, rolloutStartedAt, candidateKeys };
     const changes = this.noted.list(now);
     const step = stepWindow({ window, ledger, changes, appliedIndex: this.#appliedIndex, evidence });
     this.#appliedIndex += step.writes.length;

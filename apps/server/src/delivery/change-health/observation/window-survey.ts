@@ -11,6 +11,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { PeerNetwork } from '../../../storage/consensus/peers/peer-network';
 import { ProcessRegistry } from '../../instances/process-registry';
 import { processKeyOf } from '../../judging/process.rules';
+import { isActive } from '../../../content/write-gate/rollout.rules';
 import { listParts } from '../../rollouts/conductor/rollout-parts';
 import { newLeaderMs, RolloutSurvey } from '../../rollouts/conductor/rollout-survey';
 import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
@@ -118,12 +119,16 @@ export class WindowSurvey implements OnModuleInit {
     return { now, processes: merged, hasGap: hasGap || rest.hasGap, ...logged };
   }
 
-  #loadLoggedEvidence(projectId: string): Pick<WindowEvidence, 'failedRestarts' | 'rolloutStartedAt'> {
+  #loadLoggedEvidence(
+    projectId: string,
+  ): Pick<WindowEvidence, 'failedRestarts' | 'rolloutStartedAt' | 'candidateKeys'> {
     const { state } = this.consensus;
-    const startTimes = listParts(state, projectId).map(({ rollout }) => Date.parse(rollout.startedAt));
+    const parts = listParts(state, projectId);
+    const startTimes = parts.map(({ rollout }) => Date.parse(rollout.startedAt));
     return {
       failedRestarts: findFailedRestarts(loadProjectTurns(state, projectId)),
       rolloutStartedAt: startTimes.length > 0 ? Math.max(...startTimes) : undefined,
+      candidateKeys: parts.filter(({ rollout }) => isActive(rollout)).flatMap(({ keys }) => keys),
     };
   }
 

@@ -70,6 +70,8 @@ export interface WindowEvidence {
   readonly failedRestarts?: readonly FailedRestart[];
   /** When the project's newest rollout began, which may have been halted since. */
   readonly rolloutStartedAt?: number | undefined;
+  /** The configs that running rollouts give a candidate. */
+  readonly candidateKeys?: readonly string[] | undefined;
   /** Whether reports may be missing, as when a node is unreachable or the leader is new. */
   readonly hasGap: boolean;
 }

@@ -95,11 +95,12 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
     const untestedSuccessor = later.find(({ index }) => index === successor?.index);
     // A doubtful change that was replaced stays untested with its successor. Restore would otherwise return to it.
     if (isSuspectIn(app, change) || (untestedSuccessor && wasSuspectAt(change, untestedSuccessor, app))) return change;
+    if (isHiddenByFix(change, context)) return { ...change, hiddenUntil: now };
     if (change.index <= fixIndex && !change.isPending && hasWorked(change, context)) return [];
     if (untestedSuccessor && wasReplacedDuringSigns(change, untestedSuccessor, window)) return change;
     if (hasDoneGoodWork(change, app, signsSince ?? now)) return [];
     if (signsSince !== undefined || change.isPending) return change;
-    const ageMs = now - (change.restartedAt ?? change.at);
+    const ageMs = now - (change.hiddenUntil ?? change.restartedAt ?? change.at);
     if (ageMs >= minTestMs && isUpWithoutCounts(context)) return [];
     return ageMs < watchMs ? change : endWatch(change, context);
   };
@@ -119,19 +120,24 @@ export function advanceLastGood(context: AppContext, signsSince: number | undefi
 const wasSuspectAt = ({ index }: UntestedChange, successor: UntestedChange, { failures }: WatchedApp): boolean =>
   failures.some(({ suspects, recoveredAt = Infinity }) => suspects.includes(index) && recoveredAt >= successor.at);
 
+/** A staged fix ends a failure while the suspect is still the published value, which a halt brings back. */
+const isHiddenByFix = ({ index, keys }: UntestedChange, { app, candidateKeys = [] }: AppContext): boolean =>
+  keys.some((key) => candidateKeys.includes(key)) && app.failures.some(({ suspects }) => suspects.includes(index));
+
 /** While the successor is pending, the app's work is that of the change itself, which can then prove it. */
 const wasReplacedDuringSigns = ({ keys }: UntestedChange, successor: UntestedChange, window: HealthWindow): boolean =>
   !successor.isPending &&
   window.keys.some(({ key, replacedDuringSigns }) => keys.includes(key) && replacedDuringSigns?.to === successor.at);
 
 function hasDoneGoodWork(change: UntestedChange, { work }: WatchedApp, until: number): boolean {
-  const { count, healthyMs } = sumCountedWork(work, change, { from: change.at, to: until });
+  const { count, healthyMs } = sumCountedWork(work, change, { from: change.hiddenUntil ?? change.at, to: until });
   return count >= minSampleSize && healthyMs >= minTestMs;
 }
 
 /** A change can arrive just before a recovery that an earlier one has brought, and fail afterwards. */
 const hasWorked = (change: UntestedChange, context: AppContext): boolean =>
-  isUpWithoutCounts(context) || sumCountedWork(context.app.work, change, { from: change.at, to: Infinity }).count > 0;
+  isUpWithoutCounts(context) ||
+  sumCountedWork(context.app.work, change, { from: change.hiddenUntil ?? change.at, to: Infinity }).count > 0;
 
 /** An app that counts no requests only has to stay up, because more evidence will never come. */
 const isUpWithoutCounts = (context: AppContext): boolean =>

@@ -403,6 +403,16 @@ describe('rollouts', () => {
     expect(statesOf(bad)).toEqual(['worse']);
   });
 
+  it('suspects a change again when the rollout of its fix is halted', () => {
+    const bad = publishWithErrors(1, 40);
+    Object.assign(project, { hasCandidate: true, rolloutStartedAt: project.now, errorShare: 0 });
+    project.run(200);
+    expect(statesOf(bad)).toEqual(['recovered']);
+    Object.assign(project, { hasCandidate: false, errorShare: 1 });
+    project.run(200);
+    expect(project.transitions.at(-1)).toMatchObject({ kind: 'worsened', failure: { suspects: [bad] } });
+  });
+
   it('finds damage that begins after a rollout has finished', () => {
     project.hasCandidate = true;
     project.run(60);

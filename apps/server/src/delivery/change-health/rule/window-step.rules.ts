@@ -283,7 +283,7 @@ function selectReadChanges(
 /** Judges each app of the window, and then updates what is known about each changed config. */
 function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], evidence: WindowEvidence): WindowLedger {
   const { watchedSince } = ledger;
-  const { now } = evidence;
+  const { candidateKeys, now } = evidence;
   // This drops the project's recent changes that precede the window, and adds the window's last one if it is missing.
   const changes = windowChangesOf(ledger.window, recent);
   const followed = withFollowers(ledger.window, changes, evidence.processes);
@@ -308,7 +308,7 @@ function stepLedger(ledger: WindowLedger, recent: readonly NotedChange[], eviden
   const judged = inputs.map(({ previous, poolStarts, ...input }) => {
     const { app, processes } = input;
     const restarts = window.restarts?.filter((it) => it.app === app.app && now - it.lastAt < watchMs) ?? [];
-    const context = { ...input, window, changes, restarts, watchedSince, now };
+    const context = { ...input, window, changes, restarts, candidateKeys, watchedSince, now };
     const result = judgeApp(context, { ...previous, poolStarts });
     // When the app began to show signs of a failure. An undo can end a suspicion between two steps, so the previous
     // step's suspicion counts too.

@@ -81,6 +81,8 @@ export interface UntestedChange extends NotedChange {
   readonly isPending?: true | undefined;
   /** When such a restart first used it. */
   readonly restartedAt?: number | undefined;
+  /** For a suspect, the last time that a rollout's candidate replaced it. Earlier work does not count in its favor. */
+  readonly hiddenUntil?: number | undefined;
 }
 
 /** The last good values of an app: the published values up to a log index, without the untested changes. */
