@@ -15690,6 +15690,9 @@ components:
         exits:
           type: boolean
           description: True if the client's own process exits in order to restart.
+        unready:
+          type: boolean
+          description: True if the service is not ready, so that its restart costs no capacity.
       required:
         - app
         - instance
@@ -21995,6 +21998,9 @@ components:
           items:
             type: string
           x-nullable: true
+        unready:
+          type: boolean
+          description: True while the service of a client that takes turns is not ready.
         uptimeMs:
           type: integer
           minimum: 0
@@ -22073,6 +22079,9 @@ components:
         takesTurns:
           type: boolean
           description: True if it restarts its service by itself, in turns with the other instances.
+        unready:
+          type: boolean
+          description: True if it takes turns, and its service is not ready for requests.
       required:
         - app
         - instance
@@ -22120,6 +22129,24 @@ components:
         - pendingCount
         - instanceCount
         - instances
+    RestartBlockerDto:
+      type: object
+      properties:
+        instance:
+          type: string
+          example: web-3
+          description: Untrusted text.
+        reason:
+          type: string
+          enum:
+            - unready
+            - failed
+            - left
+          example: unready
+          description: With `unready`, it is connected but not ready. With `failed`, its restart has failed, and it is not back. With `left`, it has shut down in its turn.
+      required:
+        - instance
+        - reason
     RestartStopDto:
       type: object
       properties:
@@ -22185,7 +22212,15 @@ components:
             format: int64
           example:
             - 42
-          description: The log indexes of the published changes that the current turns try, newest first. After a stop, only those that the restarts stopped for.
+          description: The log indexes of the published changes that the current turns try, newest first. After a stop, only those that the restarts first stopped for.
+        laterChanges:
+          type: array
+          items:
+            type: integer
+            format: int64
+          example:
+            - 44
+          description: After a stop, the latest change of each config that has changed since, newest first.
         doneCount:
           type: integer
           example: 3
@@ -22206,6 +22241,11 @@ components:
           type: array
           items:
             type: string
+        blockers:
+          description: The first ten unavailable instances that the restarts wait for, or that have failed and are not back.
+          type: array
+          items:
+            $ref: "#/components/schemas/RestartBlockerDto"
         stop:
           description: Why the restarts have stopped.
           allOf:

@@ -2,6 +2,21 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { AppLocationDto } from './consumer.dto';
 
 const stopKinds = ['exit', 'unhealthy', 'reload', 'start', 'gone', 'loop', 'worse'] as const;
+const blockerReasons = ['unready', 'failed', 'left'] as const;
+
+export class RestartBlockerDto {
+  @ApiProperty({ example: 'web-3', description: 'Untrusted text.' })
+  readonly instance: string;
+
+  @ApiProperty({
+    enum: blockerReasons,
+    example: 'unready',
+    description:
+      'With `unready`, it is connected but not ready. With `failed`, its restart has failed, and it is not back. With ' +
+      '`left`, it has shut down in its turn.',
+  })
+  readonly reason: (typeof blockerReasons)[number];
+}
 
 class RestartStopDto {
   @ApiProperty({ example: 'web-3', description: 'Untrusted text.' })
@@ -40,9 +55,17 @@ export class AppRestartsDto extends AppLocationDto {
     example: [42],
     description:
       'The log indexes of the published changes that the current turns try, newest first. After a stop, only those ' +
-      'that the restarts stopped for.',
+      'that the restarts first stopped for.',
   })
   readonly changes: readonly number[];
+
+  @ApiPropertyOptional({
+    type: 'array',
+    items: { type: 'integer', format: 'int64' },
+    example: [44],
+    description: 'After a stop, the latest change of each config that has changed since, newest first.',
+  })
+  readonly laterChanges?: readonly number[];
 
   @ApiProperty({ type: 'integer', example: 3, description: 'The instances that have restarted, and are healthy.' })
   readonly doneCount: number;
@@ -55,6 +78,13 @@ export class AppRestartsDto extends AppLocationDto {
 
   @ApiProperty({ type: [String], description: 'The first ten instances that hold a turn. Untrusted text.' })
   readonly instances: readonly string[];
+
+  @ApiPropertyOptional({
+    type: [RestartBlockerDto],
+    description:
+      'The first ten unavailable instances that the restarts wait for, or that have failed and are not back.',
+  })
+  readonly blockers?: readonly RestartBlockerDto[];
 
   @ApiPropertyOptional({ type: RestartStopDto, description: 'Why the restarts have stopped.' })
   readonly stop?: RestartStopDto;

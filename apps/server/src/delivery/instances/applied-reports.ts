@@ -16,7 +16,7 @@ import { toServiceReport } from './service-report.dto';
 
 /**
  * Accepts instances' reports of the changes they have applied. Reports use the project's API key and pass the same
- * admission checks as reads, except for a goodbye. Those with pending configs or a service do not count against the rate limit.
+ * admission checks as reads, except for a goodbye. Those about a restart do not count against the rate limit.
  */
 @Injectable()
 export class AppliedReportsService {
@@ -32,7 +32,7 @@ export class AppliedReportsService {
     const { app, instance, client = '', leaving = false } = dto;
     const apiKey = String(request.headers['x-api-key'] ?? '');
     // Every instance of an app that restarts for a change sends these, and they must not use up the limit for its reads.
-    const isRateLimited = !dto.unreadKeys?.length && !dto.service;
+    const isRateLimited = !dto.unreadKeys?.length && !dto.service && dto.unready === undefined;
     // A rollout counts an instance without a goodbye as lost, so a goodbye must get through even during an election.
     if (!leaving || this.apiKeys.grantOf(apiKey) === undefined)
       await this.admission.admit(request, apiKey, { isRateLimited });
@@ -57,6 +57,7 @@ export class AppliedReportsService {
       ...(problem && { problem }),
       ...(failures.length > 0 && { failures }),
       ...(unreadKeys.length > 0 && { unreadKeys, uptimeMs: dto.uptimeMs }),
+      ...(dto.unready && { unready: true as const }),
       ...(baseline && { baseline }),
       ...(hasUnusableMetrics(request.headers) && { hasUnusableMetrics: true }),
     };

@@ -8,7 +8,7 @@ import type { InstanceDto } from './instances.dto';
 /** The fields of a listed instance that show the progress of its restart. */
 export type ListedInstance = Pick<
   InstanceDto,
-  'app' | 'instance' | 'appliedIndex' | 'lost' | 'problem' | 'takesTurns' | 'unreadKeys'
+  'app' | 'instance' | 'appliedIndex' | 'lost' | 'problem' | 'takesTurns' | 'unreadKeys' | 'unready'
 >;
 
 /** One node's view of a project's clients. Sent between nodes. */

@@ -15,7 +15,7 @@ export interface InstanceStream {
 }
 
 /** The parts of an instance's latest report that describe which values it does not use. */
-interface Faults extends Pick<SeenInstance, 'problem' | 'failures' | 'unreadKeys'> {
+interface Faults extends Pick<SeenInstance, 'problem' | 'failures' | 'unreadKeys' | 'unready'> {
   readonly baseline?: Counters | undefined;
 }
 
@@ -171,7 +171,7 @@ export class InstanceRegistry {
     this.#prune(projectId);
     return [...(this.#byProject.get(projectId)?.values() ?? [])].map((entry) => {
       const { app, instance, client, sdk, connectedSince, stream, reportedIndex, keys, faults } = entry;
-      const { problem, failures, unreadKeys: allUnreadKeys = [], baseline } = faults ?? {};
+      const { problem, failures, unreadKeys: allUnreadKeys = [], unready, baseline } = faults ?? {};
       const unreadKeys = configKeys?.filter((key) => allUnreadKeys.includes(key)) ?? allUnreadKeys;
       const lifetime = { pool: entry.traits?.pool, startedAt: entry.firstSeenAt, lastSeenAt: this.now() };
       const isShortLived = !isLongRunning(lifetime);
@@ -197,6 +197,7 @@ export class InstanceRegistry {
         ...(doesWork([baseline]) && { hasWork: true as const }),
         ...(isShortLived && { isShortLived }),
         ...(entry.traits?.takesTurns && { takesTurns: true as const }),
+        ...(entry.traits?.takesTurns && unready && { unready }),
         ...(presence === 'lost' && entry.traits?.handlesSigterm && { handlesSigterm: true as const }),
         ...(configKeys?.every((key) => keys?.has(key) === false) && { ignoresKey: true as const }),
       };

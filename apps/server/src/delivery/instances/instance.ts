@@ -53,6 +53,8 @@ export interface SeenInstance extends InstanceIdentity {
   readonly isShortLived?: true;
   /** Set if it restarts its service in turns. */
   readonly takesTurns?: true;
+  /** Set if it takes turns, and has reported that its service is not ready. */
+  readonly unready?: true;
   /** Set if it is lost, although SIGTERM would have started an orderly shutdown. */
   readonly handlesSigterm?: true;
   /** Set if the list was requested for configs that the instance does not watch. */

@@ -149,6 +149,11 @@ export class AppliedDto {
   @ReportedKeysProperty('The configs that the process read only at startup, and whose value has changed since.')
   readonly unreadKeys?: readonly string[];
 
+  @ApiPropertyOptional({ description: 'True while the service of a client that takes turns is not ready.' })
+  @IsOptional()
+  @IsBoolean()
+  readonly unready?: boolean;
+
   @ApiPropertyOptional({
     type: 'integer',
     minimum: 0,
@@ -250,6 +255,9 @@ export class InstanceDto extends AppLocationDto {
 
   @ApiPropertyOptional({ description: 'True if it restarts its service by itself, in turns with the other instances.' })
   readonly takesTurns?: boolean;
+
+  @ApiPropertyOptional({ description: 'True if it takes turns, and its service is not ready for requests.' })
+  readonly unready?: boolean;
 }
 
 export class PendingRestartDto extends AppLocationDto {

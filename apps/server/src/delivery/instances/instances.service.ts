@@ -40,6 +40,7 @@ export interface AppliedReport extends InstanceIdentity {
   readonly problem?: string;
   readonly failures?: readonly ValueFailure[];
   readonly unreadKeys?: readonly string[];
+  readonly unready?: true;
   readonly uptimeMs?: number | undefined;
   readonly baseline?: Counters;
   readonly hasUnusableMetrics?: boolean;
@@ -374,6 +375,7 @@ function mergeViews(
       problem,
       failures,
       takesTurns,
+      unready,
       handlesSigterm,
     }) => ({
       projectId,
@@ -389,6 +391,7 @@ function mergeViews(
       ...(problem !== undefined && { problem }),
       ...(failures && { failures }),
       ...(takesTurns && { takesTurns }),
+      ...(unready && { unready }),
       ...(handlesSigterm && { handlesSigterm }),
       unreadKeys: pendingKeysIn({ app, instance }),
     }),

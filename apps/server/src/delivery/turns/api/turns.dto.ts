@@ -86,6 +86,11 @@ export class TurnAskDto extends TurnClientDto {
   @IsOptional()
   @IsBoolean()
   readonly exits?: boolean;
+
+  @ApiPropertyOptional({ description: 'True if the service is not ready, so that its restart costs no capacity.' })
+  @IsOptional()
+  @IsBoolean()
+  readonly unready?: boolean;
 }
 
 export class TurnDto {
