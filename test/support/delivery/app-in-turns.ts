@@ -1,12 +1,17 @@
 // Drives the pure rules of restart turns, for their unit tests.
 import type { AppRestartsDto } from '../../../apps/server/src/delivery/instances/app-restarts.dto';
+import type { ListedInstance } from '../../../apps/server/src/delivery/instances/connections.rules';
 import type { HeldCandidate } from '../../../apps/server/src/delivery/instances/loads.rules';
 import type { AppWork } from '../../../apps/server/src/delivery/turns/rule/gate.rules';
-import { classifyChanges, decide, findChanges } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
+import {
+  classifyChanges,
+  decide,
+  findChanges,
+  needsDrain,
+} from '../../../apps/server/src/delivery/turns/rule/grant.rules';
 import type { Ask, ChangeOrigin, Decision } from '../../../apps/server/src/delivery/turns/rule/grant.rules';
 import { HolderWatch } from '../../../apps/server/src/delivery/turns/rule/holder-watch';
 import { describeRestarts } from '../../../apps/server/src/delivery/turns/rule/progress.rules';
-import type { ListedInstance } from '../../../apps/server/src/delivery/turns/rule/progress.rules';
 import { recordGoodbye, recordResult } from '../../../apps/server/src/delivery/turns/rule/result.rules';
 import type { Result } from '../../../apps/server/src/delivery/turns/rule/result.rules';
 import { noTurns, withoutReleased } from '../../../apps/server/src/delivery/turns/rule/turn.rules';
@@ -25,6 +30,11 @@ export class App implements CurrentValues {
   index = 10;
   /** By default, change health is off. */
   work: AppWork = { provenIndex: Infinity };
+  /** The instances that the survey for an ask finds. */
+  connected: readonly ListedInstance[] = Array.from('abcdefgh', (name) => listed(name));
+  isSurveyComplete = true;
+  /** Whether the latest asker would drain in its turn. */
+  drains = false;
   readonly #madeAt = new Map<number, number>();
   readonly attempts = new Set<number>();
   readonly #indexes = new Map([
@@ -57,6 +67,10 @@ export class App implements CurrentValues {
     this.#madeAt.set(this.index, ++this.now);
   }
 
+  setUnready(instances: string): void {
+    this.connected = this.connected.map((item) => ({ ...item, unready: instances.includes(item.instance) }));
+  }
+
   startRollout(): readonly HeldCandidate[] {
     this.attempts.add(++this.index);
     return [{ key: 'env', rollout: 'r', attempt: this.index }];
@@ -66,11 +80,21 @@ export class App implements CurrentValues {
     instance: string,
     { keys = ['env'], index = this.index, candidates = [], kind = 'edit', ...fields }: AskOptions = {},
   ): Decision['status'] {
-    const defaults = { instance, client: instance, command: 'web', exits: false, maxUnavailable: '25%' };
+    const defaults = {
+      instance,
+      client: instance,
+      command: 'web',
+      exits: false,
+      isUnready: false,
+      maxUnavailable: '25%',
+    };
     const asked = findChanges(keys, { index, candidates }, this);
     const originOf = (change: Change) => ({ madeAt: this.#madeAt.get(change.index) ?? 0, kind });
     const ask = { ...defaults, ...asked, ...classifyChanges(asked, originOf, this.work, this.state), ...fields };
-    const { status, app } = decide(this.state, ask, { instanceCount: 8, work: this.work, now: ++this.now });
+    const survey = { connected: this.connected, isComplete: this.isSurveyComplete };
+    const conditions = { survey, work: this.work, now: ++this.now };
+    const { status, app } = decide(this.state, ask, conditions);
+    this.drains = needsDrain(ask, conditions);
     this.#state = app;
     return status;
   }
@@ -87,14 +111,15 @@ export class App implements CurrentValues {
   }
 
   leave(instance: string, client = instance): void {
-    this.#state = recordGoodbye(this.state, { instance, client });
+    this.#state = recordGoodbye(this.state, { instance, client }, this.now);
   }
 
   /** Lets the leader see these instances for some time. */
   watch(seconds: number, connected: readonly ListedInstance[]): void {
-    this.#state = this.#watch.step(this.state, connected, this.now);
+    const survey = { connected, isComplete: this.isSurveyComplete };
+    this.#state = this.#watch.step(this.state, survey, this, this.now);
     this.now += seconds * 1_000;
-    this.#state = this.#watch.step(this.state, connected, this.now);
+    this.#state = this.#watch.step(this.state, survey, this, this.now);
   }
 
   describe(connected: readonly ListedInstance[]): AppRestartsDto | undefined {

@@ -1,5 +1,6 @@
 // The nodes as the instances of one app see them: a log with the server's rules for turns, behind a network.
 import type { TurnAsk, TurnReply, TurnResult } from '../../../../apps/cli/src/agent/turns/turn-messages';
+import type { Survey } from '../../../../apps/server/src/delivery/turns/rule/availability.rules';
 import type { AppWork } from '../../../../apps/server/src/delivery/turns/rule/gate.rules';
 import {
   classifyChanges,
@@ -8,8 +9,7 @@ import {
   needsDrain,
 } from '../../../../apps/server/src/delivery/turns/rule/grant.rules';
 import { HolderWatch } from '../../../../apps/server/src/delivery/turns/rule/holder-watch';
-import { countInstances } from '../../../../apps/server/src/delivery/turns/rule/progress.rules';
-import type { ListedInstance } from '../../../../apps/server/src/delivery/turns/rule/progress.rules';
+import type { ListedInstance } from '../../../../apps/server/src/delivery/instances/connections.rules';
 import { recordGoodbye, recordResult } from '../../../../apps/server/src/delivery/turns/rule/result.rules';
 import { noTurns, withoutReleased } from '../../../../apps/server/src/delivery/turns/rule/turn.rules';
 import type {
@@ -126,11 +126,15 @@ export class Cluster implements CurrentValues {
   }
 
   sayGoodbye(client: ClientName): void {
-    if (this.#hasLeader) this.#write(recordGoodbye(this.turns, client));
+    if (this.#hasLeader) this.#write(recordGoodbye(this.turns, client, this.clock.now()));
   }
 
   get #hasLeader(): boolean {
     return this.clock.now() >= this.#electedAt;
+  }
+
+  #survey(): Survey {
+    return { connected: this.listInstances(), isComplete: true };
   }
 
   #isLost(): boolean {
@@ -150,7 +154,7 @@ export class Cluster implements CurrentValues {
 
   #grant(): void {
     if (!this.#hasLeader || this.#waiters.size === 0) return;
-    const instanceCount = countInstances(this.listInstances());
+    const conditions = { survey: this.#survey(), work, now: this.clock.now() };
     for (const { client, ask, reply } of this.#waiters) {
       const asked = findChanges(ask.keys, ask, this);
       const kindOf = (key: string) => (this.configs.get(key)?.isUndo ? 'undo' : 'edit');
@@ -158,10 +162,10 @@ export class Cluster implements CurrentValues {
         ({ madeAt: 0, kind: ask.dropsCandidate ? 'known-good' : kindOf(key) }) as const;
       const { exits, maxUnavailable } = this.scenario;
       const classes = classifyChanges(asked, originOf, work, this.turns);
-      const fullAsk = { ...client, ...asked, ...classes, exits, maxUnavailable };
-      const { status, app } = decide(this.turns, fullAsk, { instanceCount, work, now: this.clock.now() });
+      const fullAsk = { ...client, ...asked, ...classes, exits, isUnready: false, maxUnavailable };
+      const { status, app } = decide(this.turns, fullAsk, conditions);
       this.#turns = app;
-      if (status === 'granted') reply({ status, drain: needsDrain(fullAsk, work) });
+      if (status === 'granted') reply({ status, drain: needsDrain(fullAsk, conditions) });
     }
   }
 
@@ -181,6 +185,6 @@ export class Cluster implements CurrentValues {
     // A trial may have run out.
     this.#grant();
     if (!this.#hasLeader || this.#turns.turns.length === 0) return;
-    this.#write(this.#watch.step(this.turns, this.listInstances(), this.clock.now()));
+    this.#write(this.#watch.step(this.turns, this.#survey(), this, this.clock.now()));
   }
 }

@@ -2,7 +2,7 @@
 import type { NeededRestart } from '../../../../apps/cli/src/agent/turns/turn-messages';
 import { TurnTaker } from '../../../../apps/cli/src/agent/turns/turn-taker';
 import type { ObservedProcess, Role } from '../../../../apps/server/src/delivery/judging/process.rules';
-import type { ListedInstance } from '../../../../apps/server/src/delivery/turns/rule/progress.rules';
+import type { ListedInstance } from '../../../../apps/server/src/delivery/instances/connections.rules';
 import type { Clock } from '../../../../libs/client/src/common/clock';
 import type { Random } from '../../random';
 import { rolloutId } from './cluster';

@@ -296,7 +296,7 @@ describe('a backup', () => {
         .send({ app: 'shop', instance, index })
         .expect(204);
     const listApplied = async (): Promise<readonly number[]> =>
-      (await world.app.get(InstancesService).listItems(shop.id)).map(({ appliedIndex }) => appliedIndex);
+      (await world.app.get(InstancesService).survey(shop.id)).items.map(({ appliedIndex }) => appliedIndex);
 
     const headers = { 'X-Config-App': 'shop', 'X-Config-Instance': 'streaming', 'X-Config-Applied': `${lostIndex}` };
     const stream = await EventStream.open(`${world.url}/v1/watch/${shop.apiKey}`, {

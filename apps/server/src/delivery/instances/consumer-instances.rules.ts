@@ -59,6 +59,7 @@ function toOwnerItem({ projectId, name, keys }: Consumer, item: InstanceDto): In
     ...(failures.length > 0 && { failures }),
     ...(unreadKeys.length > 0 && { unreadKeys }),
     ...(takesTurns && { takesTurns }),
+    ...(item.unready && { unready: true }),
     ...(handlesSigterm && { handlesSigterm }),
   };
 }

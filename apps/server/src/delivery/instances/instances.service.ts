@@ -192,10 +192,11 @@ export class InstancesService implements OnModuleInit {
     return this.listAcross({ projectId, key });
   }
 
-  /** Like `list`, without the summaries. */
-  async listItems(projectId: string): Promise<readonly InstanceDto[]> {
-    const { views } = await this.#collect({ projectId });
-    return mergeViews(projectId, views).items;
+  /** Like `list`, without the summaries. It is incomplete while a node is unreachable or has just started. */
+  async survey(projectId: string): Promise<{ readonly items: readonly InstanceDto[]; readonly isComplete: boolean }> {
+    const { views, unreachable } = await this.#collect({ projectId });
+    const isComplete = unreachable.length === 0 && findStartingNodes(views).length === 0;
+    return { items: mergeViews(projectId, views).items, isComplete };
   }
 
   /** Lists the instances of the project, followed by those of the request's consumers. */

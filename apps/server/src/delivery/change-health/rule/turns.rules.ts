@@ -8,11 +8,21 @@ import type { FailedRestart } from './evidence.rules';
 /** A failure with a candidate halts its rollout, and is no evidence against the published values. */
 export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonly FailedRestart[] {
   return [...apps].flatMap(([app, { turns }]) =>
-    turns.filter(hasReportedFailure).flatMap(({ instance, changes, stop }) => {
-      if (!stop || !changes.every(isPublished)) return [];
+    turns.filter(hasReportedFailure).flatMap(({ instance, changes: firstChanges, stop }) => {
+      if (!stop) return [];
       // The service exited or failed in its startup code. Otherwise, it stayed unhealthy or could not be reloaded.
       const kind = stop.kind === 'exit' || stop.kind === 'start' ? 'crash' : 'reload';
-      return changes.map(({ key, index }): FailedRestart => ({ app, instance, key, index, kind, at: stop.at }));
+      const failures = [{ changes: firstChanges, at: stop.at }, stop.lastFailure ?? []].flat();
+      const failure = failures.findLast(({ changes }) => changes.every(isPublished));
+      if (!failure) return [];
+      return failure.changes.map(({ key, index }): FailedRestart => ({
+        app,
+        instance,
+        key,
+        index,
+        kind,
+        at: failure.at,
+      }));
     }),
   );
 }

@@ -5,12 +5,13 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { recordTurns } from '../log/record-turns.command';
-import { currentValuesOf, loadProjectTurns, loadTurns, toPayload } from '../log/stored-turns.rules';
+import { currentValuesOf, loadProjectTurns, loadTurns, needsUpgrade, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartRounds } from '../log/turns.table';
-import { describeRestarts } from '../rule/progress.rules';
-import type { ListedInstance } from '../rule/progress.rules';
-import { announceStops, findUnannouncedOutage, HolderWatch } from '../rule/holder-watch';
+import { announceBlock, announceStops, findUnannouncedOutage } from '../rule/announcement.rules';
+import type { Survey } from '../rule/availability.rules';
+import { HolderWatch } from '../rule/holder-watch';
+import { describeRestarts, isBlocked } from '../rule/progress.rules';
 import type { AppTurns } from '../rule/turn.rules';
 import { AppWorks } from './app-works';
 import { TurnTakers } from './turn-takers';
@@ -18,9 +19,9 @@ import { TurnTakers } from './turn-takers';
 const passIntervalMs = 2_000;
 
 const needsWatching = (app: AppTurns): boolean =>
-  app.turns.some(({ stop }) => !stop?.isAnnounced) || findUnannouncedOutage(app) !== undefined;
+  app.turns.length > 0 || app.round.block !== undefined || findUnannouncedOutage(app) !== undefined;
 
-/** The leader's task that notices holders that are gone, and announces stopped restarts. */
+/** The leader's task that notices holders that are gone, and announces stopped and blocked restarts. */
 @Injectable()
 export class TurnConductor implements LeaderTask, OnModuleInit {
   readonly name = 'watch restart turns';
@@ -46,7 +47,7 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
     if (performance.now() - this.#lastPassAt >= passIntervalMs) void this.runPass();
   }
 
-  /** Takes one step for each app that has turns or an outage to announce, or joins the pass that is under way. */
+  /** Takes one step for each app that has turns or something to announce, or joins the pass that is under way. */
   runPass(): Promise<void> {
     this.#lastPassAt = performance.now();
     this.#pass ??= this.#stepAll()
@@ -66,20 +67,22 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
   async #stepProject(projectId: string): Promise<void> {
     const apps = [...loadProjectTurns(this.consensus.state, projectId)].filter(([, turns]) => needsWatching(turns));
     if (apps.length === 0) return;
-    const takers = await this.takers.survey(projectId);
-    for (const [app] of apps) await this.#stepApp({ projectId, app }, takers.get(app) ?? []);
+    const surveyOf = await this.takers.survey(projectId);
+    for (const [app] of apps) await this.#stepApp({ projectId, app }, surveyOf(app));
   }
 
-  async #stepApp(name: AppName, connected: readonly ListedInstance[]): Promise<void> {
+  async #stepApp(name: AppName, survey: Survey): Promise<void> {
     const { state, now } = this.consensus;
+    const current = currentValuesOf(state, name.projectId);
     const logged = loadTurns(state, name);
-    const watched = this.#holders.step(logged, connected, now);
-    const { app: next, isNews } = announceStops(watched, now);
-    if (next === logged) return;
-    const situation = { work: this.works.of(name), now, current: currentValuesOf(state, name.projectId) };
-    const restarts = isNews ? describeRestarts(name.app, next, connected, situation) : undefined;
+    const watched = this.#holders.step(logged, survey, current, now);
+    const restarts = describeRestarts(name.app, watched, survey.connected, { work: this.works.of(name), now, current });
+    const stops = announceStops(watched, now);
+    const block = announceBlock(stops.app, isBlocked(restarts), now);
+    if (block.app === logged && !needsUpgrade(state, logged)) return;
     // An outage may have ended in the meantime.
-    const stop = restarts?.state === 'stopped' ? JSON.stringify(restarts) : null;
-    await this.consensus.executeAsSystem(recordTurns, { ...toPayload(state, name, next), stop });
+    const isNews = (stops.isNews && restarts?.state === 'stopped') || block.isNews;
+    const stop = isNews ? JSON.stringify(restarts) : null;
+    await this.consensus.executeAsSystem(recordTurns, { ...toPayload(state, name, block.app), stop });
   }
 }

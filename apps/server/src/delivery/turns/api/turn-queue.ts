@@ -4,7 +4,9 @@ import { maxTurnsPerProject, recordTurns } from '../log/record-turns.command';
 import { currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
-import { findTroubledInstances, isOnTrial } from '../rule/gate.rules';
+import { findUnavailable } from '../rule/availability.rules';
+import type { Survey } from '../rule/availability.rules';
+import { findTroubledInstances } from '../rule/gate.rules';
 import type { AppWork } from '../rule/gate.rules';
 import { decide } from '../rule/grant.rules';
 import type { Ask, Conditions, Decision } from '../rule/grant.rules';
@@ -13,12 +15,12 @@ import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 /** An instance that waits for a turn on this node. */
 export interface Waiter {
   readonly instance: string;
-  /** Equal for waiters that get the same decision, unless one of them holds a turn or is failing. */
+  /** Equal for waiters that get the same decision, unless one of them is unavailable or failing. */
   readonly kind: string;
   /** Returns its ask, given the current values. */
   toAsk(work: AppWork, app: AppTurns): Ask;
   /** A granted turn is always in the log. Other decisions can be followed by more. */
-  onDecision(status: Decision['status'], ask: Ask): void;
+  onDecision(status: Decision['status'], ask: Ask, conditions: Conditions): void;
 }
 
 /** Applies what an instance has reported. Returns the same object if that changes nothing. */
@@ -32,15 +34,17 @@ interface QueuedResult {
 
 export interface QueueDependencies {
   readonly consensus: Pick<ConsensusService, 'state' | 'now' | 'executeAsSystem'>;
-  /** Returns the number of the app's instances that take turns. */
-  countInstances(): Promise<number>;
+  /** Returns a recent survey of the app's instances. */
+  survey(): Promise<Survey>;
   findWork(): AppWork;
   onError(error: unknown): void;
   onIdle(): void;
 }
 
-/** No event marks the end of a trial that runs out of time. */
-const trialCheckIntervalMs = 500;
+/** No event marks the end of a trial that runs out of time, or an instance that becomes ready at another node. */
+const checkIntervalMs = 500;
+/** Results need no survey. */
+const noSurvey: Survey = { connected: [], isComplete: false };
 
 /**
  * The asks and results of one app on this node. Each step writes all that have arrived in one command, and only if they
@@ -52,7 +56,7 @@ export class TurnQueue {
   #results: readonly QueuedResult[] = [];
   #isStepDue = false;
   #isRunning = false;
-  #trialTimer: NodeJS.Timeout | undefined;
+  #checkTimer: NodeJS.Timeout | undefined;
 
   constructor(
     readonly name: AppName,
@@ -87,7 +91,7 @@ export class TurnQueue {
     this.#isRunning = true;
     while (this.#isStepDue) {
       await setImmediate();
-      clearTimeout(this.#trialTimer);
+      clearTimeout(this.#checkTimer);
       this.#isStepDue = false;
       const results = this.#results;
       this.#results = [];
@@ -101,27 +105,26 @@ export class TurnQueue {
   }
 
   #wakeSoon(): void {
-    this.#trialTimer = setTimeout(() => this.wake(), trialCheckIntervalMs).unref();
+    this.#checkTimer = setTimeout(() => this.wake(), checkIntervalMs).unref();
   }
 
   async #step(results: readonly QueuedResult[]): Promise<void> {
     const { consensus } = this.dependencies;
-    const instanceCount = this.#waiters.size > 0 ? await this.dependencies.countInstances() : 0;
+    const survey = this.#waiters.size > 0 ? await this.dependencies.survey() : noSurvey;
     const { state, now } = consensus;
     const logged = loadTurns(state, this.name);
     const values = currentValuesOf(state, this.name.projectId);
     const afterResults = results.reduce((app, { record }) => record(app, values, now), logged);
-    const work = this.dependencies.findWork();
-    const { next, decisions } = this.#decideAll(afterResults, { instanceCount, work, now });
-    const asks = new Set(decisions.map(({ ask }) => ask));
-    if ([...asks].some(({ changes }) => isOnTrial(next.round, changes, work, now))) this.#wakeSoon();
+    const conditions = { survey, work: this.dependencies.findWork(), now };
+    const { next, decisions } = this.#decideAll(afterResults, conditions);
+    if (decisions.some(({ status }) => status === 'waiting')) this.#wakeSoon();
     if (next !== logged) {
       const { result } = await consensus.executeAsSystem(recordTurns, toPayload(state, this.name, next));
       // Another node has written first, and this one has now applied that.
       if (!result.isRecorded) return this.#repeat(results);
     }
     for (const { resolve } of results) resolve();
-    for (const { waiter, status, ask } of decisions) waiter.onDecision(status, ask);
+    for (const { waiter, status, ask } of decisions) waiter.onDecision(status, ask, conditions);
   }
 
   #repeat(results: readonly QueuedResult[]): void {
@@ -136,11 +139,12 @@ export class TurnQueue {
     const maxTurns = app.turns.length + maxTurnsPerProject - projectTurnCount;
     const decisions: { waiter: Waiter; status: Decision['status']; ask: Ask }[] = [];
     const refusals = new Map<string, { status: Decision['status']; ask: Ask }>();
+    const unavailable = findUnavailable(app, conditions.survey.connected, conditions.now);
     const troubled = new Set(findTroubledInstances(conditions.work));
     let next = app;
     for (const waiter of this.#waiters) {
       const isHolder = holders.has(waiter.instance);
-      const kind = `${troubled.has(waiter.instance)} ${waiter.kind}`;
+      const kind = `${troubled.has(waiter.instance)} ${unavailable.has(waiter.instance)} ${waiter.kind}`;
       const refusal = refusals.get(kind);
       if (!isHolder && next.turns.length >= maxTurns) continue;
       if (!isHolder && refusal) {

@@ -3,14 +3,15 @@ import type { OnModuleInit } from '@nestjs/common';
 import { groupBy } from '../../../common/group-by';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { AppRestartsDto } from '../../instances/app-restarts.dto';
+import type { ListedInstance } from '../../instances/connections.rules';
 import { InstancesService } from '../../instances/instances.service';
 import { currentValuesOf, loadProjectTurns } from '../log/stored-turns.rules';
+import type { Survey } from '../rule/availability.rules';
 import { describeRestarts, selectTakingTurns } from '../rule/progress.rules';
-import type { ListedInstance } from '../rule/progress.rules';
 import { noTurns } from '../rule/turn.rules';
 import { AppWorks } from './app-works';
 
-export type TakersByApp = ReadonlyMap<string, readonly ListedInstance[]>;
+type TakersByApp = ReadonlyMap<string, readonly ListedInstance[]>;
 
 const groupTakers = (instances: readonly ListedInstance[]): TakersByApp =>
   groupBy(selectTakingTurns(instances), ({ app }) => app);
@@ -28,9 +29,11 @@ export class TurnTakers implements OnModuleInit {
     this.instances.provideRestarts((projectId, instances, keys) => this.#describe(projectId, instances, keys));
   }
 
-  /** Returns the connected instances that take turns. Those of an unreachable node are missing. */
-  async survey(projectId: string): Promise<TakersByApp> {
-    return groupTakers(await this.instances.listItems(projectId));
+  /** Asks all nodes for the project's instances, and returns a function that selects those of an app. */
+  async survey(projectId: string): Promise<(app: string) => Survey> {
+    const { items, isComplete } = await this.instances.survey(projectId);
+    const takers = groupTakers(items);
+    return (app) => ({ connected: takers.get(app) ?? [], isComplete });
   }
 
   #describe(projectId: string, instances: readonly ListedInstance[], keys?: readonly string[]): AppRestartsDto[] {
@@ -41,9 +44,12 @@ export class TurnTakers implements OnModuleInit {
       const conditions = { work: this.works.of({ projectId, app }), now: this.consensus.now, current };
       return describeRestarts(app, turns.get(app) ?? noTurns, takers.get(app) ?? [], conditions);
     };
+    // An instance that has failed lacks every config that its app reads.
+    const concerns = ({ app, keys: restartKeys, blockers = [] }: AppRestartsDto, key: string): boolean =>
+      restartKeys.includes(key) || (takers.has(app) && blockers.some(({ reason }) => reason === 'failed'));
     return [...new Set([...turns.keys(), ...takers.keys()])]
       .sort()
       .flatMap((app) => describe(app) ?? [])
-      .filter((restarts) => keys?.some((key) => restarts.keys.includes(key)) ?? true);
+      .filter((restarts) => keys?.some((key) => concerns(restarts, key)) ?? true);
   }
 }

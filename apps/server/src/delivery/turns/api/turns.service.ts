@@ -11,9 +11,9 @@ import { Watchers } from '../../read/watch/watchers';
 import { currentValuesOf, loadTurns } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { turnsRecorded } from '../log/turns.events';
+import type { Survey } from '../rule/availability.rules';
 import { classifyChanges, findChanges, needsDrain } from '../rule/grant.rules';
 import type { AskedChanges, ChangeOrigin } from '../rule/grant.rules';
-import { countInstances } from '../rule/progress.rules';
 import { recordGoodbye, recordResult } from '../rule/result.rules';
 import type { Result } from '../rule/result.rules';
 import type { Change } from '../rule/turn.rules';
@@ -26,7 +26,7 @@ import type { TurnAskDto, TurnDto, TurnResultDto } from './turns.dto';
 
 /** It is below the idle timeout of most proxies. */
 export const maxWaitMs = 25_000;
-const maxCountAgeMs = 5_000;
+const maxSurveyAgeMs = 1_000;
 
 const queueKeyOf = ({ projectId, app }: AppName): string => JSON.stringify([projectId, app]);
 
@@ -61,18 +61,18 @@ export class TurnsService implements OnModuleInit {
     const name = { projectId: grant.projectId, app: dto.app };
     const toAsk = await this.#prepareAsk(dto, grant);
     if (disconnected.aborted) return { status: 'waiting' };
-    const { instance, keys, index, candidates, maxUnavailable, dropsCandidate } = dto;
-    const kind = JSON.stringify([keys, index, candidates, maxUnavailable, dropsCandidate, grant.name]);
+    const { instance, keys, index, candidates, maxUnavailable, dropsCandidate, unready } = dto;
+    const kind = JSON.stringify([keys, index, candidates, maxUnavailable, dropsCandidate, unready, grant.name]);
     const cleanups: (() => void)[] = [];
     return new Promise<TurnDto>((resolve, fail) => {
       let response: TurnDto = { status: 'waiting' };
-      const onDecision: Waiter['onDecision'] = (status, ask) => {
-        if (status === 'granted') resolve({ status, drain: needsDrain(ask, this.works.of(name)) });
+      const onDecision: Waiter['onDecision'] = (status, ask, conditions) => {
+        if (status === 'granted') resolve({ status, drain: needsDrain(ask, conditions) });
         // A client that blocks on its ask, as the Spring starter does, can send its new values only after a response.
         else if (ask.isOutdated) resolve({ status });
         else response = { status };
       };
-      // A change releases a stopped turn without a command, and the heartbeat retries a step that has failed.
+      // A halt releases a stopped turn without a command, and the heartbeat retries a step that has failed.
       const wake = (): void => this.#queues.get(queueKeyOf(name))?.wake();
       cleanups.push(this.watchers.add({ kind: 'poll', credential: grant, wake, sendHeartbeat: wake, end: fail }));
       cleanups.push(this.#queueOf(name).addWaiter({ instance, kind, toAsk, onDecision }));
@@ -93,9 +93,9 @@ export class TurnsService implements OnModuleInit {
   /** If this fails, the leader ends the turn once the holder has stayed away, and another instance is healthy. */
   #recordGoodbye(report: AppliedReport): void {
     const logged = loadTurns(this.consensus.state, report);
-    if (recordGoodbye(logged, report) === logged) return;
+    if (recordGoodbye(logged, report, this.consensus.now) === logged) return;
     const queue = this.#queueOf({ projectId: report.projectId, app: report.app });
-    queue.addResult((app) => recordGoodbye(app, report)).catch(() => undefined);
+    queue.addResult((app, _values, now) => recordGoodbye(app, report, now)).catch(() => undefined);
   }
 
   async #prepareAsk(dto: TurnAskDto, { projectId, permitted }: ApiKeyGrant): Promise<Waiter['toAsk']> {
@@ -115,7 +115,16 @@ export class TurnsService implements OnModuleInit {
     return (work, app) => {
       const asked = findCurrentChanges();
       const classes = classifyChanges(asked, originOf, work, app);
-      return { instance, client, command, ...asked, ...classes, exits, maxUnavailable };
+      return {
+        instance,
+        client,
+        command,
+        ...asked,
+        ...classes,
+        exits,
+        isUnready: dto.unready ?? false,
+        maxUnavailable,
+      };
     };
   }
 
@@ -125,7 +134,7 @@ export class TurnsService implements OnModuleInit {
       this.#queues.get(key) ??
       new TurnQueue(name, {
         consensus: this.consensus,
-        countInstances: this.#createCounter(name),
+        survey: this.#createSurveyor(name),
         findWork: () => this.works.of(name),
         onError: (error) => {
           if (!(error instanceof Rejected)) this.logger.warn({ err: error }, 'failed to record restart turns');
@@ -136,21 +145,16 @@ export class TurnsService implements OnModuleInit {
     return queue;
   }
 
-  /** Only the first count is awaited, because an unreachable node delays each survey. */
-  #createCounter(name: AppName): () => Promise<number> {
-    let count: number | undefined;
+  /** The steps of a busy app share their surveys. */
+  #createSurveyor({ projectId, app }: AppName): () => Promise<Survey> {
+    let survey: Survey | undefined;
     let surveyedAt = -Infinity;
-    const refresh = async (): Promise<number> => {
-      surveyedAt = performance.now();
-      const takers = await this.takers.survey(name.projectId);
-      count = countInstances(takers.get(name.app) ?? []);
-      return count;
-    };
     return async () => {
-      if (count === undefined) return refresh();
-      if (performance.now() - surveyedAt > maxCountAgeMs)
-        refresh().catch((error: unknown) => this.logger.warn({ err: error }, 'failed to count instances'));
-      return count;
+      if (survey && performance.now() - surveyedAt < maxSurveyAgeMs) return survey;
+      const surveyOf = await this.takers.survey(projectId);
+      surveyedAt = performance.now();
+      survey = surveyOf(app);
+      return survey;
     };
   }
 }

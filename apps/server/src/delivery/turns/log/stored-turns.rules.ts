@@ -12,6 +12,14 @@ export interface AppName {
   readonly app: string;
 }
 
+/** In cluster version 9, any change of its configs releases a stop, and its row stays until the app's next step. */
+const keepsStopsSince = 10;
+
+interface StoredRound extends Round {
+  /** Set once a step in a later cluster version has deleted those rows. */
+  readonly keepsStops?: true;
+}
+
 /** Rows are immutable, and each step reads all turns of its app. */
 const parsedRows = new WeakMap<object, unknown>();
 
@@ -38,14 +46,21 @@ export function currentValuesOf(state: StateView, projectId: string): CurrentVal
   };
 }
 
-/** Leaves out the turns that a later change has released. Their rows are deleted with the app's next step. */
+/** Leaves out the stops that have been released. Their rows are deleted with the app's next step. */
 export function loadTurns(state: StateView, { projectId, app }: AppName): AppTurns {
-  const round = state.of(restartRounds).get(projectId, app);
-  if (!round) return noTurns;
-  const turns = Array.from(state.of(restartTurns).list('byApp', [projectId, app]), parse<Turn>);
-  turns.sort((a, b) => a.grantedAt - b.grantedAt);
-  return withoutReleased({ turns, round: parse<Round>(round) }, currentValuesOf(state, projectId));
+  const row = state.of(restartRounds).get(projectId, app);
+  if (!row) return noTurns;
+  const round = parse<StoredRound>(row);
+  const current = currentValuesOf(state, projectId);
+  const turns = Array.from(state.of(restartTurns).list('byApp', [projectId, app]), parse<Turn>)
+    .filter(({ stop, changes }) => round.keepsStops ?? (!stop || changes.every((change) => current.isCurrent(change))))
+    .sort((a, b) => a.grantedAt - b.grantedAt);
+  return withoutReleased({ turns, round }, current);
 }
+
+/** Returns whether the app has a stop of cluster version 9, which the next edit would release. */
+export const needsUpgrade = (state: StateView, { turns, round }: AppTurns): boolean =>
+  state.clusterVersion >= keepsStopsSince && turns.length > 0 && !(round as StoredRound).keepsStops;
 
 /** Returns the turns of each app of the project that has ever taken one. */
 export const loadProjectTurns = (state: StateView, projectId: string): ReadonlyMap<string, AppTurns> =>
@@ -59,11 +74,12 @@ export function toPayload(state: StateView, { projectId, app }: AppName, next: A
   const stored = new Set(rows.map(parse<Turn>));
   const holders = new Set(next.turns.map(holderOf));
   const changed = next.turns.filter((turn) => !stored.has(turn));
+  const round: StoredRound = state.clusterVersion >= keepsStopsSince ? { ...next.round, keepsStops: true } : next.round;
   return {
     projectId,
     app,
     modIndex: state.of(restartRounds).get(projectId, app)?.modIndex ?? null,
-    round: JSON.stringify(next.round),
+    round: JSON.stringify(round),
     turns: changed.map((turn) => ({ holder: holderOf(turn), summary: JSON.stringify(turn) })),
     endedHolders: rows.map(({ holder }) => holder).filter((holder) => !holders.has(holder)),
     stop: null,

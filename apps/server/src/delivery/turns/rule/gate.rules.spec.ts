@@ -220,12 +220,6 @@ describe('an app that is worse after its first restart', () => {
     expect([app.ask('b'), app.ask('c')]).toEqual(['stopped', 'granted']);
   });
 
-  it('does not let a failing instance wait for the turn of a working one', () => {
-    setTrouble('worse', 'ac');
-    app.publish('env');
-    expect(app.askAll('bdac', { kind: 'known-good' })).toEqual(['b', 'a']);
-  });
-
   it('lets any instance restart for a restore', () => {
     app.publish('env');
     expect(app.ask('b', { kind: 'known-good' })).toBe('granted');

@@ -3,7 +3,7 @@
 // judges those requests, and describes them as `AppWork`.
 //
 // turn.rules.ts defines turns, rounds and candidates. Times are in milliseconds since the epoch.
-import { isPublished, isSameChange } from './turn.rules';
+import { hasStartedWith, isPublished, isSameChange } from './turn.rules';
 import type { AppTurns, Change, Outage, Round, Trial } from './turn.rules';
 
 /** Failing work. It is `suspected` until the evidence is enough for `worse`, and `recovering` once it is good again. */
@@ -70,10 +70,6 @@ function isRunning(trial: Trial, { provenIndex = 0, failingInstances, trouble, t
   const awaitsEvidence = !trouble && failingInstances?.includes(trial.instance);
   return provenIndex < trial.index && elapsedMs < (awaitsEvidence ? maxFailingTrialMs : maxMs);
 }
-
-/** Returns whether an instance has started healthy with all the changes. */
-export const hasStartedWith = ({ proven }: Round, changes: readonly Change[]): boolean =>
-  changes.every((change) => proven.some((other) => isSameChange(other, change)));
 
 /** Returns the instances that are the first to restart with new values, and whose work a trial therefore needs. */
 export function findFirstInstances({ turns, round }: AppTurns): readonly string[] {

@@ -1,17 +1,22 @@
 // Decides whether an instance that asks to restart gets a turn, must wait for one, or is blocked by a failure.
-// One instance tries new values alone. Once it is healthy with them, and its work permits it (see gate.rules.ts), up to
-// `maxUnavailable` instances restart at a time.
+// One instance tries new values alone. Once it is healthy with them, and its work permits it (see gate.rules.ts), others
+// follow while no more than `maxUnavailable` instances are unavailable (see availability.rules.ts).
 //
 // Here, a holder is the instance that has a turn, and a client is one of its processes. A turn is stopped if its
 // restart has failed. A round is the restarts for one change. turn.rules.ts defines these terms and the types.
-import { findHold, hasStartedWith, isAfterCause, isFailing, recordOutage, withoutEndedOutage } from './gate.rules';
+import { findUnavailable, namesOf } from './availability.rules';
+import type { Reason, Survey } from './availability.rules';
+import { findHold, isAfterCause, isFailing, recordOutage, withoutEndedOutage } from './gate.rules';
 import type { AppWork, GateAsk } from './gate.rules';
 import {
   hasReportedFailure,
+  hasStartedWith,
   haveSameChanges,
   includesChange,
   isPublished,
+  isSameChange,
   isSameClient,
+  latestChangesOf,
   replaceTurn,
   withoutTurn,
 } from './turn.rules';
@@ -26,6 +31,8 @@ export interface AskedChanges extends Pick<GateAsk, 'changes' | 'hasForeignChang
 export interface Ask extends Client, AskedChanges, GateAsk {
   /** Set if the process exits in order to restart, and leaves the start to an orchestrator. */
   readonly exits: boolean;
+  /** Set if its service is not ready, so that its restart costs no capacity. */
+  readonly isUnready: boolean;
   /** A count such as `2`, or a percentage such as `25%`. */
   readonly maxUnavailable: string;
   /** Whether every change is an undo, or is newer than the cause of an outage, which it may end. */
@@ -34,8 +41,7 @@ export interface Ask extends Client, AskedChanges, GateAsk {
 
 /** The state of the app when a node decides. */
 export interface Conditions {
-  /** The number of its instances that take turns. */
-  readonly instanceCount: number;
+  readonly survey: Survey;
   readonly work: AppWork;
   /** In milliseconds since the epoch. */
   readonly now: number;
@@ -103,28 +109,49 @@ export function toInstanceCount(maxUnavailable: string, instanceCount: number): 
   return Math.max(1, maxUnavailable.endsWith('%') ? Math.floor((instanceCount * number) / 100) : number);
 }
 
-function maxTurnsOf(app: AppTurns, ask: Ask, instanceCount: number): number {
-  if (!isProven(app, ask)) return 1;
+function limitOf(app: AppTurns, ask: Ask, { connected }: Survey): number {
+  // A holder that has disconnected does not count, because its replacement may be connected under a new name.
+  const instanceCount = namesOf(connected).length;
   const limit = toInstanceCount(ask.maxUnavailable, instanceCount);
-  // A recovery is urgent, so it restarts at least half of the instances at a time.
-  return ask.isRecovery ? Math.max(limit, toInstanceCount('50%', instanceCount)) : limit;
+  return ask.isRecovery && isProven(app, ask) ? Math.max(limit, toInstanceCount('50%', instanceCount)) : limit;
 }
 
-const isUrgent = (ask: Ask, work: AppWork): boolean => ask.isRecovery && isFailing(work, ask.instance);
+/** `others` are the unavailable instances other than the asker. */
+function fitsLimit(app: AppTurns, ask: Ask, others: ReadonlyMap<string, Reason>, survey: Survey): boolean {
+  // An instance that is down starts with the latest values, so unproven ones wait until no turn is left.
+  if (app.turns.length > 0 && !isProven(app, ask)) return false;
+  return ask.isUnready || others.size < limitOf(app, ask, survey);
+}
 
-/** A recovery skips the drain, unless it is a new value for an instance that may be serving well. */
-export const needsDrain = (ask: Ask, work: AppWork): boolean => !ask.isUndo && !isUrgent(ask, work);
+/** Returns whether the ask may end a failure: it is for the fix of an outage, or for a candidate that replaces a stop's value. */
+function isFix({ turns, round }: AppTurns, ask: Ask, work: AppWork): boolean {
+  const failed = turns.filter(({ stop }) => stop).flatMap(latestChangesOf);
+  const suspects = failed.filter((change) => !hasStartedWith(round, [change]));
+  const isAskedFor = (change: Change): boolean => ask.changes.some((other) => isSameChange(change, other));
+  const repeatsFailure = suspects.length > 0 && suspects.every(isAskedFor);
+  if (repeatsFailure) return false;
+  if (ask.isRecovery && work.trouble) return true;
+  const newCandidates = ask.changes.filter(
+    (change) => !isPublished(change) && !failed.some((it) => isSameChange(it, change)),
+  );
+  return newCandidates.some(({ key }) => failed.some((change) => change.key === key));
+}
+
+/** A fix gets one turn beyond the limit, or despite a stop, so that a single failed instance cannot block it. */
+function hasSpareTurn(ask: Ask, others: ReadonlyMap<string, Reason>, { connected }: Survey): boolean {
+  const [reason] = others.values();
+  const hasOtherReady = connected.some(({ instance }) => instance !== ask.instance && !others.has(instance));
+  return others.size === 1 && reason !== 'restarting' && (hasOtherReady || ask.isUnready);
+}
 
 /**
- * A stopped turn does not block a rollout's candidate for the config that failed, unless that candidate failed itself.
- * The rollout of a fix must be able to proceed while the failed value is still the published one.
+ * A recovery skips the drain, unless it is a new value for an instance that may be serving well. So does an app's only
+ * instance, because no other could take its requests.
  */
-function isBypassedByRollout(turn: Turn, ask: Ask): boolean {
-  if (!turn.stop) return false;
-  const candidates = ask.changes.filter(({ rollout }) => rollout !== undefined);
-  return turn.changes.some((failed) =>
-    candidates.some(({ key, index }) => key === failed.key && index !== failed.index),
-  );
+export function needsDrain(ask: Ask, { survey, work }: Conditions): boolean {
+  const isOnlyInstance = survey.isComplete && survey.connected.every(({ instance }) => instance === ask.instance);
+  const isUrgent = ask.isUndo || (ask.isRecovery && isFailing(work, ask.instance));
+  return !isUrgent && !isOnlyInstance;
 }
 
 /**
@@ -138,9 +165,9 @@ function hasReplacedHolder(turn: Turn, ask: Ask): boolean {
 
 /** Returns whether a holder that asks again continues with its turn. If not, it asks like any other instance. */
 function keepsTurn(turn: Turn, ask: Ask): boolean {
-  // A holder may repeat a reload that has failed.
-  if (hasReportedFailure(turn)) return true;
-  return !turn.stop && haveSameChanges(turn.changes, ask.changes);
+  // A holder that has failed may try again, also in a new process. Its stop stays until it is healthy.
+  if (hasReportedFailure(turn)) return turn.instance === ask.instance && turn.command === ask.command;
+  return !turn.stop && isSameClient(turn, ask) && haveSameChanges(turn.changes, ask.changes);
 }
 
 function stopAsLoop(app: AppTurns, turn: Turn, now: number): AppTurns {
@@ -159,26 +186,29 @@ function openRound(previous: Round, changes: readonly Change[]): Round {
   return { ...previous, changes, finishedCount: finishedIndexes.length, finishedIndexes };
 }
 
-export function decide(stored: AppTurns, ask: Ask, { instanceCount, work, now }: Conditions): Decision {
-  // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
-  if (ask.isOutdated) return { status: 'waiting', app: stored };
+/** Notes that the restarts cannot continue by themselves, so that users learn which instances they wait for. */
+function recordBlock(app: AppTurns, others: ReadonlyMap<string, Reason>, now: number): AppTurns {
+  if (app.round.block || [...others.values()].includes('restarting')) return app;
+  return { ...app, round: { ...app.round, block: { since: now } } };
+}
 
-  const ownTurn = stored.turns.find((turn) => isSameClient(turn, ask) || hasReplacedHolder(turn, ask));
-  if (ownTurn && isSameClient(ownTurn, ask) && keepsTurn(ownTurn, ask)) return { status: 'granted', app: stored };
+/** Returns undefined if the instance may have a turn. `app` has no turn of that instance. */
+function findRefusal(app: AppTurns, ask: Ask, { survey, work, now }: Conditions): Decision | undefined {
+  const others = findUnavailable(app, survey.connected, now);
+  others.delete(ask.instance);
+  const mayFix = isFix(app, ask, work);
+  const isStopped = app.turns.some(({ stop }) => stop !== undefined);
+  if (isStopped && !mayFix) return { status: 'stopped', app };
 
-  // If the holder's new process still lacks the values, the turn passes to it once. A second time would be a loop.
-  const isRetry = ownTurn !== undefined && !isSameClient(ownTurn, ask) && haveSameChanges(ownTurn.changes, ask.changes);
-  if (isRetry && ownTurn.isRetry) return { status: 'stopped', app: stopAsLoop(stored, ownTurn, now) };
-
-  const app = withoutEndedOutage(withoutTurn(stored, ownTurn), work);
-  const taken = app.turns.filter((turn) => !isBypassedByRollout(turn, ask));
-  if (taken.some(({ stop }) => stop !== undefined)) return { status: 'stopped', app };
   const hold = findHold(app, ask, work, now);
   if (hold) return { status: hold, app: hold === 'stopped' ? recordOutage(app, ask, work, now) : app };
-  // The restart of a failing instance costs no capacity, so it does not queue behind the turns of working ones.
-  const competing = isUrgent(ask, work) ? taken.filter((turn) => turn.isUrgent) : taken;
-  if (competing.length >= maxTurnsOf(app, ask, instanceCount)) return { status: 'waiting', app };
 
+  if (mayFix && hasSpareTurn(ask, others, survey)) return undefined;
+  if (isStopped) return { status: 'waiting', app };
+  return fitsLimit(app, ask, others, survey) ? undefined : { status: 'waiting', app: recordBlock(app, others, now) };
+}
+
+function grant(app: AppTurns, ask: Ask, isRetry: boolean, { work, now }: Conditions): AppTurns {
   const { instance, client, command, changes, exits } = ask;
   const turn: Turn = {
     instance,
@@ -189,10 +219,22 @@ export function decide(stored: AppTurns, ask: Ask, { instanceCount, work, now }:
     term: work.term,
     exits: exits || undefined,
     isRetry: isRetry || undefined,
-    isUrgent: isUrgent(ask, work) || undefined,
   };
-  // The first turn for unproven values opens a new round.
-  const opensRound = competing.length === 0 && !isProven(app, ask);
-  const round = opensRound ? openRound(app.round, changes) : app.round;
-  return { status: 'granted', app: { turns: [...app.turns, turn], round } };
+  // Unproven values get only one turn, which opens a new round.
+  const round = isProven(app, ask) ? app.round : openRound(app.round, changes);
+  return { turns: [...app.turns, turn], round: { ...round, block: undefined } };
+}
+
+export function decide(stored: AppTurns, ask: Ask, conditions: Conditions): Decision {
+  // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
+  if (ask.isOutdated) return { status: 'waiting', app: stored };
+  if (stored.turns.some((turn) => keepsTurn(turn, ask))) return { status: 'granted', app: stored };
+
+  // If the holder's new process still lacks the values, the turn passes to it once. A second time would be a loop.
+  const ownTurn = stored.turns.find((turn) => isSameClient(turn, ask) || hasReplacedHolder(turn, ask));
+  const isRetry = ownTurn !== undefined && !isSameClient(ownTurn, ask) && haveSameChanges(ownTurn.changes, ask.changes);
+  if (isRetry && ownTurn.isRetry) return { status: 'stopped', app: stopAsLoop(stored, ownTurn, conditions.now) };
+
+  const app = withoutEndedOutage(withoutTurn(stored, ownTurn), conditions.work);
+  return findRefusal(app, ask, conditions) ?? { status: 'granted', app: grant(app, ask, isRetry, conditions) };
 }

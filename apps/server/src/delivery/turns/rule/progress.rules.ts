@@ -3,31 +3,27 @@
 // blocks the others, as an outage does. The round counts the finished turns for the latest change. turn.rules.ts
 // defines these terms.
 import { formatCount } from '@config-guardian/values';
-import type { AppRestartsDto } from '../../instances/app-restarts.dto';
+import { listNames } from '../../../common/problems/list-names';
+import type { AppRestartsDto, RestartBlockerDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
+import { findUnavailable, maxAbsenceMs, namesOf } from './availability.rules';
 import { findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
 import type { AppWork } from './gate.rules';
 import type { Conditions } from './grant.rules';
-import { isPublished } from './turn.rules';
+import { hasReportedFailure, isPublished, latestChangesOf } from './turn.rules';
 import type { AppTurns, Change, CurrentValues, Outage, Round, Stop, Turn } from './turn.rules';
-
-export type { ListedInstance };
 
 const maxListedInstances = 10;
 
-const namesOf = (items: readonly { readonly instance: string }[]): readonly string[] => [
-  ...new Set(items.map(({ instance }) => instance)),
-];
+const reasonTexts: Readonly<Record<RestartBlockerDto['reason'], string>> = {
+  unready: 'not ready',
+  failed: 'failed to start',
+  left: 'shut down in its turn',
+};
 
 /** Leaves out lost instances, which have disconnected without a goodbye. */
 export const selectTakingTurns = (instances: readonly ListedInstance[]): readonly ListedInstance[] =>
   instances.filter(({ takesTurns, lost }) => takesTurns && !lost);
-
-/**
- * An instance that has disconnected in its turn does not count, because its replacement may already be connected under
- * a new name.
- */
-export const countInstances = (connected: readonly ListedInstance[]): number => namesOf(connected).length;
 
 type Counts = Pick<AppRestartsDto, 'doneCount' | 'waitingCount' | 'totalCount'>;
 type Status = Pick<AppRestartsDto, 'state' | 'stop' | 'text'>;
@@ -42,7 +38,40 @@ function countFinished({ finishedCount, finishedIndexes = [] }: Round, published
   return upToDate.length < finishedIndexes.length ? upToDate.length : finishedCount;
 }
 
-/** Returns undefined unless an instance restarts, or waits to. `connected` has the app's instances that take turns. */
+/** Lists the instances that have failed or left. Those that are only not ready matter once they block a restart. */
+function findBlockers(app: AppTurns, connected: readonly ListedInstance[], now: number): readonly RestartBlockerDto[] {
+  return [...findUnavailable(app, connected, now)].flatMap(([instance, reason]) =>
+    reason === 'restarting' || (reason === 'unready' && !app.round.block) ? [] : { instance, reason },
+  );
+}
+
+/**
+ * Returns the stop that users must act on. A holder whose start has failed tries newer values by itself, so its stop may
+ * be about to end, unless it has been away for too long.
+ */
+function findOpenStop(
+  turn: Turn,
+  published: readonly Change[],
+  connected: readonly ListedInstance[],
+  { current, now }: Situation,
+): Stop | undefined {
+  const { stop } = turn;
+  if (!stop || !hasReportedFailure(turn)) return stop;
+  const { index: failedIndex = Infinity, at: failedAt = stop.at } = stop.lastFailure ?? {};
+  const isReplaced = latestChangesOf(turn).some((change) => !current.isCurrent(change));
+  if (!isReplaced && published.every(({ index }) => index <= failedIndex)) return stop;
+  const mayReturn = now - failedAt < maxAbsenceMs || namesOf(connected).includes(turn.instance);
+  return mayReturn ? undefined : { kind: 'gone', at: stop.at };
+}
+
+/** A candidate has no log index of a published version to list. */
+const toIndexes = (changes: readonly Change[]): readonly number[] =>
+  [...new Set(changes.filter(isPublished).map(({ index }) => index))].sort((a, b) => b - a);
+
+/**
+ * Returns undefined unless an instance restarts, waits to, or has failed and is not back. `connected` has the app's
+ * instances that take turns.
+ */
 export function describeRestarts(
   app: string,
   stored: AppTurns,
@@ -54,34 +83,65 @@ export function describeRestarts(
   const inTurn = namesOf(turns);
   const waiting = connected.filter(({ instance, unreadKeys }) => unreadKeys?.length && !inTurn.includes(instance));
   const waitingCount = namesOf(waiting).length;
-  if (inTurn.length + waitingCount === 0) return undefined;
+  const blockers = findBlockers(appTurns, connected, now);
+  const isIdle = inTurn.length + waitingCount === 0;
+  if (isIdle && blockers.every(({ reason }) => reason !== 'failed')) return undefined;
 
   const waitingKeys = [...new Set(waiting.flatMap(({ unreadKeys = [] }) => unreadKeys))];
-  const turnKeys = turns.flatMap((turn) => turn.changes.map(({ key }) => key));
-  const published = [...new Set([...turnKeys, ...waitingKeys])].flatMap((key) => current.changeOf(key, []) ?? []);
+  const turnChanges = turns.flatMap((turn) => turn.changes);
+  const keysOf = (changes: readonly Change[]): string[] => [
+    ...new Set([...changes.map(({ key }) => key), ...waitingKeys]),
+  ];
+  const published = keysOf(turnChanges).flatMap((key) => current.changeOf(key, []) ?? []);
   // An instance keeps its `unreadKeys` briefly after its turn. The cap keeps it from counting as both waiting and done.
-  const withoutTurnCount = countInstances(connected.filter(({ instance }) => !inTurn.includes(instance)));
+  const withoutTurnCount = namesOf(connected.filter(({ instance }) => !inTurn.includes(instance))).length;
   const doneCount = Math.min(countFinished(round, published), withoutTurnCount - waitingCount);
   const counts = { doneCount, waitingCount, totalCount: doneCount + inTurn.length + waitingCount };
-  const stopped = turns.find(({ stop }) => stop !== undefined);
+  const stoppedTurns = turns.filter(({ stop }) => stop !== undefined);
   const outage = findStoppingOutage(appTurns, waitingKeys);
-  const changes = (stopped ?? outage)?.changes ?? turns.flatMap((turn) => turn.changes);
+  const changes = (stoppedTurns[0] ?? outage)?.changes ?? turnChanges;
+  const indexes = toIndexes(changes);
+  const laterChanges = stoppedTurns.length > 0 ? toIndexes(published).filter((index) => index > (indexes[0] ?? 0)) : [];
   const progress = {
     app,
-    keys: [...new Set([...changes.map(({ key }) => key), ...waitingKeys])].sort(),
-    // A candidate has no log index of a published version to list.
-    changes: [...new Set(changes.filter(isPublished).map(({ index }) => index))].sort((a, b) => b - a),
+    keys: keysOf(isIdle ? round.changes : changes).sort(),
+    changes: indexes,
+    ...(laterChanges.length > 0 && { laterChanges }),
     ...counts,
     instances: inTurn.slice(0, maxListedInstances),
+    ...(blockers.length > 0 && { blockers: blockers.slice(0, maxListedInstances) }),
   };
-  if (stopped?.stop) return { ...progress, ...describeFailedTurn(stopped, stopped.stop, counts) };
+  for (const turn of stoppedTurns) {
+    const stop = findOpenStop(turn, published, connected, { work, now, current });
+    if (stop) return { ...progress, ...describeFailedTurn(turn, stop, counts) };
+  }
   if (outage) return { ...progress, ...describeOutage(outage, work, counts) };
-  const hold = turns.length === 0 ? describeHold(round, published, work, now) : '';
-  return { ...progress, state: 'restarting', text: `Restarting: ${doneCount} of ${counts.totalCount} done${hold}` };
+
+  const restarting = inTurn.filter((name) => blockers.every(({ instance }) => instance !== name));
+  const status = { state: 'restarting', instances: restarting.slice(0, maxListedInstances) } as const;
+  if (isIdle) return { ...progress, ...status, text: `Waiting for ${describeBlockers(blockers)}` };
+  const hold = restarting.length === 0 ? describeHold(round, published, blockers, { work, now }) : '';
+  return { ...progress, ...status, text: `Restarting: ${doneCount} of ${counts.totalCount} done${hold}` };
 }
 
-/** Returns the end of a sentence, which says why no instance has a turn. */
-function describeHold(round: Round, published: readonly Change[], work: AppWork, now: number): string {
+/** Returns whether instances wait, and only for unavailable ones. */
+export const isBlocked = (restarts: AppRestartsDto | undefined): boolean =>
+  restarts?.state === 'restarting' &&
+  restarts.waitingCount > 0 &&
+  restarts.instances.length === 0 &&
+  restarts.blockers !== undefined;
+
+export const describeBlockers = (blockers: readonly RestartBlockerDto[]): string =>
+  listNames(blockers.map(({ instance, reason }) => `${instance} (${reasonTexts[reason]})`));
+
+/** Returns the end of a sentence, which says why no instance is restarting. */
+function describeHold(
+  round: Round,
+  published: readonly Change[],
+  blockers: readonly RestartBlockerDto[],
+  { work, now }: Omit<Situation, 'current'>,
+): string {
+  if (blockers.length > 0) return `, waiting for ${describeBlockers(blockers)}`;
   if (work.trouble?.state === 'suspected') return ', paused while requests fail';
   if (isOnTrial(round, published, work, now)) return ', checking that the new values work';
   return work.trouble ? ', paused until the app has recovered' : '';

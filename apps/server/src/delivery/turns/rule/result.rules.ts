@@ -7,9 +7,18 @@
 //
 // turn.rules.ts describes the fields of a `Turn`, and of the `Round`, which sums up the finished turns. All times are
 // on the cluster's clock, `consensus.now`. `startedAt` is derived from the uptime that the service reports.
-import { hasStartedWith } from './gate.rules';
-import { hasReportedFailure, haveSameChanges, includesChange, isPublished, isSameClient } from './turn.rules';
-import { replaceTurn, withoutTurn } from './turn.rules';
+import { maxAbsenceMs, selectRecent, surveyLagMs } from './availability.rules';
+import {
+  hasReportedFailure,
+  hasStartedWith,
+  haveSameChanges,
+  includesChange,
+  isPublished,
+  isSameClient,
+  latestChangesOf,
+  replaceTurn,
+  withoutTurn,
+} from './turn.rules';
 import type {
   AppTurns,
   Change,
@@ -35,14 +44,20 @@ export type Result = Start &
 // These bound the lists of a round, which is stored in the log.
 const maxProven = 100;
 const maxFinishers = 50;
+const maxFailedStarts = 100;
+/** An instance in a crash loop must not write to the log at each failure. */
+const minFailureIntervalMs = 30_000;
 
 /** Returns the same object if nothing has changed. */
 export function recordResult(app: AppTurns, result: Result, current: CurrentValues, now: number): AppTurns {
   switch (result.result) {
     case 'healthy':
-      return recordHealthy(app, result, current, now);
-    case 'failed':
-      return recordFailed(app, result, result.failure, current, now);
+      return recordHealthy(withoutFailedStart(app, result), result, current, now);
+    case 'failed': {
+      // After a failed reload, the service still runs with its old values.
+      const noted = result.failure.kind === 'reload' ? app : withFailedStart(app, result, now);
+      return recordFailed(noted, result, result.failure, current, now);
+    }
     case 'skipped': {
       // A turn with a reported failure stays, so that it keeps blocking the other instances.
       const unused = app.turns.find((turn) => isSameClient(turn, result) && !hasReportedFailure(turn));
@@ -51,13 +66,39 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
   }
 }
 
-/** Returns whether the service started with the values of the turn, apart from those that have been replaced since. */
-const hasValuesOf = ({ values }: Start, { changes }: Turn, current: CurrentValues): boolean =>
-  changes.every((change) => includesChange(values, change) || !current.isCurrent(change));
+function withFailedStart(app: AppTurns, { instance }: Start, now: number): AppTurns {
+  const recent = selectRecent(app.round.failedStarts, maxAbsenceMs, now);
+  const others = recent.filter((failed) => failed.instance !== instance);
+  const isKnown = selectRecent(recent, minFailureIntervalMs, now).some((failed) => failed.instance === instance);
+  if (isKnown || others.length >= maxFailedStarts) return app;
+  return { ...app, round: { ...app.round, failedStarts: [...others, { instance, at: now }] } };
+}
+
+function withoutFailedStart(app: AppTurns, { instance }: Start): AppTurns {
+  const { failedStarts = [] } = app.round;
+  const others = failedStarts.filter((failed) => failed.instance !== instance);
+  return others.length === failedStarts.length ? app : { ...app, round: { ...app.round, failedStarts: others } };
+}
+
+/** Returns the current value of the change's config, if the service started with it. */
+function findLoaded({ values }: Start, { key }: Change, current: CurrentValues): Change | undefined {
+  const latest = current.changeOf(key, values.candidates);
+  return latest && includesChange(values, latest) ? latest : undefined;
+}
+
+/** Returns whether the service started with the values of the turn, or with those that have replaced them. */
+const hasValuesOf = (start: Start, turn: Turn, current: CurrentValues): boolean =>
+  latestChangesOf(turn).every(
+    (change) =>
+      includesChange(start.values, change) ||
+      (!current.isCurrent(change) && findLoaded(start, change, current) !== undefined),
+  );
 
 /** `command` identifies the program. The start of another program in the same app is no evidence about the turn. */
 const hasStartedSinceGrant = (start: Start, turn: Turn): boolean =>
   start.command === turn.command && start.startedAt >= turn.grantedAt;
+
+const hasLeft = ({ leftAt }: Turn): boolean => leftAt !== undefined;
 
 /** Finds the turn of the same client, or else that of an earlier process of the same instance. */
 function findOwnTurn({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined {
@@ -73,13 +114,13 @@ function findOwnTurn({ turns }: AppTurns, start: Start, current: CurrentValues):
  */
 const findInheritedTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined =>
   turns.findLast(
-    (turn) => turn.hasLeft && !turn.stop && hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current),
+    (turn) => hasLeft(turn) && !turn.stop && hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current),
   );
 
-/** Notes that a holder has exited cleanly in order to restart. From then on, another process can end its turn. */
-export function recordGoodbye(app: AppTurns, client: ClientName): AppTurns {
-  const turn = app.turns.find((other) => other.exits && !other.hasLeft && isSameClient(other, client));
-  return turn ? replaceTurn(app, turn, { ...turn, hasLeft: true }) : app;
+/** Notes that a holder has shut down, in order to restart or for good. From then on, another process can end its turn. */
+export function recordGoodbye(app: AppTurns, client: ClientName, now: number): AppTurns {
+  const turn = app.turns.find((other) => !other.stop && !hasLeft(other) && isSameClient(other, client));
+  return turn ? replaceTurn(app, turn, { ...turn, leftAt: now }) : app;
 }
 
 /**
@@ -89,28 +130,33 @@ export function recordGoodbye(app: AppTurns, client: ClientName): AppTurns {
 function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   const own = findOwnTurn(app, start, current);
   if (own) {
-    // The holder itself restarts with the latest values. A successor may have older ones, as from its cache.
-    const isDone = isSameClient(own, start) || hasValuesOf(start, own, current);
-    return isDone ? finish(app, own, start, now) : noteReturnWithoutValues(app, own, start);
+    // The holder itself restarts with the latest values. A successor may have older ones, as from its cache. And
+    // a stop must outlast a start in which a candidate hides the value that failed.
+    const isDone = hasValuesOf(start, own, current) || (isSameClient(own, start) && !hasReportedFailure(own));
+    return isDone ? finish(app, own, start, current, now) : noteReturnWithoutValues(app, own, start);
   }
   // `finishers` are the clients whose starts have already ended a turn. One start must not end a second one.
   const isRepeatedReport = app.round.finishers.includes(start.client);
   if (isRepeatedReport) return app;
 
   const inherited = findInheritedTurn(app, start, current);
-  if (inherited) return finish(app, inherited, start, now);
+  if (inherited) return finish(app, inherited, start, current, now);
 
   const turnWithOtherValues = app.turns.find(
-    (turn) => turn.hasLeft && hasStartedSinceGrant(start, turn) && !hasValuesOf(start, turn, current),
+    (turn) => hasLeft(turn) && hasStartedSinceGrant(start, turn) && !hasValuesOf(start, turn, current),
   );
   if (turnWithOtherValues) return noteReturnWithoutValues(app, turnWithOtherValues, start);
   return recordStartWithoutTurn(app, start, current, now);
 }
 
 /** Ends the turn, and records the values that the service started with as proven: known to give a healthy start. */
-function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, now: number): AppTurns {
-  const { finishedCount, finishedIndexes = [], proven, finishers, trial } = app.round;
-  const tried = turn.changes.filter((change) => includesChange(values, change));
+function finish(app: AppTurns, turn: Turn, healthy: Start, current: CurrentValues, now: number): AppTurns {
+  const { values, instance, client } = healthy;
+  const { finishedCount, finishedIndexes = [], proven, finishers, trial, recentFinishes } = app.round;
+  // The service may have started with a fix of the turn's values. It then proves that fix, and not those.
+  const tried = latestChangesOf(turn)
+    .map((change) => findLoaded(healthy, change, current) ?? change)
+    .filter((change) => includesChange(values, change));
   const earlier = proven.filter(({ key }) => !tried.some((change) => change.key === key));
   const start = { instance, at: now, grantedAt: turn.grantedAt, term: turn.term };
   const round = {
@@ -122,6 +168,7 @@ function finish(app: AppTurns, turn: Turn, { values, instance, client }: Start, 
     lastFinishedAt: now,
     proven: [...earlier, ...tried].slice(-maxProven),
     finishers: [...finishers.filter((other) => other !== client), client].slice(-maxFinishers),
+    recentFinishes: [...selectRecent(recentFinishes, surveyLagMs, now), { instance, at: now }].slice(-maxFinishers),
   };
   return { ...withoutTurn(app, turn), round };
 }
@@ -146,7 +193,7 @@ function recordStartWithoutTurn(app: AppTurns, start: Start, current: CurrentVal
     if (turn.stop) {
       // A start from before the failure does not show that its cause is gone.
       const isOlderThanFailure = hasReportedFailure(turn) && start.startedAt < turn.stop.at;
-      if (!isOlderThanFailure) next = finish(next, turn, start, now);
+      if (!isOlderThanFailure) next = finish(next, turn, start, current, now);
     } else if (!turn.hasSuccessor) {
       next = replaceTurn(next, turn, { ...turn, hasSuccessor: true });
     }
@@ -167,17 +214,15 @@ function recordFailed(
   const hasTriedValues = isSameClient(turn, start) || hasValuesOf(start, turn, current);
   if (!hasTriedValues) return app;
   // The holder restarts with the latest values, which can be newer than those that it asked for.
-  const changes = turn.changes.map((change) => {
-    const latest = current.changeOf(change.key, start.values.candidates);
-    return latest && includesChange(start.values, latest) ? latest : change;
-  });
-  const isRepeatedReport = hasReportedFailure(turn) && haveSameChanges(changes, turn.changes);
-  if (isRepeatedReport) return app;
-  return replaceTurn(app, turn, {
-    ...turn,
-    changes,
-    returnedClient: undefined,
+  const changes = latestChangesOf(turn).map((change) => findLoaded(start, change, current) ?? change);
+  const lastFailure = { changes, index: start.values.index, at: now };
+  if (!turn.stop || !hasReportedFailure(turn)) {
     // `isAnnounced` is kept, so that webhooks are not notified of the same stopped turn again.
-    stop: { ...failure, at: now, isAnnounced: turn.stop?.isAnnounced },
-  });
+    const stop = { ...failure, at: now, lastFailure, isAnnounced: turn.stop?.isAnnounced };
+    return replaceTurn(app, turn, { ...turn, changes, returnedClient: undefined, stop });
+  }
+  const isRepeated =
+    haveSameChanges(changes, latestChangesOf(turn)) && lastFailure.index === turn.stop.lastFailure?.index;
+  // The turn keeps its first changes, because a later edit may only have carried their fault along.
+  return isRepeated ? app : replaceTurn(app, turn, { ...turn, stop: { ...turn.stop, lastFailure } });
 }

@@ -1,5 +1,5 @@
 import { App, listed } from '../../../../../../test/support/delivery/app-in-turns';
-import { announceStops } from './holder-watch';
+import { announceStops } from './announcement.rules';
 
 const oldValues = { values: { index: 9, candidates: [] } };
 
@@ -57,6 +57,7 @@ describe('granting turns', () => {
     const candidates = app.startRollout();
     app.ask('a');
     app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    app.now += 30_000;
     expect(app.askAll('bcd')).toEqual(['b']);
   });
 
@@ -92,14 +93,68 @@ describe('a failed restart', () => {
     expect(app.holders).toEqual(['a exit']);
   });
 
-  it('is released by a change of its config, which one instance then tries', () => {
+  it.each(['edit', 'undo', 'known-good'] as const)('is not released by a change of its config (%s)', (kind) => {
     app.publish('env');
-    expect(app.askAll('bcd')).toEqual(['b']);
+    expect([app.askAll('bcd', { kind }), app.ask('a', { kind, client: 'a2' })]).toEqual([[], 'granted']);
+    expect(app.holders).toEqual(['a exit']);
+  });
+
+  it('waits for the holder to try a later edit, and keeps naming the first change if that fails too', () => {
+    const connected = [listed('b', ['env'])];
+    app.publish('env');
+    expect(app.describe(connected)).toMatchObject({
+      state: 'restarting',
+      text: 'Restarting: 0 of 2 done, waiting for a (failed to start)',
+    });
+    app.report('a', 'failed');
+    app.publish('env');
+    app.report('a', 'failed');
+    expect(app.describe(connected)).toMatchObject({ state: 'stopped', changes: [10], laterChanges: [12] });
+  });
+
+  it('asks for a manual start if the holder has not tried a fix within six minutes', () => {
+    app.publish('env');
+    app.now += 360_000;
+    expect(app.describe([listed('b', ['env'])])?.stop?.kind).toBe('gone');
+  });
+
+  it('ends when the holder is healthy with a fix, which that proves', () => {
+    app.publish('env');
+    app.report('a', 'healthy');
+    expect(app.askAll('bcd')).toEqual(['b', 'c']);
+  });
+
+  it('outlasts a start from a stale cache after its values have been replaced', () => {
+    app.publish('env');
+    app.report('h', 'healthy', oldValues);
+    expect(app.holders).toEqual(['a exit']);
+  });
+
+  it('outlasts a start of the holder in which a candidate hides the failed value', () => {
+    const candidates = app.startRollout();
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    expect(app.ask('b')).toBe('stopped');
+  });
+
+  it.each([
+    ['ends if its values are replaced', true, [listed('a'), listed('b')], true, []],
+    ['ends if its holder is gone', false, [listed('b')], true, []],
+    ['ends if only an unready instance waits', true, [{ ...listed('b', ['env']), unready: true }], true, []],
+    ['stays while its holder fails with the current values', false, [listed('a'), listed('b')], true, ['a exit']],
+    ['stays while a ready instance waits', true, [listed('b', ['env'])], true, ['a exit']],
+    ['stays while the survey is incomplete', true, [listed('b')], false, ['a exit']],
+  ])('after 30 s, %s', (_name, isReplaced, connected, isSurveyComplete, holders) => {
+    if (isReplaced) app.publish('env');
+    app.isSurveyComplete = isSurveyComplete;
+    app.watch(29, connected);
+    expect(app.holders).toEqual(['a exit']);
+    app.watch(1, connected);
+    expect(app.holders).toEqual(holders);
   });
 
   it.each([
     ['the holder, late', 'a', {}, 2],
-    ['an instance that is restarted by hand', 'h', {}, 2],
+    ['an instance that is restarted by hand, while the holder stays down,', 'h', {}, 1],
     ['another program', 'h', { command: 'worker' }, 0],
     ['an instance with the old values', 'h', oldValues, 0],
     ['a successor with the old values', 'a', { ...oldValues, client: 'a2' }, 0],
@@ -178,6 +233,16 @@ it('releases a failed turn when its rollout halts', () => {
   expect(app.holders).toEqual(['a exit']);
   app.attempts.clear();
   expect(app.holders).toEqual([]);
+});
+
+it('keeps the stop of a halted rollout if the start also had an untested published value', () => {
+  const app = new App();
+  const candidates = app.startRollout();
+  app.publish('other');
+  app.ask('a', { keys: ['env', 'other'], candidates });
+  app.report('a', 'failed', { values: { index: app.index, candidates } });
+  app.attempts.clear();
+  expect(app.ask('b', { keys: ['other'] })).toBe('stopped');
 });
 
 describe('a holder without a result', () => {

@@ -1,8 +1,8 @@
 // Defines the state of an app's restarts, which is stored in the log. The other files of this folder use these terms:
-// - A turn is the permission for one instance to restart a healthy service. The number of turns therefore limits how
-//   many instances are down. In this folder, a holder is the instance that has a turn, unlike a rollout's holder.
+// - A turn is the permission for one instance to restart a healthy service. In this folder, a holder is the instance
+//   that has a turn, unlike a rollout's holder.
 // - A turn ends, and is removed, when the service is healthy again.
-// - A turn stops if the restart fails. It then blocks the other instances, until a later change releases it.
+// - A turn stops if the restart fails. It then blocks the other instances, and no edit releases it.
 // - A round is the series of turns for one change.
 // - A trial is the time after the first healthy start with new values, in which the other instances wait.
 // - A candidate is a value that a rollout tries before it is published. An attempt is one run of a rollout, identified
@@ -42,12 +42,23 @@ export interface RestartFailure {
   readonly exitCode?: number | undefined;
 }
 
-/** Why and when a turn stopped. */
+/** The values with which a holder has failed to start. */
+export interface FailedValues {
+  /** The turn's configs. */
+  readonly changes: readonly Change[];
+  /** The log index of all its published values. */
+  readonly index: number;
+  readonly at: number;
+}
+
+/** Why and when a turn first stopped. */
 export interface Stop {
   /** `gone`: the holder has not reconnected or finished in time. `loop`: it has restarted twice without the values. */
   readonly kind: RestartFailure['kind'] | 'gone' | 'loop';
   readonly exitCode?: number | undefined;
   readonly at: number;
+  /** Set if the holder has reported the failure. It tries newer values by itself, and may fail with those too. */
+  readonly lastFailure?: FailedValues | undefined;
   /** Whether webhooks have been notified. */
   readonly isAnnounced?: true | undefined;
 }
@@ -60,15 +71,15 @@ export interface Client extends ClientName {
 }
 
 export interface Turn extends Client {
-  /** The values that the holder restarts for. */
+  /** The values that the holder restarts for. After a stop, those with which it first failed. */
   readonly changes: readonly Change[];
   readonly grantedAt: number;
   /** The consensus term at that time. */
   readonly term?: number | undefined;
   /** Set if the holder exits in order to restart, so that another process ends the turn. */
   readonly exits?: true | undefined;
-  /** Set once such a holder has said goodbye, until a process with its instance name connects. */
-  readonly hasLeft?: true | undefined;
+  /** When the holder said goodbye. Removed when a process with its instance name connects. */
+  readonly leftAt?: number | undefined;
   /**
    * The client ID of a process that may have replaced the holder, but has started without the values. If it asks for a
    * turn, it can take over this one.
@@ -78,8 +89,6 @@ export interface Turn extends Client {
   readonly isRetry?: true | undefined;
   /** Set if an instance without a turn has since started with the values, and so may have replaced the holder. */
   readonly hasSuccessor?: true | undefined;
-  /** Set if the holder was failing, and restarts for a recovery. */
-  readonly isUrgent?: true | undefined;
   readonly stop?: Stop | undefined;
 }
 
@@ -107,6 +116,18 @@ export interface Outage {
   readonly isAnnounced?: true | undefined;
 }
 
+export interface InstanceTime {
+  readonly instance: string;
+  readonly at: number;
+}
+
+/** A time in which no restart is under way, because unavailable instances fill the limit. */
+export interface Block {
+  readonly since: number;
+  /** Whether webhooks have been notified. */
+  readonly isAnnounced?: true | undefined;
+}
+
 /** The progress of the restarts for the latest change. */
 export interface Round {
   /** The values that its first turn was granted for. */
@@ -127,6 +148,11 @@ export interface Round {
   /** The start that ended the latest turn, with the log index of its values. */
   readonly lastStart?: Trial | undefined;
   readonly outage?: Outage | undefined;
+  /** The instances whose latest start has failed, with or without a turn. This list outlives the round. */
+  readonly failedStarts?: readonly InstanceTime[] | undefined;
+  /** The turns that ended in the seconds before the latest one did. */
+  readonly recentFinishes?: readonly InstanceTime[] | undefined;
+  readonly block?: Block | undefined;
 }
 
 export interface AppTurns {
@@ -157,6 +183,13 @@ export const haveSameChanges = (a: readonly Change[], b: readonly Change[]): boo
 
 export const hasReportedFailure = ({ stop }: Turn): boolean => restartFailureKinds.some((kind) => kind === stop?.kind);
 
+/** Returns whether an instance has started healthy with all the changes. */
+export const hasStartedWith = ({ proven }: Round, changes: readonly Change[]): boolean =>
+  changes.every((change) => proven.some((other) => isSameChange(other, change)));
+
+/** Returns the values that the holder restarts for, or has most recently failed with. */
+export const latestChangesOf = ({ changes, stop }: Turn): readonly Change[] => stop?.lastFailure?.changes ?? changes;
+
 /** Returns whether a service with these values has the change. A candidate hides the published value of its config. */
 export function includesChange({ index, candidates }: Values, change: Change): boolean {
   const candidate = candidates.find(({ key }) => key === change.key);
@@ -173,12 +206,13 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
 });
 
 /**
- * Removes the stopped turns, and the outage, whose values have been replaced since. A turn that has not stopped stays, because its
- * holder is still down, and a series of changes would otherwise take all instances down.
+ * Removes the stops of withdrawn candidates, and the outage whose values have been replaced. A stop stays if its start
+ * also had an untested published value, which may be the cause.
  */
 export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns {
+  const isWithdrawn = (change: Change): boolean => !isPublished(change) && !current.isCurrent(change);
   const isReleased = ({ stop, changes }: Turn): boolean =>
-    stop !== undefined && changes.some((change) => !current.isCurrent(change));
+    stop !== undefined && changes.some(isWithdrawn) && hasStartedWith(app.round, changes.filter(isPublished));
   const turns = app.turns.filter((turn) => !isReleased(turn));
   const round = withoutReplacedOutage(app.round, current);
   return turns.length === app.turns.length && round === app.round ? app : { turns, round };
