@@ -15,6 +15,7 @@ export interface History {
 
 export const countsRequests = (setup: SetupName): boolean => setup !== 'agent';
 export const takesTurns = (setup: SetupName): boolean => setup !== 'live-sdk' && setup !== 'startup-sdk';
+export const hasAgent = (setup: SetupName): boolean => takesTurns(setup) && setup !== 'starter';
 
 /** Formats a time of the day as minutes and seconds, such as `12:05`. */
 export function formatTime(at: number): string {

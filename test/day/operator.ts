@@ -1,12 +1,16 @@
 // Generates a day's actions. Some are spontaneous, and others are what a person on call would do next. The choices
 // depend only on the seed and on what the world returns, so a day on the virtual clock repeats exactly.
 import { Random } from '../sim/random';
-import { countsRequests, takesTurns } from './history';
+import { countsRequests, hasAgent, takesTurns } from './history';
 import type { Situation } from './situation';
-import { requiredStages, setupNames } from './world';
+import { maxManualStartDelayMs, requiredStages, setupNames } from './world';
 import type { Action, ConfigKey, Effect, Plan, Publish, SetupName, Stage } from './world';
 
 const maxInstances = 8;
+/** The operator waits this long for a rollout of the culprit's config, and then overwrites that config. */
+const maxLockMs = 360_000;
+/** A quiet period ends when the restarts are complete, or after this time, which exceeds the oracle's limit for them. */
+const maxQuietMs = 1_200_000;
 const stagesOf = (seconds: number, ...percents: number[]): readonly Stage[] =>
   percents.map((percent) => ({ percent, seconds }));
 const defaultStages = stagesOf(600, 10, 50, 100);
@@ -15,13 +19,22 @@ const shortStages = [requiredStages, stagesOf(90, 10, 50, 100), stagesOf(120, 50
 /** Consecutive seeds take the set-ups in turn. */
 export function drawPlan(seed: number, setup: SetupName = setupNames[seed % setupNames.length]!): Plan {
   const random = new Random(seed).fork();
+  const instanceCount = random.pick([1, 2, 2, 3, 3, 4, 4, maxInstances])!;
+  const listensAfterMs = 1_000 * (setup === 'starter' ? random.between(8, 25) : random.between(1, 12));
+  const coldMs = 1_000 * random.pick([0, 0, 0, random.between(1, 14), 15])!;
+  const requiresStages = random.happens(0.25);
+  const warmUpMs = hasAgent(setup) && random.happens(0.35) ? 1_000 * random.between(5, 25) : 0;
   return {
     seed,
     setup,
-    instanceCount: random.pick([1, 2, 2, 3, 3, 4, 4, maxInstances])!,
-    startMs: 1_000 * (setup === 'starter' ? random.between(8, 25) : random.between(1, 12)),
-    coldMs: 1_000 * random.pick([0, 0, 0, random.between(1, 14), 15])!,
-    requiresStages: random.happens(0.25),
+    instanceCount,
+    startMs: listensAfterMs + warmUpMs,
+    warmUpMs,
+    coldMs,
+    requiresStages,
+    maxUnavailable: random.pick(['1', '25%', '2', '50%'] as const)!,
+    hasBackOff: setup === 'starter' && random.happens(0.35),
+    hasProbeFaults: takesTurns(setup),
   };
 }
 
@@ -36,9 +49,13 @@ export class Operator {
   private followUps: { readonly at: number; readonly move: Move }[] = [];
   private remedy: { readonly givesUpAt: number; alarmedAt?: number; readonly reactionMs: number } | undefined;
   private nextRestartAt: number | undefined;
+  private manualStartAt: number | undefined;
+  private hasStartedManually = false;
+  private lastActionAt = 0;
+  private isQuiet = false;
 
   /** The spontaneous moves, with their weights. */
-  private readonly moves: readonly (readonly [number, Move])[] = [
+  private readonly moves: (readonly [number, Move])[] = [
     [18, () => this.publish('harmless', false)],
     [10, () => this.publish('harmless', true)],
     [12, () => this.publish('fails-requests', false)],
@@ -46,7 +63,7 @@ export class Operator {
     [4, () => this.publish('breaks-start', false)],
     [3, () => this.publish('breaks-start', true)],
     [4, () => this.undoLastEdit()],
-    [5, () => (this.canStopInstances ? { kind: 'deploy' } : undefined)],
+    [5, () => this.deploy()],
     [4, () => this.restartSome()],
     [4, () => this.scaleOut()],
     [4, () => this.scaleIn()],
@@ -62,14 +79,61 @@ export class Operator {
   ) {
     this.random = new Random(plan.seed);
     this.nextMoveAt = this.drawMs(2, 60);
+    if (plan.hasProbeFaults) this.moves.push([7, () => this.failProbe()]);
   }
 
   /** Returns at most one action, so that each is chosen with the effects of the previous one in view. */
   decide(now: number): Action | undefined {
     this.now = now;
+    const action = this.choose();
+    if (!action) return undefined;
+    this.lastActionAt = now;
+    this.hasStartedManually = action.kind === 'restart' && action.isAdvised === true;
+    if (takesTurns(this.plan.setup) && !this.isQuiet) this.planSequel(action);
+    return action;
+  }
+
+  private choose(): Action | undefined {
     const action = this.followUp();
     if (action || this.situation.isStopped) return action;
-    return this.removeCulprit() ?? this.restartForValues() ?? this.move();
+    return this.removeCulprit() ?? this.restartForValues() ?? this.startManually() ?? this.move();
+  }
+
+  /** Spontaneous moves are too far apart to meet the same turns often, and too close for all restarts to complete. */
+  private planSequel(action: Action): void {
+    const breaksStart = action.kind === 'publish' && action.effect === 'breaks-start';
+    const failsProbe = action.kind === 'sicken' && action.failedProbe !== undefined;
+    if (breaksStart || failsProbe)
+      for (let count = this.random.below(3); count > 0; count--) this.later(10, 70, () => this.editAgain());
+    if (action.kind === 'publish' && this.random.happens(0.2)) this.later(5, 60, () => this.disturbTurns());
+    this.isQuiet = this.random.happens(0.3);
+  }
+
+  private editAgain(): Action | undefined {
+    const effect = this.random.pick<Effect>(['harmless', 'harmless', 'breaks-start', 'fails-requests'])!;
+    return this.publish(effect, this.random.happens(0.25));
+  }
+
+  private disturbTurns(): Action | undefined {
+    return this.random.pick<Move>([
+      () => this.scaleIn(),
+      () => this.scaleIn(),
+      () => this.restartSome(),
+      () => this.deploy(),
+    ])!();
+  }
+
+  /** Follows the advice for a stop whose holder is gone, once the values are good. It does so once until its next action. */
+  private startManually(): Action | undefined {
+    const { needsManualStart, publishedCulprit, instances } = this.situation;
+    if (!needsManualStart || publishedCulprit || this.hasStartedManually || !this.canStopInstances) {
+      this.manualStartAt = undefined;
+      return undefined;
+    }
+    this.manualStartAt ??= this.now + this.drawMs(10, maxManualStartDelayMs / 1_000);
+    const instance = this.random.pick(instances.filter((name) => this.situation.isReady(name, this.now)));
+    if (this.now < this.manualStartAt || !instance) return undefined;
+    return { kind: 'restart', instances: [instance], isAdvised: true };
   }
 
   private followUp(): Action | undefined {
@@ -80,6 +144,8 @@ export class Operator {
 
   private move(): Action | undefined {
     if (this.now < this.nextMoveAt) return undefined;
+    this.isQuiet &&= this.situation.hasTurns && this.now < this.lastActionAt + maxQuietMs;
+    if (this.isQuiet) return undefined;
     // Most people wait for the end of a failure. Without this, few changes would arrive in an app that is well.
     if (this.situation.hasTrouble(this.now) && this.random.happens(0.5)) {
       this.nextMoveAt = this.now + this.drawMs(45, 120);
@@ -105,13 +171,14 @@ export class Operator {
     this.remedy ??= { givesUpAt: this.now + this.drawMs(90, 260), reactionMs: this.drawMs(0, 60) };
     if (hasAlarm) this.remedy.alarmedAt ??= this.now;
     const { givesUpAt, alarmedAt = Infinity, reactionMs } = this.remedy;
-    if (this.now < Math.min(givesUpAt, alarmedAt + reactionMs) || !freeKeys.includes(culprit.key)) return undefined;
+    const isLocked = !freeKeys.includes(culprit.key);
+    if (this.now < (isLocked ? givesUpAt + maxLockMs : Math.min(givesUpAt, alarmedAt + reactionMs))) return undefined;
 
     this.remedy = undefined;
     if (this.random.happens(0.2)) this.later(10, 90, () => this.stopApp());
     if (hasAlarm && this.random.happens(0.6)) return { kind: 'restore' };
     if (this.random.happens(0.5)) return { kind: 'undo', index: this.situation.indexOf(culprit.edit)! };
-    const isStaged = this.plan.setup === 'live-sdk' && this.random.happens(0.2);
+    const isStaged = this.plan.setup !== 'startup-sdk' && !this.situation.hasRollout && this.random.happens(0.2);
     return { ...this.newEdit(culprit.key, 'harmless', isStaged), removes: [culprit.edit] };
   }
 
@@ -134,9 +201,10 @@ export class Operator {
     // A live app never runs its start with a value before that value has done good work.
     if (effect === 'breaks-start' && this.plan.setup === 'live-sdk') return undefined;
     if (effect !== 'harmless' && publishedCulprit && this.random.happens(0.7)) return undefined;
-    if (!this.canWrite || (isStaged && hasRollout)) return undefined;
-    // The day cannot halt a rollout, so one that locks the culprit's config would prevent every remedy.
-    const key = this.random.pick(freeKeys.filter((free) => !isStaged || free !== publishedCulprit?.key));
+    if (this.situation.isStopped || (isStaged && hasRollout)) return undefined;
+    // A rollout of the culprit's config delays the remedy. Only with turns is it a case of its own: it looks like a fix.
+    const mayLockCulprit = !isStaged || takesTurns(this.plan.setup);
+    const key = this.random.pick(freeKeys.filter((free) => mayLockCulprit || free !== publishedCulprit?.key));
     if (!key) return undefined;
     if (this.plan.setup === 'startup-sdk' && !isStaged && this.random.happens(0.75))
       this.later(2, 90, () => this.restartSome());
@@ -152,7 +220,7 @@ export class Operator {
   /** The default stages take half an hour, which only a change that should halt can afford. */
   private drawStages(effect: Effect): readonly Stage[] {
     const isExpectedToHalt =
-      effect !== 'harmless' && countsRequests(this.plan.setup) && !this.situation.has('incident', this.now);
+      effect !== 'harmless' && countsRequests(this.plan.setup) && !this.situation.hasIncident(this.now);
     if (isExpectedToHalt && this.random.happens(0.4)) return defaultStages;
     if (this.plan.requiresStages) return requiredStages;
     return isExpectedToHalt && this.random.happens(0.3) ? stagesOf(600, 100) : this.random.pick(shortStages)!;
@@ -160,7 +228,11 @@ export class Operator {
 
   private undoLastEdit(): Action | undefined {
     const index = this.situation.undoableIndex;
-    return index !== undefined && this.canWrite ? { kind: 'undo', index } : undefined;
+    return index === undefined ? undefined : { kind: 'undo', index };
+  }
+
+  private deploy(): Action | undefined {
+    return this.canStopInstances ? { kind: 'deploy' } : undefined;
   }
 
   private restartSome(): Action | undefined {
@@ -176,19 +248,29 @@ export class Operator {
   }
 
   private scaleIn(): Action | undefined {
-    const instances = this.random.shuffle(this.situation.instances);
+    // Like a Deployment, it removes the unready instances first.
+    const rankOf = (instance: string): number => Number(this.situation.isReady(instance, this.now));
+    const instances = this.random.shuffle(this.situation.instances).sort((a, b) => rankOf(a) - rankOf(b));
     if (instances.length < 2 || !this.canStopInstances) return undefined;
     return { kind: 'scale-in', instances: instances.slice(0, this.random.between(1, Math.ceil(instances.length / 2))) };
   }
 
   private sicken(): Action | undefined {
     const instance = this.random.pick(this.situation.instances);
-    if (!instance || this.situation.hasTurns || this.situation.has('sicken', this.now)) return undefined;
+    if (!instance || this.situation.listSickInstances(this.now).length > 0) return undefined;
     return { kind: 'sicken', instance, durationMs: this.drawMs(5, 150) };
   }
 
+  private failProbe(): Action | undefined {
+    const sick = this.situation.listSickInstances(this.now);
+    const instance = this.random.pick(this.situation.instances.filter((name) => !sick.includes(name)));
+    if (!instance) return undefined;
+    const durationMs = this.random.happens(0.2) ? this.drawMs(240, 600) : this.drawMs(15, 150);
+    return { kind: 'sicken', instance, durationMs, failedProbe: this.random.happens(0.6) ? 'readiness' : 'health' };
+  }
+
   private startIncident(): Action | undefined {
-    if (this.situation.has('incident', this.now)) return undefined;
+    if (this.situation.hasIncident(this.now)) return undefined;
     // A long incident fills most of the ten minutes that make an app's baseline.
     const isLong = this.random.happens(0.25);
     const seconds = isLong ? this.random.between(480, 600) : this.random.between(5, 240);
@@ -205,17 +287,8 @@ export class Operator {
     return { kind: 'stop-app' };
   }
 
-  /** Turns do not yet keep their promise if an instance that holds one is removed. */
   private get canStopInstances(): boolean {
-    const { isStopped, isOperating, hasTurns } = this.situation;
-    return !isStopped && !isOperating && !hasTurns;
-  }
-
-  /** Nor do they keep it for further edits after a bad one, or while an instance is sick or being removed. */
-  private get canWrite(): boolean {
-    const { isStopped, isOperating, hasBadValues } = this.situation;
-    const isUnsafeForTurns = hasBadValues || isOperating || this.situation.has('sicken', this.now);
-    return !isStopped && !(takesTurns(this.plan.setup) && isUnsafeForTurns);
+    return !this.situation.isStopped && !this.situation.isOperating;
   }
 
   private later(minSeconds: number, maxSeconds: number, move: Move): void {

@@ -1,21 +1,32 @@
 import { takesTurns } from './history';
 import type { Step } from './history';
 import { configKeys } from './world';
-import type { ConfigKey, EditName, Edits, InstanceEvent, Observation, Plan, Publish, Statements } from './world';
+import type {
+  ConfigKey,
+  EditName,
+  Edits,
+  InstanceEvent,
+  Observation,
+  Plan,
+  Publish,
+  Sicken,
+  Statements,
+} from './world';
 
 /** The operator's knowledge of the app: from its own actions, the product's statements and the complaints of users. */
 export class Situation {
   published: Edits = [];
   isStopped = false;
   private statements: Statements | undefined;
-  private troubleEndsAt = { sicken: 0, incident: 0 };
+  private incidentEndsAt = 0;
+  private readonly sicknesses = new Map<string, Sicken & { readonly endsAt: number }>();
   private readonly publishes = new Map<EditName, Publish>();
   private readonly indexes = new Map<EditName, number>();
   /** The running rollouts, by their ID. A rollout that an undo or a Restore started has no `Publish`. */
   private readonly rollouts = new Map<string, Publish | undefined>();
   private readonly fleet = new Map<string, { edits: Edits; isReady: boolean }>();
   /** The event that each instance has yet to have before the current deployment or restart is complete. */
-  private readonly awaited = new Map<string, 'ready' | 'ended'>();
+  private readonly awaited = new Map<string, 'ready' | 'stopped'>();
 
   constructor(private readonly plan: Plan) {}
 
@@ -53,6 +64,14 @@ export class Situation {
     return edits.some((edit) => this.isBad(edit)) || this.statements?.restarts?.state === 'stopped';
   }
 
+  /** Whether the restarts wait for an instance that has failed or vanished in its turn, and no longer exists. */
+  get needsManualStart(): boolean {
+    const { stop, blockers = [] } = this.statements?.restarts ?? {};
+    const failed = blockers.filter(({ reason }) => reason === 'failed');
+    const holders = stop && stop.kind !== 'worse' ? [stop, ...failed] : failed;
+    return holders.some(({ instance }) => !this.fleet.has(instance));
+  }
+
   /** The configs that no rollout locks. */
   get freeKeys(): readonly ConfigKey[] {
     const publishes = [...this.rollouts.values()];
@@ -76,12 +95,22 @@ export class Situation {
     return this.indexes.get(edit);
   }
 
-  has(trouble: 'sicken' | 'incident', now: number): boolean {
-    return now < this.troubleEndsAt[trouble];
+  hasIncident(now: number): boolean {
+    return now < this.incidentEndsAt;
+  }
+
+  listSickInstances(now: number): readonly string[] {
+    return [...this.sicknesses.values()].filter(({ endsAt }) => now < endsAt).map(({ instance }) => instance);
+  }
+
+  isReady(instance: string, now: number): boolean {
+    const sickness = this.sicknesses.get(instance);
+    const failsProbe = sickness?.failedProbe !== undefined && now < sickness.endsAt;
+    return (this.fleet.get(instance)?.isReady ?? false) && !failsProbe;
   }
 
   hasTrouble(now: number): boolean {
-    return this.hasBadValues || this.has('incident', now) || this.has('sicken', now);
+    return this.hasBadValues || this.hasIncident(now) || this.listSickInstances(now).length > 0;
   }
 
   observe({ truth, statements }: Observation): void {
@@ -99,9 +128,9 @@ export class Situation {
     if (action.kind === 'publish') this.publishes.set(action.edit, action);
     if (outcome.rollout !== undefined)
       this.rollouts.set(outcome.rollout, action.kind === 'publish' ? action : undefined);
-    if (action.kind === 'sicken' || action.kind === 'incident')
-      this.troubleEndsAt[action.kind] = at + action.durationMs;
-    if (action.kind === 'deploy') for (const name of this.instances) this.awaited.set(name, 'ended');
+    if (action.kind === 'incident') this.incidentEndsAt = at + action.durationMs;
+    if (action.kind === 'sicken') this.sicknesses.set(action.instance, { ...action, endsAt: at + action.durationMs });
+    if (action.kind === 'deploy') for (const name of this.instances) this.awaited.set(name, 'stopped');
     if (action.kind === 'restart') for (const name of action.instances) this.awaited.set(name, 'ready');
     if (action.kind === 'stop-app') this.awaited.clear();
     if (action.kind === 'stop-app' || action.kind === 'start-app') this.isStopped = action.kind === 'stop-app';
@@ -113,8 +142,9 @@ export class Situation {
     if (this.awaited.get(instance) === event.kind) this.awaited.delete(instance);
     if (event.kind === 'started' || event.kind === 'applied')
       this.fleet.set(instance, { edits: event.edits, isReady: event.kind === 'applied' });
-    else if (event.kind === 'ended' && event.cause === 'stop') this.fleet.delete(instance);
-    else this.fleet.set(instance, { edits, isReady: event.kind === 'ready' });
+    else if (event.kind === 'stopped' || (event.kind === 'ended' && event.cause === 'stop'))
+      this.fleet.delete(instance);
+    else if (this.fleet.has(instance)) this.fleet.set(instance, { edits, isReady: event.kind === 'ready' });
   }
 
   private isBad(edit: EditName): boolean {

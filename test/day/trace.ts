@@ -44,10 +44,11 @@ function describeAction(action: Action): string {
     case 'scale-out':
       return `scale-out by ${action.count}`;
     case 'scale-in':
+      return `scale-in ${action.instances.join(', ')}`;
     case 'restart':
-      return `${action.kind} ${action.instances.join(', ')}`;
+      return `restart ${action.instances.join(', ')}${action.isAdvised ? ', as advised' : ''}`;
     case 'sicken':
-      return `sicken ${action.instance} for ${formatSeconds(action.durationMs)}`;
+      return `sicken ${action.instance} (${action.failedProbe ?? 'requests'}) for ${formatSeconds(action.durationMs)}`;
     case 'incident':
       return `incident for ${formatSeconds(action.durationMs)}`;
     case 'restore':
@@ -60,7 +61,7 @@ function describeAction(action: Action): string {
 }
 
 function describeEvent(event: InstanceEvent): string {
-  if (event.kind === 'ready') return `${event.instance} is ready`;
+  if (event.kind === 'ready' || event.kind === 'stopped') return `${event.instance} is ${event.kind}`;
   if (event.kind === 'ended') return `${event.instance} ended (${event.cause})`;
   return `${event.instance} ${event.kind} [${event.edits.join()}]`;
 }
@@ -113,7 +114,7 @@ function listStatements({
   const join = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join(', ');
   return [
     ['Home', `${home.state}, ${instanceCount} instances`],
-    ['restarts', restarts?.text ?? 'none'],
+    ['restarts', restarts ? `${restarts.text} [${restarts.changes.join()}]` : 'none'],
     ...changes.map(({ index, state, reason, suspects, lessLikely = [], message }) => {
       const summary = join(
         state,

@@ -11,7 +11,7 @@ export const setupNames = [
   'live-sdk',
   /** The SDK counts requests, but the app reads its configs only at startup. Only the day's actions restart it. */
   'startup-sdk',
-  /** `cg agent --restart --max-unavailable 1 --health --ready-listen`. Nothing counts requests. */
+  /** `cg agent --restart --max-unavailable --health --ready --ready-listen`. Nothing counts requests. */
   'agent',
   /** The same agent with `--metrics`. */
   'agent-metrics',
@@ -28,8 +28,10 @@ export type ConfigKey = (typeof configKeys)[number];
 
 /** Each instance that is ready gets one request in this time, as from a load balancer. */
 export const requestIntervalMs = 1_000;
-/** A supervisor starts a process again this long after it exited by itself or failed to start. */
+/** A supervisor without a back-off starts a process again this long after it exited by itself or failed to start. */
 export const supervisorDelayMs = 5_000;
+/** The operator makes the manual start that a stop needs within this time. */
+export const maxManualStartDelayMs = 60_000;
 
 export interface Plan {
   /** Seeds the world's own randomness, such as delays and the phases of timers. */
@@ -37,8 +39,13 @@ export interface Plan {
   readonly setup: SetupName;
   /** Instances are named `web-1`, `web-2` and so on. A new instance gets a number that was never used. */
   readonly instanceCount: number;
-  /** The time from the start of a service until it is ready, or until it exits because its values break the start. */
+  /** The time from the start of a service until it is ready. */
   readonly startMs: number;
+  /**
+   * In this last part of `startMs`, an agent's service passes its health probe, but fails its readiness probe and every
+   * request. A service whose values break the start exits when the warm-up would begin.
+   */
+  readonly warmUpMs: number;
   /** For this long after it is ready, a service fails every request although its health URL passes. Up to 15 s. */
   readonly coldMs: number;
   /**
@@ -46,6 +53,12 @@ export interface Plan {
    * emergency changes, which is how a bad value gets published there. A `restore` is never an emergency change.
    */
   readonly requiresStages: boolean;
+  /** The limit of the set-ups with turns. */
+  readonly maxUnavailable: '1' | '2' | '25%' | '50%';
+  /** Whether the supervisor waits as a kubelet does: twice as long after each exit, up to five minutes. */
+  readonly hasBackOff: boolean;
+  /** Whether a sickness can also fail an instance's probes. */
+  readonly hasProbeFaults: boolean;
 }
 
 /**
@@ -87,6 +100,18 @@ export interface Publish {
   readonly stages?: readonly Stage[];
 }
 
+/** A service that fails its health probe fails its readiness probe too. */
+export type Probe = 'readiness' | 'health';
+
+/** The instance fails every request for this long, also across restarts. */
+export interface Sicken {
+  readonly kind: 'sicken';
+  readonly instance: string;
+  readonly durationMs: number;
+  /** If absent, both probes pass, so the instance keeps getting requests. */
+  readonly failedProbe?: Probe;
+}
+
 export type Action =
   | Publish
   /** The product's undo of the change with this log index. */
@@ -98,16 +123,18 @@ export type Action =
   | { readonly kind: 'scale-out'; readonly count: number }
   /** Stops these instances cleanly and permanently. */
   | { readonly kind: 'scale-in'; readonly instances: readonly string[] }
-  /** The instance fails every request for this long, also across restarts. Its health URL passes. */
-  | { readonly kind: 'sicken'; readonly instance: string; readonly durationMs: number }
+  | Sicken
   /** A dependency is down: all instances fail every request for this long. Their health URLs pass. */
   | { readonly kind: 'incident'; readonly durationMs: number }
   /** Sends SIGTERM to every instance (to its agent, if it has one), and cancels a deployment or restart under way. */
   | { readonly kind: 'stop-app' }
   /** Starts the stopped instances together, under the same names. */
   | { readonly kind: 'start-app' }
-  /** Stops these instances cleanly and starts them under the same names. Each waits until the one before is ready. */
-  | { readonly kind: 'restart'; readonly instances: readonly string[] }
+  /**
+   * Stops these instances cleanly and starts them under the same names. Each waits until the one before is ready.
+   * `isAdvised` marks the manual start that a stop needs if its holder is gone.
+   */
+  | { readonly kind: 'restart'; readonly instances: readonly string[]; readonly isAdvised?: true }
   /** The leader fails and loses its memory. Another node takes over, and the clients reconnect. */
   | { readonly kind: 'change-leader' };
 
@@ -120,7 +147,7 @@ export interface Outcome {
   readonly index?: number;
 }
 
-/** If several causes apply, the first of this list counts. `down` means that the instance did not respond. */
+/** If several causes apply, the first of this list counts. `down` means that the service had ended, or had yet to be ready. */
 export type FailureCause = 'down' | 'value' | 'incident' | 'sick' | 'cold-start';
 
 export interface ServedRequest {
@@ -140,6 +167,8 @@ export type InstanceEvent = { readonly at: number; readonly instance: string } &
   | { readonly kind: 'applied'; readonly edits: Edits }
   /** `turn`: the product restarts it. `stop`: an action stopped it cleanly. `crash`: its values broke the start. */
   | { readonly kind: 'ended'; readonly cause: 'turn' | 'stop' | 'crash' }
+  /** An action stopped the instance, whether its service was running or not. Only another action starts it again. */
+  | { readonly kind: 'stopped' }
 );
 
 /** A change of the published values: by a publish, an undo, a Restore or a rollout that finished. */
@@ -178,6 +207,8 @@ export interface RestartsStatement {
   readonly changes: readonly number[];
   readonly doneCount: number;
   readonly totalCount: number;
+  readonly stop?: { readonly instance: string; readonly kind: string };
+  readonly blockers?: readonly { readonly instance: string; readonly reason: 'unready' | 'failed' | 'left' }[];
   readonly text: string;
 }
 

@@ -4,6 +4,7 @@ import { formatTime, takesTurns } from '../history';
 import type { Announcement } from '../world';
 import type { Finding } from './finding';
 import { findBlames, hasAlarm } from './outages';
+import { listRemovals, removalWaitMs } from './restart-times';
 import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
@@ -65,10 +66,10 @@ function wasStoppedAfterChange(day: Timeline, alarmAt: number): boolean {
 
 export function checkCounts(day: Timeline): readonly Finding[] {
   const check = '8 instance counts are exact';
-  const successors = new Map(day.runs.map((run) => [run.previous, run]));
   /** An instance that the product or its supervisor restarts may be counted in between. */
   const mayCountUntil = (run: Run): number =>
-    countingMs + (run.endedBy === 'stop' ? run.to : (successors.get(run)?.from ?? run.to + 60_000));
+    countingMs + (run.endedBy === 'stop' ? run.to : (run.next?.from ?? run.to + 60_000));
+  const removals = listRemovals(day);
   const describeMiscount = ({ at, instanceCount, restarts }: TimedStatements): string | undefined => {
     if (day.isAfterLeaderChange(at)) return undefined;
     const min = day.runs.filter(({ readyAt, to }) => readyAt <= at - countingMs && at < to).length;
@@ -78,7 +79,13 @@ export function checkCounts(day: Timeline): readonly Finding[] {
     ).size;
     const truth = min === max ? `${min}` : `${min} to ${max}`;
     if (instanceCount < min || instanceCount > max) return `${instanceCount} were connected, of ${truth} instances`;
-    return restarts && restarts.totalCount > max ? `"${restarts.text}", of ${truth} instances` : undefined;
+    // The restarts still wait for an instance that was removed in its turn.
+    const awaitedCount = removals.filter(
+      (removedAt) => removedAt <= at && at < removedAt + removalWaitMs + countingMs,
+    ).length;
+    return restarts && restarts.totalCount > max + awaitedCount
+      ? `"${restarts.text}", of ${truth} instances`
+      : undefined;
   };
   const wrong = day.statements.find((statements) => describeMiscount(statements) !== undefined);
   return [{ check, at: wrong?.at ?? 0, violation: wrong && describeMiscount(wrong) }, ...checkShortLived(day)];

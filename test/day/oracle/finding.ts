@@ -1,4 +1,4 @@
-/** Each check is a part of the invariant whose number it starts with. README.md states the invariants. */
+/** Each check is a part of the invariant whose number or letter it starts with. README.md states the invariants. */
 export const checks = [
   '1 an outage is called worse',
   '1 an outage halts its rollout',
@@ -18,6 +18,12 @@ export const checks = [
   '8 instance counts are exact',
   '8 harmless changes are not blamed',
   '9 never green without counts',
+  'A no turn exceeds the limit',
+  'B bad values reach one ready instance',
+  'C no turn takes the last ready instance',
+  'D the restarts converge',
+  'E a failed start stays visible',
+  'E a stop names its first bad change',
 ] as const;
 export type Check = (typeof checks)[number];
 

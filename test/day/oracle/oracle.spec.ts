@@ -5,7 +5,9 @@ import type {
   FailureCause,
   InstanceEvent,
   Observation,
+  Plan,
   Publication,
+  RestartsStatement,
   RolloutStatement,
   ServedRequest,
   SetupName,
@@ -14,9 +16,11 @@ import type {
 import type { Check } from './finding';
 import { judgeDay } from './oracle';
 
-/** A day of five minutes with two instances. All times are in seconds. */
+/** A day of five minutes, with two instances by default. All times are in seconds. */
 interface Script {
   readonly setup?: SetupName;
+  readonly names?: readonly string[];
+  readonly maxUnavailable?: Plan['maxUnavailable'];
   readonly steps?: readonly Step[];
   readonly publications?: readonly Publication[];
   readonly events?: readonly InstanceEvent[];
@@ -37,7 +41,8 @@ const start = (at: number, instance: string, edits: string[]): InstanceEvent[] =
 function serve(at: number, instance: string, events: readonly InstanceEvent[], script: Script): ServedRequest[] {
   const { incident, skipsDrain } = script;
   const own = events.filter((event) => event.instance === instance && event.at <= at);
-  if (own.at(-1)?.kind === 'ended') return skipsDrain ? [{ at, instance, edits: [], failure: 'down' }] : [];
+  const isDown = own.at(-1)?.kind !== 'ready' && own.at(-1)?.kind !== 'applied';
+  if (isDown) return skipsDrain ? [{ at, instance, edits: [], failure: 'down' }] : [];
   const edits = own.flatMap((event) => ('edits' in event ? [event.edits] : [])).at(-1)!;
   const isInIncident = incident && incident[0] <= at && at < incident[1];
   const failure: FailureCause | undefined = edits.includes('bad') ? 'value' : isInIncident ? 'incident' : undefined;
@@ -45,12 +50,20 @@ function serve(at: number, instance: string, events: readonly InstanceEvent[], s
 }
 
 function toHistory(script: Script): History {
-  const { setup = 'live-sdk', steps = [], publications = [], announcements = {}, says } = script;
-  const events = [...instances.flatMap((instance) => start(0, instance, [])), ...(script.events ?? [])];
+  const {
+    setup = 'live-sdk',
+    names = instances,
+    maxUnavailable = '1',
+    steps = [],
+    publications = [],
+    announcements = {},
+    says,
+  } = script;
+  const events = [...names.flatMap((instance) => start(0, instance, [])), ...(script.events ?? [])];
   const observe = (second: number): Observation => ({
     at: second * 1_000,
     truth: {
-      requests: instances.flatMap((instance) => serve(second, instance, events, script)).map(inMs),
+      requests: names.flatMap((instance) => serve(second, instance, events, script)).map(inMs),
       instanceEvents: events.filter(({ at }) => at === second).map(inMs),
       publications: publications.filter(({ at }) => at === second).map(inMs),
     },
@@ -58,7 +71,18 @@ function toHistory(script: Script): History {
     statements: { home: home('connected'), instanceCount: 2, changes: [], rollouts: [], ...says?.(second) },
   });
   return {
-    plan: { seed: 1, setup, instanceCount: 2, startMs: 1_000, coldMs: 0, requiresStages: false },
+    plan: {
+      seed: 1,
+      setup,
+      instanceCount: 2,
+      startMs: 1_000,
+      warmUpMs: 0,
+      coldMs: 0,
+      requiresStages: false,
+      maxUnavailable,
+      hasBackOff: false,
+      hasProbeFaults: true,
+    },
     steps: steps.map(inMs),
     observations: Array.from({ length: 301 }, (_, second) => observe(second)),
   };
@@ -133,6 +157,67 @@ function turns(edit: 'good' | 'bad', restarted: readonly string[]): Script {
   };
 }
 
+const fourInstances = [...instances, 'web-3', 'web-4'];
+
+/** web-1 fails its readiness probe from 1 s on, and a harmless change restarts web-2 at `turnAt`. */
+function sickness(turnAt: number | undefined, script: Script): Script {
+  const action = { kind: 'sicken', instance: 'web-1', durationMs: 400_000, failedProbe: 'readiness' } as const;
+  const { steps = [], ...change } = turns('good', []);
+  const events = turnAt === undefined ? [] : turn(turnAt, 'web-2', ['good']);
+  return { ...change, steps: [{ at: 1, action, outcome: {} }, ...steps], events, ...script };
+}
+
+/** A change breaks the start at 10 s, and a harmless one follows at 60 s. The turns begin at 20 s and 70 s. */
+function brokenStart(reached: readonly string[], script: Script = {}): Script {
+  const failIn = (at: number, instance: string): InstanceEvent[] => [
+    { at, instance, kind: 'ended', cause: 'turn' },
+    { at: at + 1, instance, kind: 'started', edits: ['bad'] },
+    { at: at + 2, instance, kind: 'ended', cause: 'crash' },
+  ];
+  return {
+    setup: 'agent',
+    steps: [publish(10, 'bad', 'breaks-start', { index: 1 }), publish(60, 'good', 'harmless', { index: 2 })],
+    publications: [
+      { at: 10, index: 1, edits: ['bad'] },
+      { at: 60, index: 2, edits: ['bad', 'good'] },
+    ],
+    events: reached.flatMap((instance, position) => failIn(20 + 50 * position, instance)),
+    ...script,
+  };
+}
+
+/** The second change is a rollout, which the product may take for a fix. */
+const stagedFix = (names: readonly string[]): Script =>
+  brokenStart(instances, {
+    names,
+    steps: [publish(10, 'bad', 'breaks-start', { index: 1 }), publish(60, 'good', 'harmless', { rollout: 'r' })],
+    publications: [{ at: 10, index: 1, edits: ['bad'] }],
+    says: () => ({
+      rollouts: [{ id: 'r', state: 'running', stage: 1, reason: null, waitingFor: null, recovery: null }],
+    }),
+  });
+
+/** After the first of four instances, two restart together for a change of this kind. */
+function twoAtOnce(action: Step['action']): Script {
+  const events = [...turn(20, 'web-1', []), ...turn(30, 'web-2', []), ...turn(30, 'web-3', [])];
+  return { setup: 'agent', names: fourInstances, steps: [{ at: 10, action, outcome: { index: 1 } }], events };
+}
+
+/** From the first failed start on, the product shows a stop. It names `laterChanges` after the second change. */
+function stopShown(laterChanges: readonly number[] | undefined): Script {
+  const stop = { instance: 'web-1', kind: 'exit' };
+  const stopFor = (changes: readonly number[]): RestartsStatement => ({
+    state: 'stopped',
+    changes,
+    stop,
+    doneCount: 0,
+    totalCount: 2,
+    text: '',
+  });
+  const says = (second: number) => ({ restarts: second < 60 ? stopFor([1]) : laterChanges && stopFor(laterChanges) });
+  return brokenStart(['web-1'], { says });
+}
+
 function scaleIn(announcements: Record<string, number>, instanceCount: number): Script {
   return {
     steps: [{ at: 10, action: { kind: 'scale-in', instances: ['web-2'] }, outcome: {} }],
@@ -178,6 +263,30 @@ describe('the oracle of the random day', () => {
       { ...harmless('unknown'), setup: 'agent' },
       { ...harmless('no-harm-seen'), setup: 'agent' },
     ],
+    [
+      'A no turn exceeds the limit',
+      sickness(20, { names: fourInstances, maxUnavailable: '50%' }),
+      sickness(20, { names: fourInstances, maxUnavailable: '25%' }),
+    ],
+    ['A no turn exceeds the limit', sickness(12, {}), sickness(13, {})],
+    ['A no turn exceeds the limit', stagedFix(fourInstances), brokenStart(instances, { names: fourInstances })],
+    [
+      'A no turn exceeds the limit',
+      twoAtOnce({ kind: 'undo', index: 0 }),
+      twoAtOnce(publish(10, 'good', 'harmless', {}).action),
+    ],
+    ['B bad values reach one ready instance', brokenStart(['web-1']), brokenStart(instances, { maxUnavailable: '2' })],
+    [
+      'B bad values reach one ready instance',
+      stagedFix(fourInstances),
+      brokenStart(instances, { names: fourInstances }),
+    ],
+    ['C no turn takes the last ready instance', sickness(20, { maxUnavailable: '2' }), sickness(20, {})],
+    ['C no turn takes the last ready instance', stagedFix(fourInstances), stagedFix(instances)],
+    ['D the restarts converge', turns('good', instances), turns('good', ['web-1'])],
+    ['D the restarts converge', sickness(20, { maxUnavailable: '2' }), sickness(undefined, { maxUnavailable: '2' })],
+    ['E a failed start stays visible', stopShown([1]), stopShown(undefined)],
+    ['E a stop names its first bad change', stopShown([1]), stopShown([2])],
   ])('tells a right product from a wrong one: %s', (check, right, wrong) => {
     const findings = findingsOf(check, right);
     expect(findings).not.toEqual([]);
@@ -191,6 +300,11 @@ describe('the oracle of the random day', () => {
     expect(findingsOf('1 an outage is called worse', { ...late, steps }).map(({ violation }) => violation)).toEqual([
       undefined,
     ]);
+  });
+
+  it('exempts restarts that sick instances stall by filling the limit', () => {
+    const findings = findingsOf('D the restarts converge', sickness(undefined, {}));
+    expect(findings).toEqual([expect.objectContaining({ exemption: 'sick instances fill the limit' })]);
   });
 
   it('exempts a bad change that arrives during an incident', () => {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../apps/server/src/common/group-by';
 import type { EditName, ServedRequest, Statements } from '../world';
 import { hasLoaded, maxPauseMs, within } from './timeline';
-import type { Period, Timeline } from './timeline';
+import type { InstancePeriod, Period, Timeline } from './timeline';
 
 /** The product has this long to confirm that a failure has ended. */
 export const recoveryMs = 45_000;
@@ -20,7 +20,7 @@ export function toSteadyPeriods(requests: readonly ServedRequest[]): readonly Pe
 }
 
 /** Returns the periods in which one instance failed every request that it answered. */
-export function findInstanceOutages(day: Timeline): readonly (Period & { readonly instance: string })[] {
+export function findInstanceOutages(day: Timeline): readonly InstancePeriod[] {
   const answered = day.failures.filter(({ failure }) => failure !== 'down');
   return [...groupBy(answered, ({ instance }) => instance)].flatMap(([instance, failures]) =>
     toSteadyPeriods(failures).map((period) => ({ ...period, instance })),
@@ -49,6 +49,15 @@ export function wasAlreadyFailing(day: Timeline, at: number): boolean {
   // Cold starts raise no alarm, but they prolong one.
   const isProlonged = isUnconfirmed && within(day.failures, from, at).some(({ failure }) => failure === 'cold-start');
   return isProlonged || day.hasTrouble(from, at);
+}
+
+/** Like `wasAlreadyFailing`, but an instance that is down is no outage while the others serve. */
+export function wasFailingRequests(day: Timeline, at: number): boolean {
+  const isUnconfirmed = within(day.statements, at - 5_000, at).some(hasAlarm);
+  const from = isUnconfirmed ? day.findStartOfGoodWork(at, day.deadline(at, recoveryMs) - at) : at - recoveryMs;
+  return within(day.failures, from, at).some(
+    ({ failure }) => failure !== 'down' && (isUnconfirmed || failure !== 'cold-start'),
+  );
 }
 
 export const othersFailed = 'instances without the change began to fail too';

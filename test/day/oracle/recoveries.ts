@@ -73,7 +73,7 @@ function awaitsRemovedInstance(day: Timeline, { statements }: Rollout, at: numbe
 /** Whether the operator had stopped the instance permanently by that time. */
 function wasRemoved(day: Timeline, instance: string, at: number): boolean {
   const last = day.runs.findLast((run) => run.instance === instance);
-  return last?.endedBy === 'stop' && last.to <= at;
+  return last !== undefined && last.stoppedAt <= at;
 }
 
 function checkFormerHolders(day: Timeline, { publish, statements, to: haltedAt }: Rollout): Finding | undefined {

@@ -6,6 +6,7 @@ import { supervisorDelayMs } from '../world';
 import type { Edits } from '../world';
 import type { Finding } from './finding';
 import { findHarm, wasAlreadyFailing } from './outages';
+import { findRestartDeadline } from './restart-times';
 import { findArrival } from './suspects';
 import { editsAt, hasLoaded, within } from './timeline';
 import type { Change, Timeline } from './timeline';
@@ -27,19 +28,19 @@ function checkEnd(day: Timeline, { at, outcome }: Step, restore: Change | undefi
     return harm && harm.from < at ? { edit, from: harm.from } : [];
   });
   if (harms.length === 0) return [];
-  if (harms.every(({ from }) => wasAlreadyFailing(day, from)))
+  const visible = harms.filter(({ edit }) => countsRequests(day.plan.setup) || day.effectOf(edit) === 'breaks-start');
+  if (visible.length === 0) return [{ check, at, exemption: 'nothing counts the failed requests' }];
+  if (visible.every(({ from }) => wasAlreadyFailing(day, from)))
     return [{ check, at, exemption: 'the app was already failing' }];
-  if (!countsRequests(day.plan.setup) && harms.every(({ edit }) => day.effectOf(edit) === 'fails-requests'))
-    return [{ check, at, exemption: 'nothing counts the failed requests' }];
   if (!restore) return [{ check, at, violation: `Restore published nothing: ${outcome.refusal ?? 'it has stages'}` }];
 
-  const culprits = harms.map(({ edit }) => edit);
+  const culprits = visible.map(({ edit }) => edit);
   const kept = culprits.filter((edit) => restore.edits.includes(edit));
   if (kept.length > 0) return [{ check, at, violation: `Restore kept ${kept.join(', ')}` }];
   // The operator restarts such an app, so the product does not decide how long that takes.
   if (day.plan.setup === 'startup-sdk') return [{ check, at }];
 
-  const deadline = day.deadline(at, restartMsOf(day, culprits, at) + marginMs);
+  const deadline = findRestartDeadline(day, at, restartMsOf(day, culprits, at) + marginMs);
   if (deadline > day.endsAt) return [];
   const endedAt = findEnd(day, culprits, at);
   const violation = endedAt > deadline ? `the outage lasted ${formatSeconds(endedAt - at)} after Restore` : undefined;

@@ -3,6 +3,7 @@ import type { History, Step } from '../history';
 import type {
   Action,
   Announcement,
+  ConfigKey,
   EditName,
   Edits,
   Effect,
@@ -32,8 +33,20 @@ export interface Run extends Period {
   /** The values that it started with, and those that it applied later. */
   readonly loads: readonly { readonly at: number; readonly edits: Edits }[];
   readonly endedBy?: 'turn' | 'stop' | 'crash';
-  /** The instance's previous run. */
+  /** When an action stopped the instance, during this run or before its next one, or else infinity. */
+  readonly stoppedAt: number;
+  /** The instance's previous and next run. */
   readonly previous?: Run | undefined;
+  readonly next?: Run | undefined;
+}
+
+export interface InstancePeriod extends Period {
+  readonly instance: string;
+}
+
+/** The time from the first of an instance's failed starts in a row until it was ready or was stopped. */
+export interface FailedStart extends InstancePeriod {
+  readonly firstRun: Run;
 }
 
 export interface Change {
@@ -84,6 +97,12 @@ export const containsChange = (edits: Edits, { added, removed }: Pick<Change, 'a
 
 export const areEqual = (a: Edits, b: Edits): boolean => a.length === b.length && a.every((edit) => b.includes(edit));
 
+/** Returns when this run or a later one was ready, or when the instance was stopped. */
+export function findEndOfStart(run: Run): number {
+  const end = Math.min(run.readyAt, run.stoppedAt);
+  return end < Infinity || !run.next ? end : findEndOfStart(run.next);
+}
+
 export class Timeline {
   readonly plan: Plan;
   readonly steps: readonly Step[];
@@ -96,9 +115,12 @@ export class Timeline {
   readonly changes: readonly Change[];
   /** The rollouts that a `publish` started. */
   readonly rollouts: readonly Rollout[];
-  /** The periods of steady work in which no request failed and no service crashed. */
+  readonly failedStarts: readonly FailedStart[];
+  /** The sicknesses that fail a probe. */
+  readonly probeFaults: readonly InstancePeriod[];
+  /** The periods of steady work in which no request failed, and no instance had failed its start or was failing a probe. */
   readonly goodPeriods: readonly Period[];
-  private readonly effects = new Map<EditName, Effect>();
+  private readonly publishes = new Map<EditName, Publish>();
   private readonly provenTimes = new Map<Change, number>();
   private readonly leaderChanges: readonly Step[];
 
@@ -107,7 +129,7 @@ export class Timeline {
     this.steps = steps;
     this.endsAt = observations.at(-1)?.at ?? 0;
     this.leaderChanges = this.stepsOf(['change-leader']);
-    for (const { action } of steps) if (action.kind === 'publish') this.effects.set(action.edit, action.effect);
+    for (const { action } of steps) if (action.kind === 'publish') this.publishes.set(action.edit, action);
     this.statements = observations.flatMap(({ at, statements }) => (statements ? { ...statements, at } : []));
     this.announcements = observations.flatMap(({ announcements }) => announcements).sort(byTime);
     this.requests = observations.flatMap(({ truth }) => truth.requests).sort(byTime);
@@ -115,11 +137,17 @@ export class Timeline {
     this.runs = toRuns(observations.flatMap(({ truth }) => truth.instanceEvents));
     this.changes = toChanges({ plan, steps, observations });
     this.rollouts = steps.flatMap((step) => toRollout(step, this.statements) ?? []);
-    this.goodPeriods = toGoodPeriods(this.requests, this.runs);
+    this.failedStarts = toFailedStarts(this.runs);
+    this.probeFaults = steps.flatMap((step) => toProbeFault(step, this.runs) ?? []);
+    this.goodPeriods = toGoodPeriods(this.requests, [...this.failedStarts, ...this.probeFaults]);
   }
 
   effectOf(edit: EditName): Effect {
-    return this.effects.get(edit) ?? 'harmless';
+    return this.publishes.get(edit)?.effect ?? 'harmless';
+  }
+
+  keyOf(edit: EditName): ConfigKey | undefined {
+    return this.publishes.get(edit)?.key;
   }
 
   badEditsIn(edits: Edits): Edits {
@@ -138,6 +166,17 @@ export class Timeline {
     return this.runs.filter(({ from, to }) => from <= at && at < to);
   }
 
+  /** Returns the latest run of each instance that no action has stopped. It may have ended. */
+  wantedRunsAt(at: number): readonly Run[] {
+    return this.runs.filter(
+      ({ from, stoppedAt, next }) => from <= at && at < Math.min(stoppedAt, next?.from ?? Infinity),
+    );
+  }
+
+  isWanted(instance: string, at: number): boolean {
+    return this.wantedRunsAt(at).some((run) => run.instance === instance);
+  }
+
   crashesWithin(from: number, to: number): readonly Run[] {
     return this.runs.filter((run) => run.endedBy === 'crash' && from <= run.to && run.to < to);
   }
@@ -153,8 +192,7 @@ export class Timeline {
   returnOf(run: Run): number {
     const later = this.runs.filter(({ instance, from }) => instance === run.instance && from > run.from);
     const last = later.at(-1) ?? run;
-    const removedAt = last.endedBy === 'stop' ? last.to : Infinity;
-    return Math.min(removedAt, ...later.map(({ readyAt }) => readyAt));
+    return Math.min(last.stoppedAt, ...later.map(({ readyAt }) => readyAt));
   }
 
   /** Returns the end of a time limit that begins at `from`, with the extension for each leader change. */
@@ -169,12 +207,12 @@ export class Timeline {
     return this.deadline(at, 0) > at;
   }
 
-  /** Whether a bad value, an incident or a sick instance caused a failure or a crash. Cold starts do not count. */
+  /** Whether a bad value, an incident or a sick instance failed a request, or kept an instance down. Cold starts do not count. */
   hasTrouble(from: number, to: number): boolean {
     const hasFailure = within(this.failures, from, to).some(
       ({ failure }) => failure === 'value' || failure === 'incident' || failure === 'sick',
     );
-    return hasFailure || this.crashesWithin(from, to).length > 0;
+    return hasFailure || [...this.failedStarts, ...this.probeFaults].some((down) => down.from < to && from <= down.to);
   }
 
   /** Returns the latest time since which the app has done this much good work until `at`. */
@@ -219,15 +257,43 @@ function toRuns(events: readonly InstanceEvent[]): readonly Run[] {
     const run = latest.get(instance);
     if (event.kind === 'started') {
       const loads = [{ at, edits: event.edits }];
-      const started = { instance, from: at, readyAt: Infinity, to: Infinity, loads, previous: run };
+      const started = {
+        instance,
+        from: at,
+        readyAt: Infinity,
+        to: Infinity,
+        stoppedAt: Infinity,
+        loads,
+        previous: run,
+      };
+      if (run) run.next = started;
       runs.push(started);
       latest.set(instance, started);
+    } else if (event.kind === 'stopped') {
+      if (run) run.stoppedAt = Math.min(run.stoppedAt, at);
     } else if (!run) throw new Error(`The world reported "${event.kind}" for ${instance}, which never started.`);
     else if (event.kind === 'ready') run.readyAt = at;
     else if (event.kind === 'applied') run.loads = [...run.loads, { at, edits: event.edits }];
     else if (run.to === Infinity) Object.assign(run, { to: at, endedBy: event.cause });
   }
+  // An agent can start its service between the action and the signal.
+  for (const run of runs) if (run.endedBy === 'stop') run.stoppedAt = Math.min(run.stoppedAt, run.to);
   return runs;
+}
+
+function toFailedStarts(runs: readonly Run[]): readonly FailedStart[] {
+  const failures: FailedStart[] = [];
+  for (const run of runs.filter(({ endedBy }) => endedBy === 'crash')) {
+    const isRepeated = failures.some(({ instance, to }) => instance === run.instance && run.to <= to);
+    if (!isRepeated) failures.push({ instance: run.instance, from: run.to, to: findEndOfStart(run), firstRun: run });
+  }
+  return failures;
+}
+
+function toProbeFault({ at, action }: Step, runs: readonly Run[]): InstancePeriod | undefined {
+  if (action.kind !== 'sicken' || !action.failedProbe) return undefined;
+  const removedAt = runs.findLast(({ instance }) => instance === action.instance)?.stoppedAt ?? Infinity;
+  return { instance: action.instance, from: at, to: Math.min(at + action.durationMs, removedAt) };
 }
 
 function toChanges({ steps, observations }: History): readonly Change[] {
@@ -260,16 +326,12 @@ function toRollout({ at: from, action, outcome }: Step, all: readonly TimedState
   return result && { publish: action, from, to: end?.at ?? Infinity, statements, result };
 }
 
-function toGoodPeriods(requests: readonly ServedRequest[], runs: readonly Run[]): readonly Period[] {
-  const crashTimes = runs.flatMap(({ endedBy, to }) => (endedBy === 'crash' ? to : [])).sort((a, b) => a - b);
+function toGoodPeriods(requests: readonly ServedRequest[], downtimes: readonly Period[]): readonly Period[] {
   const periods: Period[] = [];
   let current: { from: number; to: number } | undefined;
   for (const { at, failure } of requests) {
-    const hasCrashed = (crashTimes[0] ?? Infinity) <= at;
-    while ((crashTimes[0] ?? Infinity) <= at) crashTimes.shift();
-    if (failure || hasCrashed || (current && at - current.to > maxPauseMs)) current = undefined;
-    if (failure) continue;
-    if (current) current.to = at;
+    if (failure || downtimes.some(({ from, to }) => from <= at && at <= to)) current = undefined;
+    else if (current && at - current.to <= maxPauseMs) current.to = at;
     else {
       current = { from: at, to: at };
       periods.push(current);

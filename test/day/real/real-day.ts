@@ -76,6 +76,10 @@ export async function runRealDay(): Promise<number> {
     ...drawn,
     instanceCount: Number(values.instances ?? drawn.instanceCount),
     startMs: Math.max(drawn.startMs, minStartMsOf(drawn.setup)),
+    // The real services have a single probe, which always passes, and their supervisor has a fixed delay.
+    warmUpMs: 0,
+    hasProbeFaults: false,
+    hasBackOff: false,
   };
   // An existing directory is rejected, because it could hold the rule calls of another day.
   if (values.out !== undefined) mkdirSync(values.out);

@@ -100,7 +100,7 @@ async function startParts(plan: Plan, options: RealOptions, cleanups: Cleanup[])
 
   const connection = { nodeUrls: cluster.nodes.map(({ url }) => url), apiKeyFile: join(directory, 'api.key') };
   writeFileSync(connection.apiKeyFile, project.apiKey);
-  const setup = await installSetup(plan.setup, connection);
+  const setup = await installSetup(plan, connection);
   const balancer = await Balancer.start(directory, setup, truth, reaper);
   const fleet = new Fleet({ plan, setup, connection, directory, balancer, truth, reaper });
   const operator = new Operator(cluster, project, plan, directory, reaper);

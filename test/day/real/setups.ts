@@ -11,7 +11,7 @@ import { springVersions } from '../../interop/clients/spring-boot-service';
 import { buildStarter, installLibraries } from '../../interop/spring-starter/class-paths';
 import { fastJvmStart, install } from '../../interop/tools/install';
 import { appName, configKeys } from '../world';
-import type { SetupName } from '../world';
+import type { Plan } from '../world';
 
 export interface Address {
   readonly name: string;
@@ -42,19 +42,19 @@ const dist = join(process.cwd(), 'dist');
 export const cgPath = join(dist, 'apps', 'cli', 'cg.js');
 const services = join(__dirname, 'services');
 
-export async function installSetup(name: SetupName, connection: Connection): Promise<Setup> {
-  switch (name) {
+export async function installSetup(plan: Plan, connection: Connection): Promise<Setup> {
+  const { setup } = plan;
+  switch (setup) {
     case 'live-sdk':
     case 'startup-sdk':
-      return { commandOf: () => nodeService(name), readiness: { path: '/health', port: 'port' } };
+      return { commandOf: () => nodeService(setup), readiness: { path: '/health', port: 'port' } };
     case 'agent':
-      return behindAgent(nodeService('variables'), connection);
     case 'agent-metrics':
-      return behindAgent(nodeService('variables'), connection, { hasMetrics: true });
+      return behindAgent(nodeService('variables'), plan, connection);
     case 'agent-pool':
-      return behindAgent(await installGunicorn(), connection);
+      return behindAgent(await installGunicorn(), plan, connection);
     case 'starter':
-      return installSpring();
+      return installSpring(plan);
   }
 }
 
@@ -64,16 +64,16 @@ const nodeService = (source: 'live-sdk' | 'startup-sdk' | 'variables'): Command 
   variables: { SOURCE: source, LIBRARY: join(dist, 'libs', 'client') },
 });
 
-function behindAgent(service: Command, { nodeUrls, apiKeyFile }: Connection, { hasMetrics = false } = {}): Setup {
+function behindAgent(service: Command, { setup, maxUnavailable }: Plan, { nodeUrls, apiKeyFile }: Connection): Setup {
   const commandOf = ({ name, port, agentPort }: Address): Command => ({
     ...service,
     program: process.execPath,
     args: [
       [cgPath, 'agent', '--url', nodeUrls.join(), '--api-key-file', apiKeyFile],
       ['--app', appName, '--instance', name, '--cache-dir', 'cache'],
-      ['--keys', configKeys.join(), '--restart', '--max-unavailable', '1'],
+      ['--keys', configKeys.join(), '--restart', '--max-unavailable', maxUnavailable],
       ['--health', `http://127.0.0.1:${port}/health`, '--ready-listen', `127.0.0.1:${agentPort}`],
-      hasMetrics ? ['--metrics', `http://127.0.0.1:${port}/metrics`] : [],
+      setup === 'agent-metrics' ? ['--metrics', `http://127.0.0.1:${port}/metrics`] : [],
       ['--', service.program, ...service.args],
     ].flat(),
   });
@@ -90,7 +90,7 @@ async function installGunicorn(): Promise<Command> {
   };
 }
 
-async function installSpring(): Promise<Setup> {
+async function installSpring({ maxUnavailable }: Plan): Promise<Setup> {
   const libraries = `${await buildStarter()}:${await installLibraries(springVersions[0], ['mvc', 'actuator'])}`;
   const script = `javac -J-XX:TieredStopAtLevel=1 -parameters -cp '${libraries}' -d classes Web.java`;
   const classPath = `${await install('day-spring', script, join(services, 'spring'))}/classes:${libraries}`;
@@ -103,7 +103,7 @@ async function installSpring(): Promise<Setup> {
         '--spring.config.import=guardian:',
         `--cg.config-names=${configKeys.join()}`,
       ],
-      ['--cg.max-unavailable=1', '--cg.cache-file=cache/configs.json', '--cg.wait=60s'],
+      [`--cg.max-unavailable=${maxUnavailable}`, '--cg.cache-file=cache/configs.json', '--cg.wait=60s'],
       ['--server.address=127.0.0.1', `--server.port=${port}`, '--management.endpoint.health.probes.enabled=true'],
       ['--spring.main.banner-mode=off', '--logging.level.root=warn', '--logging.level.invalid.configguardian=info'],
     ].flat(),

@@ -52,6 +52,7 @@ export class SupervisedInstance {
 
   async stop(): Promise<void> {
     this.#isStopping = true;
+    this.truth.addInstanceEvent({ instance: this.name, kind: 'stopped' });
     clearTimeout(this.#restartTimer);
     const child = this.#child;
     if (!child) return;

@@ -1,9 +1,17 @@
+import { drawPlan } from '../operator';
 import type { Observation, SetupName } from '../world';
 import { openVirtualWorld } from './virtual-world';
 
 /** Starts a rollout and kills the leader, which involves random IDs, ranks, delays and reconnections. */
 async function play(setup: SetupName, seed: number): Promise<Observation> {
-  const plan = { seed, setup, instanceCount: 3, startMs: 2_000, coldMs: 0, requiresStages: false };
+  const plan = {
+    ...drawPlan(seed, setup),
+    instanceCount: 3,
+    startMs: 2_000,
+    warmUpMs: 0,
+    coldMs: 0,
+    requiresStages: false,
+  };
   const world = await openVirtualWorld(plan);
   try {
     const stages = [50, 100].map((percent) => ({ percent, seconds: 30 }));

@@ -188,7 +188,7 @@ class VirtualWorld implements World {
       case 'scale-in':
         return this.#fleet.scaleIn(action.instances);
       case 'sicken':
-        return this.#fleet.sicken(action.instance, action.durationMs);
+        return this.#fleet.sicken(action);
       case 'incident':
         this.environment.incidentEndsAt = this.#scheduler.now + action.durationMs;
         return;

@@ -12,6 +12,7 @@ import { appName, configKeys } from '../../world';
 import type { Intercept } from '../system/node-runtime';
 import type { VirtualProcess } from '../system/scheduler';
 import { ChildService } from './child-service';
+import type { Page } from './child-service';
 import type { Host, Program } from './service';
 
 /** The time that Node needs to load `cg`. */
@@ -67,10 +68,10 @@ export class AgentProgram implements Program {
 
   get(url: string, onResponse: (response: object) => void): EventEmitter {
     const request = new EventEmitter();
-    const body = this.#child?.respond(url);
+    const page = this.#child?.respond(url);
     this.process.after(1, () => {
-      if (body === undefined) request.emit('error', { code: 'ECONNREFUSED' });
-      else onResponse(new ServiceResponse(body));
+      if (!page) request.emit('error', { code: 'ECONNREFUSED' });
+      else onResponse(new ServiceResponse(page));
     });
     return request;
   }
@@ -98,8 +99,9 @@ export class AgentProgram implements Program {
       instance,
       keys: configKeys.join(),
       restart: true,
-      maxUnavailable: '1',
+      maxUnavailable: plan.maxUnavailable,
       health: 'http://service.invalid/health',
+      ready: 'http://service.invalid/ready',
       readyListen: '127.0.0.1:8017',
       ...(plan.setup === 'agent-metrics' && { metrics: 'http://service.invalid/metrics' }),
     };
@@ -108,9 +110,11 @@ export class AgentProgram implements Program {
 
 /** Has the members of Node's `IncomingMessage` that the agent uses. */
 class ServiceResponse {
-  readonly statusCode = 200;
+  constructor(private readonly page: Page) {}
 
-  constructor(private readonly body: string) {}
+  get statusCode(): number {
+    return this.page.statusCode;
+  }
 
   on(): this {
     return this;
@@ -123,7 +127,7 @@ class ServiceResponse {
   destroy(): void {}
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
-    yield Buffer.from(this.body);
+    yield Buffer.from(this.page.body);
   }
 }
 

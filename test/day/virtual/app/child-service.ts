@@ -17,14 +17,19 @@ function readVariables(variables: NodeJS.ProcessEnv): Values {
   return toValues(Object.fromEntries(fields) as Record<string, Effect>);
 }
 
+export interface Page {
+  readonly statusCode: number;
+  readonly body: string;
+}
+
 /** An agent's service, which gets its values as environment variables. To the agent, it is a `ChildProcess`. */
 export class ChildService extends EventEmitter {
   readonly process: VirtualProcess;
   readonly #values: Values;
   readonly #counter: RequestCounter;
   readonly #pool: WorkerPool | undefined;
-  #probeCount = 0;
-  #state: 'starting' | 'listening' | 'ending' = 'starting';
+  readonly #probeCounts = new Map<string, number>();
+  #state: 'starting' | 'warming-up' | 'ready' | 'ending' = 'starting';
 
   constructor(
     private readonly host: Host,
@@ -38,16 +43,22 @@ export class ChildService extends EventEmitter {
     this.#counter = new RequestCounter(this.process);
     this.#pool = plan.setup === 'agent-pool' ? new WorkerPool(host, this.process) : undefined;
     host.record({ kind: 'started', edits: this.#values.edits });
-    this.process.after(plan.startMs * shareBeforeFork, () => this.#pool?.start());
-    this.process.after(plan.startMs, () => this.#finishStart());
+    const listensAfterMs = plan.startMs - plan.warmUpMs;
+    this.process.after(listensAfterMs * shareBeforeFork, () => this.#pool?.start());
+    this.process.after(listensAfterMs, () => this.#listen());
   }
 
-  /** Returns the body of the health URL or of the metrics page, or undefined if the port is closed. */
-  respond(url: string): string | undefined {
-    if (this.#state !== 'listening') return undefined;
-    if (url.endsWith('/metrics')) return this.#renderMetrics();
-    this.#probeCount += 1;
-    return 'ok';
+  /** Returns the response to a probe or the metrics page, or undefined if the port is closed. */
+  respond(url: string): Page | undefined {
+    if (this.#state === 'starting' || this.#state === 'ending') return undefined;
+    const path = url.slice(url.lastIndexOf('/'));
+    if (path === '/metrics') return { statusCode: 200, body: this.#renderMetrics() };
+    const isUnready = this.#state === 'warming-up' || this.host.failsProbe('readiness');
+    const hasFailed = path === '/ready' ? isUnready : this.host.failsProbe('health');
+    const statusCode = hasFailed ? 503 : 200;
+    const labels = `status="${statusCode}",uri="${path}"`;
+    this.#probeCounts.set(labels, (this.#probeCounts.get(labels) ?? 0) + 1);
+    return { statusCode, body: '' };
   }
 
   /** Handles SIGTERM. */
@@ -58,10 +69,10 @@ export class ChildService extends EventEmitter {
     this.process.after(drawShutdownMs(this.host), () => this.#exit(0));
   }
 
-  /** Like Micrometer, it has no series until the first such response, and it counts the health probes. */
+  /** Like Micrometer, it has no series until the first such response, and it counts the probes. */
   #renderMetrics(): string {
     const series = {
-      'status="200",uri="/health"': this.#probeCount,
+      ...Object.fromEntries(this.#probeCounts),
       'status="200",uri="/"': this.#counter.goodCount,
       'status="500",uri="/"': this.#counter.badCount,
     };
@@ -71,13 +82,19 @@ export class ChildService extends EventEmitter {
       .join('');
   }
 
-  #finishStart(): void {
+  #listen(): void {
     if (this.#state === 'ending') return;
     if (this.#values.breaksStart) {
       this.#end('crash');
       return this.#exit(1);
     }
-    this.#state = 'listening';
+    this.#state = 'warming-up';
+    this.process.after(this.host.plan.warmUpMs, () => this.#finishWarmUp());
+  }
+
+  #finishWarmUp(): void {
+    if (this.#state === 'ending') return;
+    this.#state = 'ready';
     this.host.setListener({
       read: () => this.#values,
       count: (hasFailed) => (this.#pool ?? this.#counter).count(hasFailed),

@@ -1,4 +1,5 @@
 import { appName } from '../../world';
+import type { Sicken } from '../../world';
 import type { VirtualProcess } from '../system/scheduler';
 import { Instance } from './instance';
 import type { Environment } from './instance';
@@ -32,9 +33,8 @@ export class Fleet {
     }
   }
 
-  sicken(name: string, durationMs: number): void {
-    const instance = this.#instances.get(name);
-    if (instance) instance.sickUntil = this.environment.scheduler.now + durationMs;
+  sicken({ instance, durationMs, failedProbe }: Sicken): void {
+    this.#instances.get(instance)?.sicken(durationMs, failedProbe);
   }
 
   stop(): void {

@@ -1,7 +1,8 @@
 import { requestIntervalMs, supervisorDelayMs } from '../../world';
-import type { FailureCause, InstanceEvent, Plan, ServedRequest, SetupName } from '../../world';
-import type { Scheduler, VirtualProcess } from '../system/scheduler';
+import type { FailureCause, InstanceEvent, Plan, Probe, ServedRequest, SetupName } from '../../world';
+import type { Scheduler, Timer, VirtualProcess } from '../system/scheduler';
 import { AgentProgram } from './agent-program';
+import { CrashBackOff } from './crash-back-off';
 import { SdkService } from './sdk-service';
 import type { Host, Listener, Program, StartProgram, Values } from './service';
 import { StarterService } from './starter-service';
@@ -30,13 +31,16 @@ export interface Environment {
 
 /** One instance of the app, with its supervisor and its place in the load balancer. */
 export class Instance implements Host {
-  sickUntil = -Infinity;
   /** Whether the supervisor keeps the instance running. */
   isWanted = false;
   /** Whether the balancer's last probe passed. */
   isInRotation = false;
   readonly #supervisor: VirtualProcess;
   #program: Program | undefined;
+  #backOff = new CrashBackOff();
+  #restartTimer: Timer | undefined;
+  #sickUntil = -Infinity;
+  #failedProbe: Probe | undefined;
   #listener: Listener | undefined;
   #listeningSince = 0;
   /** The time of the balancer's next request and probe. */
@@ -78,10 +82,23 @@ export class Instance implements Host {
 
   /** Takes the instance out of the balancer, and sends SIGTERM. */
   stop(): void {
+    if (this.isWanted) this.record({ kind: 'stopped' });
     this.isWanted = false;
     this.isInRotation = false;
+    // The next start is that of a new pod.
+    this.#backOff = new CrashBackOff();
+    if (this.#restartTimer) this.#restartTimer.isCancelled = true;
     const program = this.#program;
     program?.process.after(0, () => program.terminate());
+  }
+
+  sicken(durationMs: number, failedProbe: Probe | undefined): void {
+    this.#sickUntil = this.scheduler.now + durationMs;
+    this.#failedProbe = failedProbe;
+  }
+
+  failsProbe(probe: Probe): boolean {
+    return this.scheduler.now < this.#sickUntil && (this.#failedProbe === probe || this.#failedProbe === 'health');
   }
 
   record(step: Parameters<Host['record']>[0]): void {
@@ -103,7 +120,9 @@ export class Instance implements Host {
     program.process.onExit(() => {
       this.#program = undefined;
       if (this.isInRotation) this.#scheduleTraffic(this.#supervisor, undefined);
-      this.#supervisor.after(supervisorDelayMs, () => this.#startIfWanted());
+      if (!this.isWanted) return;
+      const delayMs = this.plan.hasBackOff ? this.#backOff.nextDelayMs(program.process.uptimeMs) : supervisorDelayMs;
+      this.#restartTimer = this.#supervisor.after(delayMs, () => this.#startIfWanted());
     });
     this.#scheduleTraffic(program.process, program);
   }
@@ -133,7 +152,7 @@ export class Instance implements Host {
     if (!values) return 'down';
     if (values.failsRequests) return 'value';
     if (now < this.environment.incidentEndsAt) return 'incident';
-    if (now < this.sickUntil) return 'sick';
+    if (now < this.#sickUntil) return 'sick';
     return now - this.#listeningSince < this.plan.coldMs ? 'cold-start' : undefined;
   }
 }

@@ -52,7 +52,7 @@ export class SdkService implements Program {
   }
 
   isReady(): boolean {
-    return this.isAcceptingTraffic;
+    return this.isAcceptingTraffic && !this.host.failsProbe('readiness');
   }
 
   terminate(): void {

@@ -1,6 +1,6 @@
 // The parts that the services of all set-ups share.
 import { appName, configKeys } from '../../world';
-import type { ConfigValue, Edits, Effect, InstanceEvent, Plan } from '../../world';
+import type { ConfigValue, Edits, Effect, InstanceEvent, Plan, Probe } from '../../world';
 import type { Scheduler, VirtualProcess } from '../system/scheduler';
 
 /** The values that a service runs with. */
@@ -30,7 +30,9 @@ export interface Host {
   readonly apiKey: string;
   readonly nodeUrls: readonly string[];
   record(step: Step<InstanceEvent>): void;
-  /** Called when a service has begun to listen, and with undefined when it stops. */
+  /** Whether a sickness fails this probe now. */
+  failsProbe(probe: Probe): boolean;
+  /** Called when a service is ready, and with undefined when it stops. */
   setListener(listener: Listener | undefined): void;
 }
 

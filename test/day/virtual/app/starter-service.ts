@@ -52,6 +52,8 @@ export class StarterService extends SdkService {
   #unpublishedCandidates: readonly Candidate[] = [];
   #pendingSince = new Map<string, number>();
   #wasReady = false;
+  #wasReportedUnready = true;
+  #currentAsk: AbortController | undefined;
   #hasReportedHealthy = false;
   #hasUnansweredAsk = false;
   #mayHoldTurn = false;
@@ -60,6 +62,12 @@ export class StarterService extends SdkService {
   constructor(host: Host) {
     super(host, 'at-startup');
     dialects.set(this.process, { headers: { 'user-agent': userAgentOf('java/21') } });
+  }
+
+  /** As in Actuator, a probe is the occasion on which the readiness is evaluated. */
+  override isReady(): boolean {
+    this.#reportReadiness();
+    return super.isReady();
   }
 
   protected override connect(counter: RequestCounter): Promise<Configs> {
@@ -71,7 +79,7 @@ export class StarterService extends SdkService {
     };
     const connecting = connectSdk(this.host, this.process, counter, service);
     // Set only now, this makes the client report pending configs, which it still finds from the service's own reads.
-    Object.assign(service, { findUnreadKeys: () => [] });
+    Object.assign(service, { findUnreadKeys: () => [], isUnready: () => this.#isUnready });
     return connecting;
   }
 
@@ -83,6 +91,7 @@ export class StarterService extends SdkService {
 
   protected override onReady(): void {
     this.#wasReady = true;
+    this.#reportReadiness();
     void this.#run();
   }
 
@@ -96,6 +105,18 @@ export class StarterService extends SdkService {
     if (this.#mayHoldTurn) await this.#report({ result: 'skipped' }).catch(() => undefined);
   }
 
+  /** A drain does not count, because the turn already does. */
+  get #isUnready(): boolean {
+    return !this.#wasReady || this.isEnding || this.host.failsProbe('readiness');
+  }
+
+  #reportReadiness(): void {
+    if (!this.#wasReady || this.#isUnready === this.#wasReportedUnready) return;
+    this.#wasReportedUnready = this.#isUnready;
+    this.#client.reports.sendReport();
+    this.#currentAsk?.abort('the readiness has changed');
+  }
+
   async #run(): Promise<void> {
     while (!this.isEnding) {
       const delayMs = await this.#step().then(
@@ -107,6 +128,7 @@ export class StarterService extends SdkService {
   }
 
   async #step(): Promise<void> {
+    if (!this.#hasReportedHealthy && this.#isUnready) return;
     if (!this.#hasReportedHealthy) await this.#report({ result: 'healthy' });
     this.#hasReportedHealthy = true;
     const restart = this.#findRestart();
@@ -161,14 +183,16 @@ export class StarterService extends SdkService {
     const fields = {
       ...describe(values),
       keys,
-      maxUnavailable: '1',
+      maxUnavailable: this.host.plan.maxUnavailable,
       exits: true,
       ...(dropsCandidate && { dropsCandidate }),
+      ...(this.#isUnready && { unready: true }),
     };
-    const timeout = new AbortController();
-    this.process.after(timeoutMs, () => timeout.abort('timeout'));
+    const ask = new AbortController();
+    this.#currentAsk = ask;
+    this.process.after(timeoutMs, () => ask.abort('timeout'));
     try {
-      return await this.#client.turns.ask(fields, timeout.signal);
+      return await this.#client.turns.ask(fields, ask.signal);
     } catch (error) {
       this.#hasUnansweredAsk = true;
       throw error;

@@ -1,0 +1,100 @@
+// Invariant A: no turn exceeds the limit, except for a proven recovery and the spare turn.
+// Invariant B: between good published values, turns give values that break the start to one ready instance, and to one
+// more for each spare turn.
+// Invariant C: no turn takes the last ready instance, unless the limit allows it.
+import type { Edits, Plan } from '../world';
+import { Availability, reportMs } from './availability';
+import type { Turn } from './availability';
+import type { Finding } from './finding';
+import { wasFailingRequests } from './outages';
+import { editsAt, hasLoaded } from './timeline';
+import type { Period, Timeline } from './timeline';
+
+/** A time in which these edits, which break the start, were published or were a rollout's candidate. */
+interface Episode extends Period {
+  readonly edits: Edits;
+}
+
+export function checkLimits(day: Timeline): readonly Finding[] {
+  const availability = new Availability(day);
+  return [
+    ...availability.turns.flatMap((turn) => checkTurn(day, availability, turn)),
+    ...listEpisodes(day).flatMap((episode) => checkEpisode(day, availability, episode) ?? []),
+  ];
+}
+
+export function toLimit(maxUnavailable: Plan['maxUnavailable'], instanceCount: number): number {
+  const number = Number.parseInt(maxUnavailable, 10);
+  return maxUnavailable.endsWith('%') ? Math.max(1, Math.floor((instanceCount * number) / 100)) : number;
+}
+
+function checkTurn(day: Timeline, availability: Availability, turn: Turn): readonly Finding[] {
+  const { instance, from: at } = turn;
+  const unavailable = availability.listUnavailable(turn);
+  const count = availability.countInstances(turn);
+  const recoveryLimit = isProvenRecovery(day, turn) ? toLimit('50%', count) : 0;
+  const limit = Math.max(toLimit(day.plan.maxUnavailable, count), recoveryLimit);
+  const fits = unavailable.length < limit;
+  const violation = `${instance} got a turn without ${unavailable.join(', ')}, at a limit of ${limit} in ${count}`;
+  const isAllowed = fits || isSpare(day, availability, turn);
+  const forLimit: Finding = { check: 'A no turn exceeds the limit', at, violation: isAllowed ? undefined : violation };
+  if (unavailable.length === 0) return [forLimit];
+  const takesLast = unavailable.length === count - 1 && !fits;
+  return [
+    forLimit,
+    { check: 'C no turn takes the last ready instance', at, violation: takesLast ? violation : undefined },
+  ];
+}
+
+/** Whether the turn brings an undo, a restore, the end of a candidate or a fix, with which a service has been ready. */
+function isProvenRecovery(day: Timeline, { run, from: at }: Turn): boolean {
+  const mayBeFix = wasFailingRequests(day, at);
+  const steps = day.stepsOf(mayBeFix ? ['undo', 'restore', 'publish'] : ['undo', 'restore'], run.from, at);
+  // A halt is seen only at the next observation.
+  const halts = day.rollouts
+    .filter(({ result, publish }) => result.state === 'halted' && hasLoaded(run, publish.edit))
+    .map(({ to }) => to - reportMs);
+  const since = Math.min(...steps.map((step) => step.at), ...halts);
+  return day.runs.some(({ from, readyAt }) => since <= from && readyAt <= at);
+}
+
+/** Any candidate may be the fix of a failed start, and any change may be the fix of failing requests. */
+function isSpare(day: Timeline, availability: Availability, turn: Turn): boolean {
+  const unavailable = availability.listUnavailable(turn);
+  if (unavailable.length !== 1) return false;
+  const at = turn.from;
+  const hasFailed = day.failedStarts.some(
+    ({ instance, from, to }) => instance === unavailable[0] && from <= at && at < to,
+  );
+  const hasCandidate = day.rollouts.some(({ from, to }) => from <= at && at < to);
+  return (hasFailed && hasCandidate) || wasFailingRequests(day, at);
+}
+
+function listEpisodes(day: Timeline): readonly Episode[] {
+  const breaksStart = (edit: string): boolean => day.effectOf(edit) === 'breaks-start';
+  const published: Episode[] = [];
+  for (const { at, edits: allEdits } of day.changes) {
+    const edits = allEdits.filter(breaksStart);
+    const open = published.at(-1)?.to === Infinity ? published.pop() : undefined;
+    if (edits.length > 0)
+      published.push({ from: open?.from ?? at, to: Infinity, edits: [...new Set([...(open?.edits ?? []), ...edits])] });
+    else if (open) published.push({ ...open, to: at });
+  }
+  const staged = day.rollouts.filter(({ publish }) => breaksStart(publish.edit));
+  return [...published, ...staged.map(({ from, to, publish }) => ({ from, to, edits: [publish.edit] }))];
+}
+
+function checkEpisode(day: Timeline, availability: Availability, { from, to, edits }: Episode): Finding | undefined {
+  const [check, at] = ['B bad values reach one ready instance', from] as const;
+  const reached = availability.turns.filter(({ run: { next } }) => {
+    if (!next || next.from < from || next.from > to + reportMs) return false;
+    return editsAt(next, next.from).some((edit) => edits.includes(edit));
+  });
+  if (reached.length === 0) return undefined;
+  const counted = reached.filter((turn, position) => position === 0 || !isSpare(day, availability, turn));
+  if (counted.length === 1) return { check, at };
+  if (counted.every(({ run }) => run.to <= from + reportMs))
+    return { check, at, exemption: 'several instances were already restarting' };
+  const names = counted.map(({ instance }) => instance).join(', ');
+  return { check, at: counted[1]!.from, violation: `turns gave ${edits.join(', ')} to ${names}` };
+}

@@ -1,0 +1,44 @@
+// The time that restarts in turns may take.
+import { supervisorDelayMs } from '../world';
+import type { Period, Timeline } from './timeline';
+
+/** The default of `--unready-for`. */
+const drainMs = 10_000;
+/** The time to end one turn and grant the next. */
+const handoverMs = 5_000;
+const maxTrialMs = 35_000;
+/** The restarts wait this long for an instance that was stopped in its turn, or after a failed start. */
+export const removalWaitMs = 360_000;
+
+/** Returns the time for this many harmless restarts in a row, and for one that may be under way. */
+export function allowForTurns({ plan: { startMs, coldMs, setup } }: Timeline, count: number): number {
+  const turnMs = drainMs + startMs + handoverMs + (setup === 'starter' ? supervisorDelayMs : 0);
+  // Each cold start is a suspicion, which holds the next turn until it has passed.
+  const coldDelayMs = coldMs > 0 ? count * (coldMs + 20_000) : 0;
+  return (count + 1) * turnMs + coldDelayMs + maxTrialMs;
+}
+
+/** Like `Timeline.deadline`, but the time in which a supervisor's back-off keeps an instance down does not count. */
+export function findRestartDeadline(day: Timeline, from: number, limitMs: number): number {
+  let waitedMs = 0;
+  for (const wait of listBackOffs(day))
+    if (wait.to > from && wait.from < day.deadline(from, limitMs + waitedMs))
+      waitedMs += wait.to - Math.max(from, wait.from);
+  return day.deadline(from, limitMs + waitedMs);
+}
+
+export function listBackOffs(day: Timeline): readonly Period[] {
+  if (!day.plan.hasBackOff) return [];
+  return day.runs
+    .filter(({ to, stoppedAt }) => to < stoppedAt)
+    .map(({ to, stoppedAt, next }) => ({ from: to, to: Math.min(stoppedAt, next?.from ?? Infinity) }))
+    .sort((a, b) => a.from - b.from);
+}
+
+/** Returns the times at which an action stopped an instance that was in a turn, or had yet to recover from one. */
+export const listRemovals = (day: Timeline): readonly number[] =>
+  day.runs
+    .filter(
+      ({ stoppedAt, readyAt, to }) => stoppedAt < Infinity && (to < stoppedAt || stoppedAt < readyAt + handoverMs),
+    )
+    .map(({ stoppedAt }) => stoppedAt);

@@ -1,0 +1,50 @@
+// Invariant E: the restarts' statement, which `cg wait` reads, exists while an instance whose start failed is not back.
+// A stop names its first bad change.
+import { formatTime } from '../history';
+import { reportMs } from './availability';
+import type { Finding } from './finding';
+import { editsAt, within } from './timeline';
+import type { Change, FailedStart, Timeline } from './timeline';
+
+export function checkStops(day: Timeline): readonly Finding[] {
+  return day.failedStarts
+    .flatMap((failure) => [checkVisibility(day, failure), checkBlame(day, failure)])
+    .filter((finding) => finding !== undefined);
+}
+
+function checkVisibility(day: Timeline, { instance, from, to }: FailedStart): Finding | undefined {
+  const statements = within(day.statements, day.deadline(from, reportMs), to);
+  if (statements.length === 0) return undefined;
+  const empty = statements.find(({ restarts }) => restarts === undefined);
+  const violation = empty && `no restarts were shown, but ${instance} had been down since ${formatTime(from)}`;
+  return { check: 'E a failed start stays visible', at: empty?.at ?? from, violation };
+}
+
+function checkBlame(day: Timeline, { instance, from, to, firstRun }: FailedStart): Finding | undefined {
+  const check = 'E a stop names its first bad change';
+  const stops = within(day.statements, from + reportMs, to).filter(
+    ({ restarts }) => restarts?.stop?.instance === instance && restarts.stop.kind !== 'worse',
+  );
+  const culprit = editsAt(firstRun, firstRun.from)
+    .filter((edit) => day.effectOf(edit) === 'breaks-start')
+    .flatMap((edit) => day.changes.findLast(({ at, added }) => at <= firstRun.from && added.includes(edit)) ?? [])
+    .sort((a, b) => a.at - b.at)[0];
+  if (!culprit || stops.length === 0) return undefined;
+  const wrong = stops.find(({ restarts }) => !restarts!.changes.includes(culprit.index));
+  if (!wrong) return { check, at: from };
+  if (wasSuperseded(day, culprit, firstRun.from))
+    return { check, at: from, exemption: 'its config changed again before the first start' };
+  return {
+    check,
+    at: wrong.at,
+    violation: `the stop names [${wrong.restarts!.changes.join()}], not #${culprit.index}`,
+  };
+}
+
+/** Whether the config had a newer version, or a candidate, by that time. */
+function wasSuperseded(day: Timeline, culprit: Change, at: number): boolean {
+  const keys = culprit.added.map((edit) => day.keyOf(edit));
+  const later = within(day.changes, culprit.at + 1, at + 1).flatMap(({ added, removed }) => [...added, ...removed]);
+  const candidates = day.rollouts.filter(({ from, to }) => from <= at && at < to).map(({ publish }) => publish.edit);
+  return [...later, ...candidates].some((edit) => keys.includes(day.keyOf(edit)));
+}
