@@ -21389,6 +21389,24 @@ components:
       required:
         - items
         - nextCursor
+    RestartBlockerDto:
+      type: object
+      properties:
+        instance:
+          type: string
+          example: web-3
+          description: Untrusted text.
+        reason:
+          type: string
+          enum:
+            - unready
+            - failed
+            - left
+          example: unready
+          description: With `unready`, it is connected but not ready. With `failed`, its restart has failed, and it is not back. With `left`, it has shut down in its turn.
+      required:
+        - instance
+        - reason
     RestartStateDto:
       type: object
       properties:
@@ -21402,6 +21420,11 @@ components:
             - restarting
             - stopped
           example: restarting
+        blockers:
+          description: The first ten unavailable instances that the restarts wait for, or that have failed and are not back.
+          type: array
+          items:
+            $ref: "#/components/schemas/RestartBlockerDto"
       required:
         - app
         - state
@@ -22129,24 +22152,6 @@ components:
         - pendingCount
         - instanceCount
         - instances
-    RestartBlockerDto:
-      type: object
-      properties:
-        instance:
-          type: string
-          example: web-3
-          description: Untrusted text.
-        reason:
-          type: string
-          enum:
-            - unready
-            - failed
-            - left
-          example: unready
-          description: With `unready`, it is connected but not ready. With `failed`, its restart has failed, and it is not back. With `left`, it has shut down in its turn.
-      required:
-        - instance
-        - reason
     RestartStopDto:
       type: object
       properties:

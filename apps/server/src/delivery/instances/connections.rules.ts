@@ -1,6 +1,7 @@
 // Summarizes which instances are connected to a project, and when its API keys were last used. Each node knows only its
 // own clients, so these functions combine the views of all nodes.
 // Times are in milliseconds since the epoch.
+import { groupBy } from '../../common/group-by';
 import { countDistinctInstances } from './instance';
 import type { SeenInstance } from './instance';
 import type { InstanceDto } from './instances.dto';
@@ -15,7 +16,7 @@ export type ListedInstance = Pick<
 export interface NodeConnections {
   /** One entry for each process. `client` is an ID that distinguishes the processes of one instance. */
   readonly instances: readonly (readonly [app: string, instance: string, client: string])[];
-  /** One instance of each app that waits for a turn. Absent at nodes of release 0.9.0. */
+  /** For each app, one instance that waits for a turn, and the first that are not ready. Absent at nodes of release 0.9.0. */
   readonly waiting?: readonly ListedInstance[];
   /** When the node last saw an API key of the project, or 0 if it has seen none. */
   readonly apiKeyUsedAtMs: number;
@@ -28,7 +29,18 @@ export interface ApiKeyUse {
 }
 
 const maxListedApps = 10;
+const maxUnready = 10;
 const recentUseMs = 60 * 60_000;
+
+const toListedTaker = ({ app, instance, appliedIndex, unreadKeys, unready }: SeenInstance): ListedInstance => ({
+  app,
+  instance,
+  appliedIndex,
+  lost: false,
+  takesTurns: true,
+  ...(unreadKeys && { unreadKeys }),
+  ...(unready && { unready }),
+});
 
 /**
  * Only instances that stream or poll count as connected. The others receive no updates: they have disconnected without
@@ -36,13 +48,14 @@ const recentUseMs = 60 * 60_000;
  */
 export function toNodeConnections(seen: readonly SeenInstance[], apiKeyUsedAtMs: number): NodeConnections {
   const connected = seen.filter(({ presence }) => presence === 'streaming' || presence === 'polling');
-  const waiting = new Map<string, ListedInstance>();
-  for (const { app, instance, appliedIndex, takesTurns, unreadKeys } of connected)
-    if (takesTurns && unreadKeys)
-      waiting.set(app, { app, instance, appliedIndex, lost: false, takesTurns, unreadKeys });
+  const takers = connected.filter(({ takesTurns }) => takesTurns);
+  const waiting = [...groupBy(takers, ({ app }) => app).values()].flatMap((ofApp) => [
+    ...ofApp.filter(({ unreadKeys }) => unreadKeys).slice(0, 1),
+    ...ofApp.filter(({ unready }) => unready).slice(0, maxUnready),
+  ]);
   return {
     instances: connected.map(({ app, instance, client }) => [app, instance, client]),
-    waiting: [...waiting.values()],
+    waiting: waiting.map(toListedTaker),
     apiKeyUsedAtMs,
   };
 }

@@ -347,7 +347,7 @@ export class ApiKeysDto extends PickType(InstancesDto, ['unreachableNodes', 'sta
   readonly items: ListedApiKeyDto[];
 }
 
-export class RestartStateDto extends PickType(AppRestartsDto, ['app', 'state']) {}
+export class RestartStateDto extends PickType(AppRestartsDto, ['app', 'state', 'blockers']) {}
 
 export class ConnectionsDto {
   @ApiProperty({

@@ -276,7 +276,11 @@ export class InstancesService implements OnModuleInit {
         failingApps: this.#failingAppsOf(projectId),
         workingApps: working[projectId] ?? [],
         ...toUncountedField(uncounted[projectId]),
-        restarts: this.#describeRestarts(projectId, findWaiting(projectId)).map(({ app, state }) => ({ app, state })),
+        restarts: this.#describeRestarts(projectId, findWaiting(projectId)).map(({ app, state, blockers }) => ({
+          app,
+          state,
+          ...(blockers && { blockers }),
+        })),
       }),
       unreachableNodes: unreachable,
     };

@@ -17,6 +17,8 @@ export interface StageTurns {
    * `isFailure` means that it reported a failure with the change.
    */
   readonly stop?: { readonly instance: string; readonly cause: string; readonly isFailure: boolean } | undefined;
+  /** Set if unavailable instances fill the limit, so that no instance gets a turn. */
+  readonly isBlocked?: boolean | undefined;
   /** When an instance last finished its restart with the change. */
   readonly lastFinishedAt?: number | undefined;
 }

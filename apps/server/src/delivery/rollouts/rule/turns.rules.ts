@@ -27,6 +27,7 @@ export function toStageTurns({ turns, round }: AppTurns, attempt: number): Stage
   return {
     restarting: instancesOf(rolloutTurns.filter((turn) => !isStopped(turn))),
     stop: findStop(rolloutTurns, turns),
+    isBlocked: round.block !== undefined,
     lastFinishedAt: hasFinishedTurn ? round.lastFinishedAt : undefined,
   };
 }
@@ -58,6 +59,8 @@ export function describeOpenTurns({ app, processes, turns, now }: RolloutAppView
   );
   const names = [...new Set([...restarting, ...instancesOf(pending).toSorted()])];
   if (names.length === 0) return undefined;
+  if (!turns?.stop && turns?.isBlocked)
+    return `The restarts of ${app.app} wait for instances that are not ready or have failed. Not done yet: ${listNames(names)}.`;
   if (!turns?.stop) return `The picked instances of ${app.app} restart in turns. Not done yet: ${listNames(names)}.`;
   const { instance, cause } = turns.stop;
   return `The restarts of ${app.app} have stopped: ${instance} ${cause}. They continue when any instance starts healthy with its values.`;

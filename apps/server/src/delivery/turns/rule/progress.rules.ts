@@ -120,7 +120,8 @@ export function describeRestarts(
   const restarting = inTurn.filter((name) => blockers.every(({ instance }) => instance !== name));
   const status = { state: 'restarting', instances: restarting.slice(0, maxListedInstances) } as const;
   if (isIdle) return { ...progress, ...status, text: `Waiting for ${describeBlockers(blockers)}` };
-  const hold = restarting.length === 0 ? describeHold(round, published, blockers, { work, now }) : '';
+  const pause = restarting.length === 0 ? describePause(round, published, work, now) : '';
+  const hold = blockers.length > 0 ? `, waiting for ${describeBlockers(blockers)}` : pause;
   return { ...progress, ...status, text: `Restarting: ${doneCount} of ${counts.totalCount} done${hold}` };
 }
 
@@ -131,17 +132,11 @@ export const isBlocked = (restarts: AppRestartsDto | undefined): boolean =>
   restarts.instances.length === 0 &&
   restarts.blockers !== undefined;
 
-export const describeBlockers = (blockers: readonly RestartBlockerDto[]): string =>
+const describeBlockers = (blockers: readonly RestartBlockerDto[]): string =>
   listNames(blockers.map(({ instance, reason }) => `${instance} (${reasonTexts[reason]})`));
 
 /** Returns the end of a sentence, which says why no instance is restarting. */
-function describeHold(
-  round: Round,
-  published: readonly Change[],
-  blockers: readonly RestartBlockerDto[],
-  { work, now }: Omit<Situation, 'current'>,
-): string {
-  if (blockers.length > 0) return `, waiting for ${describeBlockers(blockers)}`;
+function describePause(round: Round, published: readonly Change[], work: AppWork, now: number): string {
   if (work.trouble?.state === 'suspected') return ', paused while requests fail';
   if (isOnTrial(round, published, work, now)) return ', checking that the new values work';
   return work.trouble ? ', paused until the app has recovered' : '';

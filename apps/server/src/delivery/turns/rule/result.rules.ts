@@ -117,6 +117,10 @@ const findInheritedTurn = ({ turns }: AppTurns, start: Start, current: CurrentVa
     (turn) => hasLeft(turn) && !turn.stop && hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current),
   );
 
+/** Finds a stopped turn whose values this process has tried too, as the holder's replacement does. */
+const findStoppedTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined =>
+  turns.find((turn) => turn.stop && hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current));
+
 /** Notes that a holder has shut down, in order to restart or for good. From then on, another process can end its turn. */
 export function recordGoodbye(app: AppTurns, client: ClientName, now: number): AppTurns {
   const turn = app.turns.find((other) => !other.stop && !hasLeft(other) && isSameClient(other, client));
@@ -209,7 +213,8 @@ function recordFailed(
   current: CurrentValues,
   now: number,
 ): AppTurns {
-  const turn = findOwnTurn(app, start, current) ?? findInheritedTurn(app, start, current);
+  const turn =
+    findOwnTurn(app, start, current) ?? findInheritedTurn(app, start, current) ?? findStoppedTurn(app, start, current);
   if (!turn) return app;
   const hasTriedValues = isSameClient(turn, start) || hasValuesOf(start, turn, current);
   if (!hasTriedValues) return app;
@@ -219,10 +224,12 @@ function recordFailed(
   if (!turn.stop || !hasReportedFailure(turn)) {
     // `isAnnounced` is kept, so that webhooks are not notified of the same stopped turn again.
     const stop = { ...failure, at: now, lastFailure, isAnnounced: turn.stop?.isAnnounced };
-    return replaceTurn(app, turn, { ...turn, changes, returnedClient: undefined, stop });
+    // If the holder has been replaced under a new name, users must look at the instance that has failed.
+    const { instance, client } = start;
+    return replaceTurn(app, turn, { ...turn, instance, client, changes, returnedClient: undefined, stop });
   }
   const isRepeated =
-    haveSameChanges(changes, latestChangesOf(turn)) && lastFailure.index === turn.stop.lastFailure?.index;
+    haveSameChanges(changes, latestChangesOf(turn)) && lastFailure.index <= (turn.stop.lastFailure?.index ?? -1);
   // The turn keeps its first changes, because a later edit may only have carried their fault along.
   return isRepeated ? app : replaceTurn(app, turn, { ...turn, stop: { ...turn.stop, lastFailure } });
 }

@@ -112,6 +112,13 @@ describe('a failed restart', () => {
     expect(app.describe(connected)).toMatchObject({ state: 'stopped', changes: [10], laterChanges: [12] });
   });
 
+  it('names the first change if the replacement of the holder fails with a later edit', () => {
+    app.publish('env');
+    app.report('new', 'failed');
+    app.now += 360_000;
+    expect(app.describe([listed('b', ['env'])])).toMatchObject({ stop: { kind: 'exit' }, changes: [10] });
+  });
+
   it('asks for a manual start if the holder has not tried a fix within six minutes', () => {
     app.publish('env');
     app.now += 360_000;
@@ -303,7 +310,7 @@ describe('a holder that exits in order to restart', () => {
     app.report('new', 'healthy');
     expect(app.holders).toEqual(['b']);
     app.report('newer', 'failed');
-    expect(app.holders).toEqual(['b exit']);
+    expect(app.holders).toEqual(['newer exit']);
   });
 
   it.each([
