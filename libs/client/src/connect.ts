@@ -67,6 +67,8 @@ export interface ExternalService {
   readonly describe?: () => ServiceReport | undefined;
   /** Whether the agent asks this project for turns. */
   readonly takesTurns?: boolean;
+  /** Whether the service is starting, has failed, fails its probes or is stopping. Reported only with `takesTurns`. */
+  readonly isUnready?: () => boolean;
   /** Returns the configs, of any project, that wait for a turn. */
   readonly findUnreadKeys?: (() => readonly string[]) | undefined;
 }

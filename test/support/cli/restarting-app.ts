@@ -13,6 +13,8 @@ export interface AppOptions {
   readonly startMs: number;
   /** Further options of the agents. By default, they also follow the optional config `mail`. */
   readonly flags?: readonly string[];
+  /** Whether the agents get `--ready`. */
+  readonly probesReadiness?: boolean;
   /** The path of another build's `cg.js`. */
   readonly cg?: string;
   /** The path of a Node SDK, with which the service counts its requests. */
@@ -74,7 +76,7 @@ export class RestartingApp {
     this.#markedEventCount = this.#events.length;
   }
 
-  /** Until `release`, no instance finishes a start with the field `HOLD_FILE: 'hold'`. */
+  /** Until `release`, no instance finishes a start with the field `HOLD_FILE: 'hold'`, or is ready with `COLD_FILE: 'hold'`. */
   hold(): void {
     this.shell.write('hold', '');
   }
@@ -159,6 +161,7 @@ export class RestartingApp {
     const identity = ['--url', urls.join(), '--api-key-file', 'key', '--app', 'web', '--instance', name];
     const restart = ['--keys', 'env', '--restart', '--health', `http://127.0.0.1:${port}/health`];
     const turns = ['--ready-listen', `127.0.0.1:${readyPort}`];
+    if (this.options.probesReadiness) turns.push('--ready', `http://127.0.0.1:${port}/warm`);
     const service = ['--', process.execPath, join(__dirname, 'slow-service.cjs')];
     const args = ['agent', ...identity, ...restart, ...turns, ...flags, ...service];
     const { command, options } = this.shell.invocation(args);

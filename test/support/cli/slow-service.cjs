@@ -4,14 +4,16 @@
 //   GREETING=failing  fails every request except the health probe
 //   SDK               the path of a Node SDK that counts the requests, with SDK_OPTIONS for `connect`
 //   HOLD_FILE         delays the start for as long as this file exists
+//   COLD_FILE         fails every request except the health probe for as long as this file exists
 const { appendFileSync, existsSync } = require('node:fs');
 const { createServer } = require('node:http');
 const { setTimeout: wait } = require('node:timers/promises');
 
-const { NAME, PORT, START_MS, GREETING, HOLD_FILE = '', SDK, SDK_OPTIONS } = process.env;
+const { NAME, PORT, START_MS, GREETING, HOLD_FILE = '', COLD_FILE = '', SDK, SDK_OPTIONS } = process.env;
 const record = (step) => appendFileSync('events', `${JSON.stringify({ name: NAME, step, greeting: GREETING })}\n`);
 const server = createServer(({ url }, response) => {
-  response.statusCode = GREETING === 'failing' && url !== '/health' ? 500 : 200;
+  const isFailing = GREETING === 'failing' || existsSync(COLD_FILE);
+  response.statusCode = isFailing && url !== '/health' ? 500 : 200;
   response.end(GREETING);
 });
 

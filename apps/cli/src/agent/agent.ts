@@ -16,7 +16,7 @@ import { AppliedReports } from './applied-reports';
 import { formatSeconds } from './delays';
 import { type ConsulPort, openConsulPort } from './consul/consul-port';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
-import { HealthCheck, isPortClosed } from './health-check';
+import { HealthCheck } from './health-check';
 import type { OpenPort } from './http/listener';
 import { openPort } from './http/open-port';
 import { ServiceMetrics } from './metrics/service-metrics';
@@ -27,9 +27,11 @@ import { createReloadActions } from './reload/reload-actions';
 import { type ReloadAction, ReloadScheduler } from './reload/reload-scheduler';
 import { createValidation } from './reload/validation';
 import { ServedValues } from './served-values';
-import { Service, type ServiceVariables } from './service';
+import { Service, type ServiceListener, type ServiceVariables } from './service';
+import { isGood, isPortClosed, type Probe } from './service-probe';
 import { buildServiceVariables } from './service-variables';
 import type { AgentSettings } from './settings/agent-settings';
+import { StartRetries } from './start-retries';
 import { selectDelivered } from './turns/delivered-configs';
 import { openReadyPort } from './turns/ready-port';
 import { RunningValues } from './turns/running-values';
@@ -68,6 +70,7 @@ class Agent {
   readonly #actions: readonly ReloadAction[];
   readonly #reloads: ReloadScheduler;
   readonly #service: Service | undefined;
+  readonly #retries: StartRetries | undefined;
   readonly #validate: Validation | undefined;
   readonly #health: HealthCheck | undefined;
   readonly #metrics: ServiceMetrics | undefined;
@@ -97,31 +100,22 @@ class Agent {
     const log = new AgentLog(settings.log);
     this.#log = log;
     const findUnreadKeys = (): readonly string[] => this.#unreadCandidates?.keys ?? this.#turns?.unreadKeys ?? [];
-    this.#projects = new WatchedProjects(settings, log, (keys) => this.#onChange(keys), findUnreadKeys);
+    const isUnready = (): boolean => this.#turns?.isUnready ?? false;
+    this.#projects = new WatchedProjects(settings, log, (keys) => this.#onChange(keys), findUnreadKeys, isUnready);
     this.#served = new ServedValues(this.#projects);
     const variables = (): ServiceVariables =>
       restart ? buildServiceVariables(this.#served, this.#projects.failures, settings, log) : toConfigVariables([]);
-    const onCrash = (reason: string, exitCode: number): void => {
-      this.#turns?.onExit(exitCode);
-      this.#projects.failures.onCrash();
-      this.#projects.rejectCandidates(reason, this.#triedCandidates);
-    };
-    const listener = {
-      onStarted: () => {
-        this.#loads.onStarted();
-        this.#metrics?.onStarted();
-      },
-      onReplacing: () => this.#loads.onStopOrdered(),
-      onCrash,
-    };
-    this.#service = service && new Service(service, variables, stopTimeoutMs, log, listener);
+    this.#service = service && new Service(service, variables, stopTimeoutMs, log, this.#createServiceListener());
+    if (this.#service && turns?.readyListen !== undefined)
+      this.#retries = new StartRetries(this.#service, () => this.#startAgain(), log);
     this.#validate =
       settings.validateCommands.length > 0 ? createValidation(settings, this.#shutdown.signal) : undefined;
     this.#health =
       health &&
       new HealthCheck(health, {
-        onProbe: (error) => this.#onProbe(error),
+        onProbe: (probe) => this.#onProbe(probe),
         onUnhealthy: (reason) => this.#onUnhealthy(reason),
+        isHeldDown: () => this.#service?.isHeldDown ?? false,
       });
     this.#metrics = metrics && new ServiceMetrics(metrics, log, this.#health);
     this.#reports = new AppliedReports({
@@ -202,10 +196,9 @@ class Agent {
 
   async #openReadyPort(): Promise<OpenPort | undefined> {
     const listen = this.settings.turns?.readyListen;
-    if (listen === undefined) return undefined;
-    const isReady = (): boolean => this.#turns?.isReady === true && !this.#isStopping && !this.#awaitsConfig;
-    const port = await openReadyPort(listen, isReady);
-    this.#log.info(`Serving /ready on ${port.address}.`);
+    if (listen === undefined || !this.#turns) return undefined;
+    const port = await openReadyPort(listen, this.#turns);
+    this.#log.info(`Serving /ready and /live on ${port.address}.`);
     return port;
   }
 
@@ -225,7 +218,9 @@ class Agent {
     const checkTimer = setInterval(() => this.#checkFilesAndNodes(), checkIntervalMs);
     void this.#health?.run(signal);
     void this.#metrics?.run(signal);
-    await Promise.all([this.#syncLoop(), this.#reloads.run(signal)]).finally(() => clearInterval(checkTimer));
+    const loops = [this.#syncLoop(), this.#reloads.run(signal)];
+    if (this.#retries) loops.push(this.#retries.run(signal));
+    await Promise.all(loops).finally(() => clearInterval(checkTimer));
     if (this.#reloadsAfterEveryChange)
       this.#mayRunStaleCandidate ||= this.#projects.candidatesInUse.length > 0 || !this.#reloads.isDone();
     await this.#turns?.close();
@@ -282,6 +277,7 @@ class Agent {
       return this.#log.info(`Ignored ${signal}: there is no service to forward it to.`);
     this.#log.info(`Received ${signal}, shutting down.`);
     this.#loads.onStopOrdered();
+    this.#turns?.stop();
     return this.#shutdown.abort();
   }
 
@@ -298,21 +294,29 @@ class Agent {
       retryInMs = problems.length > 0 || hasKeptNewerFile || lacksValidFiles ? backoff.next() : Infinity;
       // A stop signal may have arrived during the write.
       if (this.#shutdown.signal.aborted) return;
+      this.#retries?.notify();
       for (const problem of problems) this.#log.warn(`${problem} Retrying in ${formatSeconds(retryInMs)}.`);
       if (problems.length > 0) continue;
       if (retryInMs === Infinity) backoff.reset();
       // After a rejected candidate, the next write has the values to start with.
       const awaitsValidValues = this.#hasFailedValidation && this.#hasUpdates;
-      if (!hasMissingConfig && !this.#awaitsConfig && !awaitsValidValues) this.#startServiceOnce();
+      const canStart = !hasMissingConfig && !this.#awaitsConfig && !awaitsValidValues;
+      if (canStart && this.#service?.isStarted === false) this.#start(this.#service);
     }
   }
 
-  #startServiceOnce(): void {
-    if (!this.#service || this.#service.isStarted) return;
-    this.#service.start();
+  /** A write may be running, whose files the service must not read before they are complete and valid. */
+  #startAgain(): Promise<void> {
+    return this.#mutex.runExclusive(async () => {
+      if (this.#service?.isHeldDown) this.#start(this.#service);
+    });
+  }
+
+  #start(service: Service): void {
+    service.start();
     this.#loadedAt = performance.now();
     this.#health?.expectStart();
-    this.#turns?.onFirstStart();
+    this.#turns?.onStartWithoutTurn();
     this.#unreadCandidates?.onStarted();
     this.#reports.update();
   }
@@ -430,13 +434,16 @@ class Agent {
     return this.#shutdown.signal.aborted || (this.#service?.isEnding ?? false);
   }
 
-  #onProbe(error: string | undefined): void {
-    this.#projects.failures.onProbe(error === undefined);
+  #onProbe(probe: Probe): void {
+    const { error } = probe;
+    this.#projects.failures.onProbe(isGood(probe));
     if (error !== undefined && isPortClosed(error)) this.#loads.onPortClosed();
-    this.#turns?.onProbe(error);
+    this.#turns?.onProbe(probe);
     this.#unreadCandidates?.onProbe(error);
-    this.#reports.onProbe(error);
-    if (error === undefined) this.#log.warnIfNew('health', []);
+    this.#reports.onProbe(probe);
+    if (!isGood(probe)) return;
+    this.#retries?.onGoodProbe();
+    this.#log.warnIfNew('health', []);
   }
 
   #onUnhealthy(reason: string): void {
@@ -449,11 +456,36 @@ class Agent {
     if (this.#reloads.wasAttempted || this.#turns) this.#projects.rejectCandidates(reason, this.#triedCandidates);
   }
 
+  #createServiceListener(): ServiceListener {
+    return {
+      onStarted: () => {
+        this.#loads.onStarted();
+        this.#metrics?.onStarted();
+      },
+      onReplacing: () => this.#loads.onStopOrdered(),
+      onCrash: (reason, exitCode) => {
+        this.#turns?.onExit(exitCode);
+        this.#projects.failures.onCrash();
+        this.#projects.rejectCandidates(reason, this.#triedCandidates);
+      },
+      outlivesExit: (startedAt) => this.#retries !== undefined && !this.#health?.wasGoodAfter(startedAt),
+      onFailedStart: (reason, exitCode) => {
+        this.#turns?.onFailedStart(exitCode);
+        this.#projects.failures.onFailedStart();
+        this.#projects.rejectCandidates(reason, this.#triedCandidates);
+        this.#reports.onFailedStart(exitCode);
+        this.#retries?.notify();
+      },
+    };
+  }
+
   #createLoads(hadFiles: boolean): ServiceLoads {
     const projects = this.#projects;
     const now = (): number => performance.now();
     const running = new RunningValues(now, (key, config) => findFinishedAfter(projects, key, config) !== undefined);
-    const options = { hasChild: this.#service !== undefined, restartsChild: this.settings.restart, hadFiles };
+    const { restart, signals, reloadCommands } = this.settings;
+    const hasReloads = signals.length + reloadCommands.length > 0;
+    const options = { hasChild: this.#service !== undefined, restartsChild: restart, hasReloads, hadFiles };
     return new ServiceLoads(running, options, {
       now,
       getReceivedValues: () => projects.receivedValues,

@@ -2,6 +2,7 @@
 // values that the service really has: written, reloaded and healthy, where that applies. agent.ts defines the terms.
 import type { HealthCheck } from './health-check';
 import type { Service } from './service';
+import type { Probe } from './service-probe';
 import type { LogPositions, WatchedProjects } from './watched-projects';
 
 /** Values that are written to the files but not yet reported as applied. */
@@ -11,7 +12,7 @@ interface UnreportedWrite {
   readonly startedAt: number;
   /** The sequence number of the reload that it waits for. */
   readonly reload: number;
-  /** When that reload was done. With `--health`, the write then waits for a good probe. */
+  /** When that reload was done. With `--health` or `--ready`, the write then waits for a good probe. */
   reloadedAt?: number;
 }
 
@@ -27,7 +28,7 @@ export class AppliedReports {
   #unreportedWrites: readonly UnreportedWrite[] = [];
   /** The positions that were last reported as applied. */
   #appliedPositions: LogPositions | undefined;
-  #hasReportedFailedProbe = false;
+  #hasReportedFailure = false;
   /** Why the last write held back a change, if it did. */
   #rejection: string | undefined;
 
@@ -64,24 +65,34 @@ export class AppliedReports {
     this.#confirm(applied.positions);
   }
 
-  onProbe(error: string | undefined): void {
+  onProbe(probe: Probe): void {
     this.update();
-    if (error === undefined) {
+    const failure = this.parts.health?.describeFailure(probe);
+    if (failure === undefined) {
       // Confirming the same positions again withdraws the failure.
-      if (this.#hasReportedFailedProbe && this.#appliedPositions) this.#confirm(this.#appliedPositions);
+      if (this.#hasReportedFailure && this.#appliedPositions) this.#confirm(this.#appliedPositions);
       return;
     }
     // The report also keeps a service that was never healthy out of rollouts.
     const isWaiting =
       !this.#appliedPositions || this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
     if (this.hasRejection || (!isWaiting && !this.parts.hasTriedCandidates())) return;
-    this.#hasReportedFailedProbe = true;
-    this.parts.projects.reportFailure(`--health fails with ${error}`);
+    this.#reportFailure(failure);
+  }
+
+  onFailedStart(exitCode: number): void {
+    if (!this.hasRejection) this.#reportFailure(`the service exits with code ${exitCode} while it starts`);
+  }
+
+  /** The next good probe withdraws the failure. */
+  #reportFailure(failure: string): void {
+    this.#hasReportedFailure = true;
+    this.parts.projects.reportFailure(failure);
   }
 
   #confirm(positions: LogPositions): void {
     this.#appliedPositions = positions;
-    this.#hasReportedFailedProbe = false;
+    this.#hasReportedFailure = false;
     this.parts.projects.reportApplied(positions);
     this.#reportRejection();
   }

@@ -1,6 +1,3 @@
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { HealthCheck } from './health-check';
 
 let reasons: string[];
@@ -12,7 +9,7 @@ beforeEach(() => {
   health = new HealthCheck({ url: 'http://127.0.0.1:1', timeoutMs: 600_000, drainTimeoutMs: 30_000 }, listener);
   start = performance.now();
 });
-const probe = (seconds: number, error?: string): void => health.record(start + seconds * 1_000, error);
+const probe = (seconds: number, error?: string): void => health.record({ startedAt: start + seconds * 1_000, error });
 
 it('is unhealthy after three failures in a row, once it was good', () => {
   for (const error of [undefined, 'HTTP 500', 'HTTP 500', undefined, 'HTTP 500', 'HTTP 500']) probe(100, error);
@@ -89,17 +86,50 @@ it.each([
   expect(health.isStarting).toBe(rejections === 0);
 });
 
-it('marks its requests as probes, so that an SDK in the service does not count them as work', async () => {
-  const userAgents: unknown[] = [];
-  const server = createServer((request, response) => {
-    userAgents.push(request.headers['user-agent']);
-    response.end();
+describe('with --ready', () => {
+  const probeUnready = (seconds: number): void =>
+    health.record({ startedAt: start + seconds * 1_000, readyError: 'HTTP 503' });
+
+  it('takes a live service to be starting until it is ready, and gives it the whole timeout', () => {
+    for (const seconds of [1, 3, 5, 7, 599]) probeUnready(seconds);
+    expect([health.isStarting, health.wasEverGood, reasons]).toEqual([true, false, []]);
+    probeUnready(600.1);
+    expect(reasons).toEqual(['The service was not ready within 600 s: HTTP 503.']);
+    probe(602);
+    expect([health.isStarting, health.wasGoodAfter(start)]).toEqual([false, true]);
   });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/health`;
-  const stop = new AbortController();
-  const listener = { onProbe: () => stop.abort(), onUnhealthy: () => undefined };
-  await new HealthCheck({ url, timeoutMs: 600_000, drainTimeoutMs: 30_000 }, listener).run(stop.signal);
-  server.close();
-  expect(userAgents).toEqual([expect.stringMatching(/^HealthCheck\//)]);
+
+  it('lets a service that has been ready be unready for any time', () => {
+    probe(1);
+    for (const seconds of [3, 5, 7, 9, 5_000]) probeUnready(seconds);
+    expect([reasons, health.hasDiedSince(start)]).toEqual([[], false]);
+  });
+
+  it('gives a service that was never ready the whole timeout again after a change', () => {
+    probeUnready(599);
+    const now = jest.spyOn(performance, 'now').mockReturnValue(start + 600_000);
+    health.expectChange();
+    now.mockRestore();
+    probeUnready(601);
+    expect(reasons).toEqual([]);
+  });
+});
+
+it('takes a service to have died only if it has been live since its start, however long that start takes', async () => {
+  for (let seconds = 1; seconds < 900; seconds += 2) probe(seconds, 'ECONNREFUSED');
+  expect(health.hasDiedSince(start)).toBe(false);
+  for (const error of [undefined, 'HTTP 500', 'HTTP 500']) probe(900, error);
+  expect(health.hasDiedSince(start)).toBe(false);
+  probe(906, 'HTTP 500');
+  expect(health.hasDiedSince(start)).toBe(true);
+  expect(await health.duringRestart(async () => health.hasDiedSince(start))).toBe(false);
+  expect(health.hasDiedSince(start + 907_000)).toBe(false);
+});
+
+it('ignores another program that passes the probes while the service is held down', () => {
+  const listener = { onProbe: jest.fn(), onUnhealthy: jest.fn(), isHeldDown: () => true };
+  health = new HealthCheck({ url: 'http://127.0.0.1:1', timeoutMs: 600_000, drainTimeoutMs: 30_000 }, listener);
+  probe(1);
+  expect(health.wasEverGood).toBe(false);
+  expect(listener.onProbe).not.toHaveBeenCalled();
 });

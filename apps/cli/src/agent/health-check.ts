@@ -1,23 +1,21 @@
-// Decides from the probes of `--health` when the agent's service is unhealthy. That halts a rollout whose candidates
-// (the values that it tries) the service runs with. A probe's `error` is a code such as `ECONNREFUSED`, or `HTTP 503`.
-import { get as httpGet } from 'node:http';
-import { get as httpsGet } from 'node:https';
+// Decides from the probes when the agent's service is unhealthy. That halts a rollout whose candidates (the values that
+// it tries) the service runs with. A probe fails if the service is not live, and is good if it is also ready. See
+// service-probe.ts.
 import { formatSeconds, sleep } from './delays';
+import { isPortClosed, type Probe, probeService } from './service-probe';
 import type { HealthSettings } from './settings/agent-settings';
 
 const intervalMs = 2_000;
-const probeTimeoutMs = 2_000;
 /** A service needs a moment to act on a signal or a changed file. An earlier probe would still see the old state. */
 const settleMs = 500;
 export const maxFailedProbes = 3;
-/** Docker's port proxy accepts a connection to a closed port, and then resets it. */
-export const isPortClosed = (error: string): boolean => error === 'ECONNREFUSED' || error === 'ECONNRESET';
 
 export interface HealthListener {
-  /** Called after each probe. `error` is undefined if the service is healthy. */
-  onProbe(error: string | undefined): void;
-  /** Called after each failed probe once the service counts as unhealthy. */
+  onProbe(probe: Probe): void;
+  /** Called after each probe that is not good, once the service counts as unhealthy. */
   onUnhealthy(reason: string): void;
+  /** Probes are ignored while the agent holds the service down, because only another program could pass them. */
+  isHeldDown?(): boolean;
 }
 
 /** The state of the service, as far as the agent's own actions and the probes show it. Times are `performance.now()`. */
@@ -39,7 +37,8 @@ type ServiceState =
 
 const hasStayedUp = ({ kind }: ServiceState): boolean => kind === 'up' || kind === 'reloading' || kind === 'reloaded';
 
-const showsEffectOf = (changedAt: number, probeStartedAt: number): boolean => probeStartedAt >= changedAt + settleMs;
+export const showsEffectOf = (changedAt: number, probeStartedAt: number): boolean =>
+  probeStartedAt >= changedAt + settleMs;
 
 function afterGoodProbe(state: ServiceState, startedAt: number): ServiceState {
   switch (state.kind) {
@@ -78,13 +77,14 @@ function afterFailedProbe(state: ServiceState, startedAt: number, error: string)
 }
 
 /**
- * Probes the URL of `--health`. The service is unhealthy if three probes in a row fail after a good one, or if none is
- * good within the timeout of a start or restart. A closed port gets the drain timeout, because a pod stops listening
- * before its sidecar gets SIGTERM.
+ * Probes the service regularly. It is unhealthy if three probes in a row fail after a good one, or if none is good within
+ * the timeout of a start or restart. A closed port gets the drain timeout, because a pod stops listening before its
+ * sidecar gets SIGTERM. A service that has been ready may be unready for any time, as it is during a shutdown.
  */
 export class HealthCheck {
   #state: ServiceState = { kind: 'starting', since: performance.now() };
   #goodProbeStartedAt: number | undefined;
+  #liveProbeStartedAt: number | undefined;
   #consecutiveFailures = 0;
   /** When a service that was up began to fail. Restarts do not reset it, or frequent reloads would hide the failure. */
   #failingSince: number | undefined;
@@ -94,8 +94,9 @@ export class HealthCheck {
     private readonly listener: HealthListener,
   ) {}
 
-  get path(): string {
-    return new URL(this.settings.url).pathname;
+  get paths(): readonly string[] {
+    const { url, readyUrl } = this.settings;
+    return [url, readyUrl].flatMap((text) => (text === undefined ? [] : new URL(text).pathname));
   }
 
   /** Whether the service has yet to pass a probe after a start or restart. */
@@ -112,6 +113,18 @@ export class HealthCheck {
     return this.#goodProbeStartedAt !== undefined && showsEffectOf(time, this.#goodProbeStartedAt);
   }
 
+  /** Whether the service has been live since this time, and now fails its probes although no action is running. */
+  hasDiedSince(time: number): boolean {
+    const wasLive = this.#liveProbeStartedAt !== undefined && showsEffectOf(time, this.#liveProbeStartedAt);
+    return wasLive && this.#consecutiveFailures >= maxFailedProbes && !this.#isActionRunning;
+  }
+
+  /** Returns why the probe is not good, in a form that every viewer of the project may read. */
+  describeFailure({ error, readyError }: Probe): string | undefined {
+    if (error !== undefined && this.settings.url !== undefined) return `--health fails with ${error}`;
+    return readyError && `--ready fails with ${readyError}`;
+  }
+
   /** Gives the service the whole timeout to become healthy. */
   expectStart(): void {
     this.#state = { kind: 'starting', since: performance.now() };
@@ -120,8 +133,8 @@ export class HealthCheck {
   /** A failing service gets the whole timeout too, because the change may be the fix. */
   expectChange(): void {
     this.#failingSince = undefined;
-    const isActionRunning = this.#state.kind === 'restarting' || this.#state.kind === 'reloading';
-    if (this.#consecutiveFailures > 0 && !isActionRunning) this.expectStart();
+    const isFailing = this.#consecutiveFailures > 0 || this.#isAwaitingReadiness;
+    if (isFailing && !this.#isActionRunning) this.expectStart();
   }
 
   /** Runs an action that restarts the service. Failed probes do not count meanwhile. */
@@ -138,17 +151,27 @@ export class HealthCheck {
     this.expectStart();
     await sleep(2 * settleMs, signal);
     while (!signal.aborted) {
-      const startedAt = performance.now();
-      const error = await probe(this.settings.url);
-      if (!signal.aborted) this.record(startedAt, error);
+      const probe = await probeService(this.settings);
+      if (!signal.aborted) this.record(probe);
       await sleep(intervalMs, signal);
     }
   }
 
-  /** Records the result of a probe that began at this `performance.now()` time. */
-  record(startedAt: number, error: string | undefined): void {
-    if (error === undefined) this.#recordGoodProbe(startedAt);
-    else this.#recordFailedProbe(startedAt, error);
+  record(probe: Probe): void {
+    if (this.listener.isHeldDown?.()) return;
+    if (probe.error !== undefined) this.#recordFailedProbe(probe, probe.error);
+    else if (probe.readyError !== undefined) this.#recordUnreadyProbe(probe, probe.readyError);
+    else this.#recordGoodProbe(probe);
+  }
+
+  get #isActionRunning(): boolean {
+    return this.#state.kind === 'restarting' || this.#state.kind === 'reloading';
+  }
+
+  /** Whether the service has been live, but not ready, since its last start or reload. */
+  get #isAwaitingReadiness(): boolean {
+    const liveAt = this.#liveProbeStartedAt;
+    return 'since' in this.#state && liveAt !== undefined && showsEffectOf(this.#state.since, liveAt);
   }
 
   async #runAction<T>(kind: 'restarting' | 'reloading', action: () => Promise<T>): Promise<T> {
@@ -161,21 +184,36 @@ export class HealthCheck {
     }
   }
 
-  #recordGoodProbe(startedAt: number): void {
+  #recordGoodProbe(probe: Probe): void {
+    this.#recordLiveness(probe);
+    this.#state = afterGoodProbe(this.#state, probe.startedAt);
+    this.#goodProbeStartedAt = probe.startedAt;
+    this.listener.onProbe(probe);
+  }
+
+  #recordUnreadyProbe(probe: Probe, readyError: string): void {
+    this.#recordLiveness(probe);
+    if (this.#state.kind === 'interrupted' || this.#state.kind === 'draining') this.#state = { kind: 'up' };
+    this.listener.onProbe(probe);
+    const { timeoutMs } = this.settings;
+    if ('since' in this.#state && probe.startedAt - this.#state.since >= timeoutMs)
+      this.listener.onUnhealthy(`The service was not ready within ${formatSeconds(timeoutMs)}: ${readyError}.`);
+  }
+
+  #recordLiveness({ startedAt }: Probe): void {
     // This must precede `onProbe`, after which the agent would report the current values as healthy.
     if (this.#state.kind === 'draining')
       this.listener.onUnhealthy('The service closed its port and opened it again, so it has probably crashed.');
-    this.#state = afterGoodProbe(this.#state, startedAt);
-    this.#goodProbeStartedAt = startedAt;
+    this.#liveProbeStartedAt = startedAt;
     this.#consecutiveFailures = 0;
     this.#failingSince = undefined;
-    this.listener.onProbe(undefined);
   }
 
-  #recordFailedProbe(startedAt: number, error: string): void {
+  #recordFailedProbe(probe: Probe, error: string): void {
+    const { startedAt } = probe;
     this.#state = afterFailedProbe(this.#state, startedAt, error);
     this.#consecutiveFailures += 1;
-    this.listener.onProbe(error);
+    this.listener.onProbe(probe);
     if (this.#state.kind === 'up' || this.#state.kind === 'interrupted') this.#judgeRunningService(startedAt, error);
     else this.#judgeLoadingService(startedAt, error);
   }
@@ -205,21 +243,4 @@ export class HealthCheck {
     if (hasTimedOut(loadedAt) || hasTimedOut(this.#failingSince))
       this.listener.onUnhealthy(`The service was not healthy within ${formatSeconds(timeoutMs)}: ${error}.`);
   }
-}
-
-/** An SDK in the service would otherwise count the probes as requests that have tried a change. */
-const probeHeaders = { 'User-Agent': 'HealthCheck/1 (cg agent)' };
-
-/** Resolves with the reason for a failure. As in a Kubernetes probe, 200 to 399 is good. */
-function probe(url: string): Promise<string | undefined> {
-  const get = new URL(url).protocol === 'https:' ? httpsGet : httpGet;
-  const signal = AbortSignal.timeout(probeTimeoutMs);
-  return new Promise((resolve) => {
-    get(url, { agent: false, headers: probeHeaders, signal }, (response) => {
-      const { statusCode = 0 } = response.on('error', () => undefined).resume();
-      resolve(statusCode >= 200 && statusCode < 400 ? undefined : `HTTP ${statusCode}`);
-    }).on('error', ({ code }: NodeJS.ErrnoException) =>
-      resolve(signal.aborted ? `no response within ${formatSeconds(probeTimeoutMs)}` : (code ?? 'no response')),
-    );
-  });
 }

@@ -67,6 +67,17 @@ describe('the failures of a service', () => {
     expect(reported()).toEqual([]);
   });
 
+  it('name the changes of all failed starts, however old, until a probe is good', () => {
+    publish('a');
+    failures.onFailedStart();
+    now += 700_000;
+    publish('b');
+    failures.onFailedStart();
+    expect(reported()).toEqual(['a crash', 'b crash']);
+    failures.onProbe(true);
+    expect(reported()).toEqual([]);
+  });
+
   it('keep an invalid config until it is written, also as a candidate', () => {
     publish('a');
     publish('b');

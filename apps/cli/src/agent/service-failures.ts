@@ -1,6 +1,6 @@
 // Decides which published configs to blame when the agent's service fails, and passes them to the SDK's reports.
 //
-// - A check is one way of noticing a failure: a health probe, a write of the files, a reload, or the service's exit.
+// - A check is one way of noticing a failure: a health probe, a write of the files, a reload, a start, or the service's exit.
 // - A suspect is a config that the service uses, and whose published value it got in the last ten minutes. Suspects are
 //   chosen when a failure begins, so a later change, which may be the fix, is never among them.
 // - A candidate is a value that a rollout is trying. A failure under one halts that rollout, and has no suspects.
@@ -38,7 +38,7 @@ interface Suspect {
 }
 
 /** If several checks fail for one config, the last of them is reported. */
-const checks = ['health', 'write', 'reload', 'exit'] as const;
+const checks = ['health', 'write', 'reload', 'start', 'exit'] as const;
 type Check = (typeof checks)[number];
 
 const maxSuspectAgeMs = 600_000;
@@ -114,6 +114,7 @@ export class ServiceFailures {
     if (isGood) {
       this.#suspectsAtFirstBadProbe = undefined;
       this.#endFailure('health');
+      this.#endFailure('start');
     } else this.#suspectsAtFirstBadProbe ??= this.#findSuspects();
   }
 
@@ -123,6 +124,18 @@ export class ServiceFailures {
     const unapplied = this.#unapplied(suspects);
     if (unapplied.length > 0) this.#beginFailure('health', 'reload', unapplied);
     else this.#beginFailure('health', 'crash', suspects);
+  }
+
+  /** The failure lasts until the next good probe. Each further start adds the changes that it has failed with. */
+  onFailedStart(): void {
+    const earlier = this.#failuresByCheck.get('start')?.suspects ?? [];
+    const current = this.#findSuspects();
+    const isCurrent = ({ project, key }: Suspect): boolean =>
+      current.some((suspect) => suspect.project === project && suspect.key === key);
+    const suspects = [...earlier.filter((suspect) => !isCurrent(suspect)), ...current];
+    this.#failuresByCheck.set('start', { kind: 'crash', suspects });
+    this.#suspectsAtFirstBadProbe = undefined;
+    this.#report();
   }
 
   onCrash(): void {

@@ -27,6 +27,10 @@ interface Instance {
   hasStaleValues: boolean;
   /** Set once a restart has begun to stop this instance, so that its exit does not stop the agent. */
   isReplaced: boolean;
+  /** Set if the command has exited during its start, and the agent stays up to start it again. */
+  hasFailedStart: boolean;
+  /** Set once a failed start has no process left. Its process IDs may then be reused, so nothing must be signaled. */
+  isGone: boolean;
   /** Whether one of its processes needed SIGKILL. */
   wasKilled: boolean;
   /** The stop in progress. Resolves with the PIDs that survived it. */
@@ -39,11 +43,15 @@ export interface ServiceListener {
   onReplacing(): void;
   /** Called when the command fails without having been asked to stop. */
   onCrash(reason: string, exitCode: number): void;
+  /** Whether an exit of the command that was started at this time is a failed start, which the agent outlives. */
+  outlivesExit(startedAt: number): boolean;
+  /** Called in place of `onCrash` for such an exit, whatever its code. */
+  onFailedStart(reason: string, exitCode: number): void;
 }
 
 /**
  * Runs and restarts the service, which is the command after `--`. The agent exits when the service exits, except
- * during a restart.
+ * during a restart, or if the listener makes it outlive a failed start.
  */
 export class Service implements ReloadAction {
   /** Resolves with the agent's exit code when no process of the service is left. */
@@ -78,6 +86,17 @@ export class Service implements ReloadAction {
     return this.#isEnding;
   }
 
+  /** Whether the last start has failed, and the service waits for the next one. */
+  get isHeldDown(): boolean {
+    return this.#instance?.hasFailedStart === true && !this.#isEnding;
+  }
+
+  /** Whether the command has been started, and has neither exited nor been asked to. */
+  get isRunning(): boolean {
+    const instance = this.#instance;
+    return instance !== undefined && !instance.isReplaced && !instance.hasFailedStart && !this.#isEnding;
+  }
+
   /** The `performance.now()` time of the last start. */
   get startedAt(): number | undefined {
     return this.#instance?.startedAt;
@@ -93,13 +112,20 @@ export class Service implements ReloadAction {
 
   /** Call this once the files and ports have returned to the values that the service was started with. */
   markCurrent(): void {
-    if (this.#instance) this.#instance.hasStaleValues = false;
+    if (this.#instance && !this.isHeldDown) this.#instance.hasStaleValues = false;
   }
 
   /** Whether the values have changed since the service was started. */
   isOutdated(): boolean {
     if (!this.#instance) return false;
     return this.hasOutdatedVariables() || this.#instance.hasStaleValues || this.#instance.isReplaced;
+  }
+
+  /** Whether a new start would get other values than the last one. Unlike `isOutdated`, it is false after a start. */
+  hasNewValues(): boolean {
+    const instance = this.#instance;
+    if (!instance) return false;
+    return instance.hasStaleValues || !isDeepStrictEqual(this.getVariables().variables, instance.variables);
   }
 
   hasOutdatedVariables(): boolean {
@@ -116,6 +142,8 @@ export class Service implements ReloadAction {
       tooManyVariablesHint,
     );
     const { pid } = tree.child;
+    let wasExecuted = true;
+    tree.child.once('error', () => (wasExecuted = false));
     const exitCode = waitForExitCode(tree, this.#name);
     const instance: Instance = {
       tree,
@@ -125,21 +153,39 @@ export class Service implements ReloadAction {
       startedAt: performance.now(),
       hasStaleValues: false,
       isReplaced: false,
+      hasFailedStart: false,
+      isGone: false,
       wasKilled: false,
     };
     this.#instance = instance;
     this.listener?.onStarted();
     this.log.info(`Started ${this.#name}${pid === undefined ? '' : ` (${pid})`}.`, { pid });
-    void exitCode.then(() => (instance.isReplaced ? undefined : this.#finish(instance)));
+    void exitCode.then((code) => {
+      if (instance.isReplaced || this.#isEnding) return;
+      if (wasExecuted && this.listener?.outlivesExit(instance.startedAt)) this.#holdDown(instance, code);
+      else void this.#finish(instance);
+    });
+  }
+
+  /** Stops the processes that a failed start has left running. Resolves with whether all have exited. */
+  async stopLeftovers(): Promise<boolean> {
+    const instance = this.#instance;
+    if (!instance?.hasFailedStart) return true;
+    const survivors = await this.#stop(instance);
+    if (survivors.length > 0) return false;
+    instance.isGone = true;
+    await instance.tree.release();
+    return true;
   }
 
   /** Forwards a signal. A stop signal also cancels a restart. */
   forwardSignal(signal: NodeJS.Signals): void {
     const instance = this.#instance;
     if (!instance) return;
-    if (!instance.isReplaced) instance.tree.forward(signal);
+    if (!instance.isReplaced && !instance.hasFailedStart) instance.tree.forward(signal);
     if (!isStopSignal(signal) || this.#stopSignal) return;
     this.#stopSignal = signal;
+    if (instance.hasFailedStart) return void this.#finishHeldDown(signal);
     this.log.info(`${signal}: waiting for ${this.#name} to exit.`);
     // By default, the service manager decides how long a graceful shutdown may take.
     if (this.stopTimeoutMs !== undefined || instance.isReplaced) void this.#stop(instance);
@@ -150,6 +196,7 @@ export class Service implements ReloadAction {
   async run(): Promise<string> {
     const instance = this.#instance;
     if (this.#isEnding) return `${this.#name} has exited.`;
+    if (this.isHeldDown) return `${this.#name} is down, and gets the current values at its next start.`;
     if (!instance || !this.isOutdated()) return `${this.#name} has the current values, so it needs no restart.`;
     const validatedVariables = this.getVariables();
     const problem = this.#validate(validatedVariables);
@@ -171,6 +218,20 @@ export class Service implements ReloadAction {
     if (!fitsInEnvironment(this.command, { ...process.env, ...variables }))
       return `${environmentTooLargeMessage} ${tooManyVariablesHint}.`;
     return this.#instance && describeTakeover(this.#instance, { variables, clashes });
+  }
+
+  #holdDown(instance: Instance, code: number): void {
+    instance.hasFailedStart = true;
+    const reason = `${this.#name} exited with code ${code}.`;
+    this.log.info(reason, { exitCode: code });
+    this.listener?.onFailedStart(reason, code);
+  }
+
+  async #finishHeldDown(signal: NodeJS.Signals): Promise<void> {
+    this.#isEnding = true;
+    this.log.info(`Received ${signal}, shutting down.`);
+    await this.stopLeftovers();
+    this.#resolveEnded(0);
   }
 
   /** Waits for the command to exit, stops any processes that it left running, and resolves `ended`. */
@@ -196,6 +257,7 @@ export class Service implements ReloadAction {
   }
 
   #stop(instance: Instance, sparesDaemons = false): Promise<readonly number[]> {
+    if (instance.isGone) return Promise.resolve([]);
     const timeoutMs = this.stopTimeoutMs ?? defaultStopTimeoutMs;
     const onTimeout = (): void => {
       instance.wasKilled = true;

@@ -1,5 +1,5 @@
 import type { AgentLog } from './agent-log';
-import { isPortClosed } from './health-check';
+import { isPortClosed } from './service-probe';
 import type { AgentSettings } from './settings/agent-settings';
 import type { DeliveredConfigs } from './turns/running-values';
 

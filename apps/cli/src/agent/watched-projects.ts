@@ -75,6 +75,7 @@ export class WatchedProjects implements AgentValues {
     private readonly log: AgentLog,
     private readonly onChange: (keys: readonly string[]) => void,
     private readonly findUnreadKeys: () => readonly string[] = () => [],
+    private readonly isUnready: () => boolean = () => false,
   ) {
     this.#readTls = createTlsReader(settings.tls, log);
     this.#accepted = new AcceptedConfigs(settings);
@@ -375,6 +376,7 @@ export class WatchedProjects implements AgentValues {
     return {
       ...service,
       takesTurns: takesTurns && project === this.settings.projects[0],
+      isUnready: this.isUnready,
       findUnreadKeys: takesTurns || reportsUnreadFiles(this.settings) ? this.findUnreadKeys : undefined,
       describe: () => this.#describeService?.(this.settings.projects.indexOf(project)),
       requiresValidKey: this.settings.once,

@@ -43,6 +43,7 @@ export class AppliedReports {
       readonly clock: Clock;
       readonly random: () => number;
       readonly signalSource?: SignalSource | undefined;
+      readonly service?: { readonly takesTurns?: boolean; readonly isUnready?: () => boolean } | undefined;
     },
     private readonly applied: AppliedIndex,
     private readonly failures: Failures,
@@ -71,8 +72,15 @@ export class AppliedReports {
     return this.runtime.signalSource?.page?.isUnusable ? { 'X-Config-Metrics': 'unusable' } : {};
   }
 
+  get #isUnready(): boolean {
+    const { service } = this.runtime;
+    return service?.takesTurns === true && service.isUnready?.() === true;
+  }
+
   /** Repeats the failures, the unread keys and the service, because only the node with the stream keeps them. */
   onNewStream(): void {
+    // Until this report, the node counts the instance as ready, and may give another one a turn.
+    if (this.#isUnready) return this.sendReport();
     const hasService = this.serviceFields().service !== undefined;
     if (this.failures.latest.length > 0 || this.restarts.hasUnreadKeys || hasService) this.scheduleReport();
   }
@@ -168,6 +176,7 @@ export class AppliedReports {
       client: this.clientId,
       index: this.applied.value,
       ...(failures.length > 0 && { failures }),
+      ...(this.#isUnready && { unready: true }),
       ...this.restarts.forAppliedReport(),
       ...this.serviceFields(),
       ...extraFields,

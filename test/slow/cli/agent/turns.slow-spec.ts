@@ -12,7 +12,14 @@ beforeAll(async () => {
   await fixture.create('env', { GREETING: 'hello' });
   const { world, project } = fixture;
   const flags = ['--unready-for', '100ms'];
-  app = new RestartingApp({ urls: [world.url], apiKey: project.apiKey, size: 2, startMs: 0, flags });
+  app = new RestartingApp({
+    urls: [world.url],
+    apiKey: project.apiKey,
+    size: 2,
+    startMs: 0,
+    flags,
+    probesReadiness: true,
+  });
   await app.start('hello');
 });
 afterAll(async () => {
@@ -40,4 +47,23 @@ it('agents restart their services in turns, and are ready only while they serve'
     const { items, restarts = [] } = seen(await listInstances());
     return restarts.length === 0 && items.every(({ appliedIndex }) => appliedIndex >= modIndex);
   });
+});
+
+it('a service that is live but still warms up gets no traffic, keeps its turn, and has not applied the change', async () => {
+  app.mark();
+  app.hold();
+  const { modIndex } = await fixture.update('env', { GREETING: 'warm', COLD_FILE: 'hold' });
+  const warming = await eventually('an agent has found its service live', async (seen) =>
+    seen((await listInstances()).items).find(({ problem }) => problem === '--ready fails with HTTP 500'),
+  );
+  expect(warming.unready).toBe(true);
+  expect(warming.appliedIndex).toBeLessThan(modIndex);
+  expect(await app.readinessOf(app.instance(warming.instance))).toBe(503);
+  expect(app.listStarts()).toEqual([warming.instance]);
+
+  app.release();
+  await app.waitUntilAllServe('warm');
+  await eventually('both are ready, and have applied the change', async (seen) =>
+    seen((await listInstances()).items).every(({ appliedIndex, unready }) => appliedIndex >= modIndex && !unready),
+  );
 });

@@ -5,7 +5,7 @@ import { findLabel, type Labels } from './sample';
 /** The paths that the agent itself requests. */
 export interface AgentPaths {
   readonly metrics: string;
-  readonly health: string | undefined;
+  readonly probes: readonly string[];
 }
 
 const routeLabels = ['uri', 'http_route', 'http_target', 'route', 'handler', 'path', 'url_rule', 'endpoint', 'view'];
@@ -41,7 +41,7 @@ export function purposeOf(family: Family, labels: Labels, paths: AgentPaths): 'w
   // Even if the agent requests the root, users do too, and many routers report it for every path.
   if (route === '/') return 'work';
   if (route === paths.metrics) return 'management';
-  if ((route === paths.health || isHealthRoute(route)) && hasProbeMethod(family, labels)) return 'probe';
+  if ((paths.probes.includes(route) || isHealthRoute(route)) && hasProbeMethod(family, labels)) return 'probe';
   return managementRoute.test(route) ? 'management' : 'work';
 }
 

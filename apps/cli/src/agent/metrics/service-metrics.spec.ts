@@ -23,7 +23,7 @@ describe('the metrics of a service', () => {
   const server = createServer(
     (_, response) => void (typeof served === 'string' ? response.end(served) : served(response)),
   );
-  const health = { path: '/status', isStarting: false };
+  const health = { paths: ['/status', '/warm'], isStarting: false };
   let url: string;
   let now: number;
   let clock: jest.SpyInstance;
@@ -218,10 +218,13 @@ describe('the metrics of a service', () => {
     });
   });
 
-  it('counts the reads within ten seconds of a failed probe as bad time', async () => {
-    const pages = [1, 2, 3, 4, 5, 6].map((good) => requests(good, 1, '/status'));
-    expect(await scrape('', ...pages)).toMatchObject({ responses: count(0, 0), probes: count(24, 12) });
-  });
+  it.each(['/status', '/warm'])(
+    'counts the reads within ten seconds of a failed probe of %s as bad time',
+    async (path) => {
+      const pages = [1, 2, 3, 4, 5, 6].map((good) => requests(good, 1, path));
+      expect(await scrape('', ...pages)).toMatchObject({ responses: count(0, 0), probes: count(24, 12) });
+    },
+  );
 
   it.each(['the agent', 'the page', 'a lost connection'])(
     'keeps counting across restarts that %s reveals',

@@ -62,10 +62,10 @@ export class ServiceMetrics implements SignalSource {
   constructor(
     private readonly settings: MetricsSettings,
     private readonly log: AgentLog,
-    private readonly health?: Pick<HealthCheck, 'path' | 'isStarting'>,
+    private readonly health?: Pick<HealthCheck, 'paths' | 'isStarting'>,
   ) {
     this.#families = [...knownFamilies, ...settings.outcomes.map(outcomeFamily)];
-    this.#paths = { metrics: new URL(settings.url).pathname, health: health?.path };
+    this.#paths = { metrics: new URL(settings.url).pathname, probes: health?.paths ?? [] };
   }
 
   read(): SignalTotals {

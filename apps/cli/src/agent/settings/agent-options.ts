@@ -112,12 +112,12 @@ export const agentOptions = {
   maxUnavailable: {
     flag: '--max-unavailable <count>',
     variable: 'CG_AGENT_MAX_UNAVAILABLE',
-    help: "How many of the app's instances restart or reload at a time, such as 2, or off for all. Defaults to 25% with COMMAND or --health",
+    help: "How many of the app's instances restart or reload at a time, such as 2, or off for all. Defaults to 25% with COMMAND, --health or --ready",
   },
   readyListen: {
     flag: '--ready-listen <address>',
     variable: 'CG_AGENT_READY_LISTEN',
-    help: "Serve only GET /ready, for a load balancer's probe, on an address such as 0.0.0.0:8017. Requires --health",
+    help: 'Serve /ready and /live for probes on an address such as 0.0.0.0:8017, and retry a failed start of COMMAND instead of exiting. Requires --health or --ready',
   },
   unreadyFor: {
     flag: '--unready-for <duration>',
@@ -153,12 +153,17 @@ export const agentOptions = {
   health: {
     flag: '--health <url>',
     variable: 'CG_AGENT_HEALTH',
-    help: "The service's health check. A change counts as applied once it passes, and a rollout halts if it fails",
+    help: "The service's liveness check. A change counts as applied once it passes, and a rollout halts if it fails",
+  },
+  ready: {
+    flag: '--ready <url>',
+    variable: 'CG_AGENT_READY',
+    help: "The service's readiness check. It must pass too before /ready does, a turn ends, or a change counts as applied",
   },
   healthTimeout: {
     flag: '--health-timeout <duration>',
     variable: 'CG_AGENT_HEALTH_TIMEOUT',
-    help: 'How long the service may take to pass --health after a start or restart; defaults to 60s',
+    help: 'How long the service may take to pass --health and --ready after a start or restart; defaults to 60s',
   },
   drainTimeout: {
     flag: '--drain-timeout <duration>',

@@ -43,9 +43,12 @@ export interface SignalSettings {
   readonly process: string;
 }
 
+/** Has at least one of the two URLs. */
 export interface HealthSettings {
-  readonly url: string;
-  /** How long the service may take to become healthy after a start or restart. */
+  /** The liveness URL of `--health`. */
+  readonly url: string | undefined;
+  readonly readyUrl?: string | undefined;
+  /** How long the service may take to become ready after a start or restart. */
   readonly timeoutMs: number;
   /** How long a service that was up may refuse connections before it counts as unhealthy. */
   readonly drainTimeoutMs: number;
@@ -54,7 +57,7 @@ export interface HealthSettings {
 export interface TurnSettings {
   /** A count or a percentage, such as `25%`. Undefined for an agent that drains, but takes no turns. */
   readonly maxUnavailable: string | undefined;
-  /** The address of the port that serves `/ready`, or undefined if it is disabled. */
+  /** The address of the port that serves `/ready` and `/live`, or undefined if it is disabled. */
   readonly readyListen: string | undefined;
   /** How long `/ready` fails before a restart. */
   readonly drainMs: number;

@@ -160,11 +160,12 @@ projects:
     ],
     [{ keys: 'mail' }, 'Cannot write app to /etc/shop/app.json: --keys only includes mail.'],
     [{ restart: true }, '--restart requires a command after --.'],
-    [{ maxUnavailable: '25%', reload: ['x'] }, '--max-unavailable requires --health URL, or a command'],
+    [{ maxUnavailable: '25%', reload: ['x'] }, '--max-unavailable requires --health URL, --ready URL, or a command'],
     [{ maxUnavailable: '25%', health: valid.url }, 'so it requires --restart, --signal or --reload.'],
     [{ maxUnavailable: '0' }, '--max-unavailable must be a number of instances from 1 to 9999, a percentage'],
     [{ maxUnavailable: '101%' }, '--max-unavailable must be a number of instances'],
-    [{ readyListen: '0.0.0.0:8017' }, '--ready-listen requires --health URL.'],
+    [{ readyListen: '0.0.0.0:8017' }, '--ready-listen requires --health URL or --ready URL.'],
+    [{ ready: '/ready' }, '--ready must be a URL such as http://127.0.0.1:3000/ready'],
     [{ readyListen: '8017' }, '--ready-listen must look like'],
     [{ unreadyFor: '5s' }, '--unready-for requires --ready-listen ADDRESS.'],
     [{ ca: '/no/such.pem' }, '--ca: cannot read /no/such.pem: no such file or directory.'],
@@ -179,6 +180,14 @@ projects:
     expect(parseSettings({ ...flags, readyListen }, {}, undefined).turns).toMatchObject({
       readyListen,
       drainMs: 10_000,
+    });
+  });
+
+  it('takes turns with --ready alone, which can be set in the file', () => {
+    const flags = { ...valid, reload: ['x'], readyListen: '0.0.0.0:8017', healthTimeout: '2m' };
+    expect(parseFile('ready: http://127.0.0.1:3000/ready\n', flags)).toMatchObject({
+      health: { url: undefined, readyUrl: 'http://127.0.0.1:3000/ready', timeoutMs: 120_000 },
+      turns: { maxUnavailable: '25%' },
     });
   });
 

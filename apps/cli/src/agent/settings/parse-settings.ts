@@ -223,21 +223,28 @@ function parseConsul(input: RawOptions): ConsulSettings | undefined {
   return { ...port, upstream: parseUpstream(input.consulUpstream, port), map: parseConsulKeys(input) };
 }
 
-function parseHealth({ health, healthTimeout, drainTimeout }: RawOptions): AgentSettings['health'] {
-  const [url, timeoutMs = 60_000] = [parseString(health), parseDuration(healthTimeout)];
+function parseHealth({ health, ready, healthTimeout, drainTimeout }: RawOptions): AgentSettings['health'] {
+  const [url, readyUrl] = [parseProbeUrl(health, 'health'), parseProbeUrl(ready, 'ready')];
+  const timeoutMs = parseDuration(healthTimeout) ?? 60_000;
   const dependent = healthTimeout ?? drainTimeout;
-  if (!health || url === undefined)
-    return dependent && abortCommand('failed', `${dependent.source} requires --health URL.`);
-  if (!isHttpUrl(url)) rejectOption(health, 'a URL such as http://127.0.0.1:3000/health');
-  return { url, timeoutMs, drainTimeoutMs: parseDuration(drainTimeout) ?? 30_000 };
+  if (url === undefined && readyUrl === undefined)
+    return dependent && abortCommand('failed', `${dependent.source} requires --health URL or --ready URL.`);
+  return { url, readyUrl, timeoutMs, drainTimeoutMs: parseDuration(drainTimeout) ?? 30_000 };
+}
+
+function parseProbeUrl(input: RawOption | undefined, examplePath: string): string | undefined {
+  const url = parseString(input);
+  if (!input || url === undefined) return undefined;
+  return isHttpUrl(url) ? url : rejectOption(input, `a URL such as http://127.0.0.1:3000/${examplePath}`);
 }
 
 function parseTurns(input: RawOptions, hasService: boolean): AgentSettings['turns'] {
-  const { readyListen, unreadyFor, health, overrides } = input;
+  const { readyListen, unreadyFor, health, ready, overrides } = input;
   if (unreadyFor && !readyListen) abortCommand('failed', `${unreadyFor.source} requires --ready-listen ADDRESS.`);
   const [limit, address] = [parseMaxUnavailable(input, hasService), parseString(readyListen)];
   if (address !== undefined) parseListenAddress(address, true, readyListen?.source);
-  if (readyListen && !health) abortCommand('failed', `${readyListen.source} requires --health URL.`);
+  if (readyListen && !health && !ready)
+    abortCommand('failed', `${readyListen.source} requires --health URL or --ready URL.`);
   // With local overrides, the health of this service proves nothing about the values of the others.
   const maxUnavailable = overrides ? undefined : limit;
   if (maxUnavailable === undefined && address === undefined) return undefined;
@@ -246,10 +253,10 @@ function parseTurns(input: RawOptions, hasService: boolean): AgentSettings['turn
 
 /** Returns undefined if the agent takes no turns. */
 function parseMaxUnavailable(input: RawOptions, hasService: boolean): string | undefined {
-  const { maxUnavailable, health, signal, reload } = input;
+  const { maxUnavailable, health, ready, signal, reload } = input;
   const restarts = parseBoolean(input.restart) || signal !== undefined || reload !== undefined;
   // A turn ends when the service is back, which only its process or a health check can show.
-  const seesService = hasService || health !== undefined;
+  const seesService = hasService || health !== undefined || ready !== undefined;
   const text = parseString(maxUnavailable);
   if (!maxUnavailable || text === undefined) return restarts && seesService ? '25%' : undefined;
   if (text === 'off') return undefined;
@@ -257,7 +264,7 @@ function parseMaxUnavailable(input: RawOptions, hasService: boolean): string | u
     rejectOption(maxUnavailable, 'a number of instances from 1 to 9999, a percentage such as 25%, or off');
   // One config file can serve both an init run and the main run.
   if (!seesService && !parseBoolean(input.once))
-    abortCommand('failed', `${maxUnavailable.source} requires --health URL, or a command after --.`);
+    abortCommand('failed', `${maxUnavailable.source} requires --health URL, --ready URL, or a command after --.`);
   return text;
 }
 

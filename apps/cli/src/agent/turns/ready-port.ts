@@ -1,7 +1,12 @@
-// The agent's `--ready-listen` port, which tells a load balancer whether to send requests to the agent's service. The
-// service is ready while it is healthy, and is not about to restart or stop (see turn-taker.ts).
+// The agent's `--ready-listen` port. `/ready` tells a load balancer whether to send requests to the agent's service,
+// and `/live` tells a supervisor whether to leave the agent running. See service-turns.ts.
 import { type OpenPort, openListener } from '../http/listener';
 import { type Reply, sendReply } from '../http/reply';
+
+interface ServiceStatus {
+  readonly isReady: boolean;
+  readonly isLive: boolean;
+}
 
 const maxConnections = 1_000;
 
@@ -14,13 +19,15 @@ const textReply = (status: number, body: string): Reply => ({
 });
 
 /**
- * Serves `/ready` at the address `listen`, such as `0.0.0.0:8017`. It accepts any method, because HAProxy probes with
- * OPTIONS unless it is told otherwise.
+ * Serves `/ready` and `/live` at the address `listen`, such as `0.0.0.0:8017`. It accepts any method, because HAProxy
+ * probes with OPTIONS unless it is told otherwise.
  */
-export function openReadyPort(listen: string, isReady: () => boolean): Promise<OpenPort> {
+export function openReadyPort(listen: string, service: ServiceStatus): Promise<OpenPort> {
   const replyTo = (target = ''): Reply => {
-    if (target.split('?')[0] !== '/ready') return textReply(404, 'This port serves only /ready.');
-    return isReady() ? textReply(200, 'ready') : textReply(503, 'not ready');
+    const [path] = target.split('?');
+    if (path === '/ready') return service.isReady ? textReply(200, 'ready') : textReply(503, 'not ready');
+    if (path === '/live') return service.isLive ? textReply(200, 'live') : textReply(503, 'not live');
+    return textReply(404, 'This port serves only /ready and /live.');
   };
   return openListener(
     { listen, allowRemote: true },

@@ -25,6 +25,8 @@ export interface LoadOptions {
   readonly hasChild: boolean;
   /** Whether it applies a change by restarting that child. */
   readonly restartsChild: boolean;
+  /** Whether it has `--signal` or `--reload`. */
+  readonly hasReloads?: boolean;
   /** Whether files from an earlier run exist, without which the service cannot have been serving. */
   readonly hadFiles: boolean;
 }
@@ -97,7 +99,9 @@ export class ServiceLoads {
   onStarted(): void {
     this.running.recordLoad();
     // `--signal` and `--reload` may be for another process, which still has the old files.
-    if (!this.#load && this.#lastWrite?.needsReload) this.running.markUncertain();
+    const followsFailedStart = this.#load !== undefined && !this.#currentRun;
+    const mayNeedReload = !this.#load || (followsFailedStart && this.options.hasReloads);
+    if (mayNeedReload && this.#lastWrite?.needsReload) this.running.markUncertain();
     this.#recordLoad(this.#writtenValues);
   }
 

@@ -13,8 +13,9 @@
 // loop.
 import { systemRuntime } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
-import { type HealthCheck, isPortClosed } from '../health-check';
+import { type HealthCheck, showsEffectOf } from '../health-check';
 import type { Service } from '../service';
+import { isPortClosed, type Probe } from '../service-probe';
 import type { AgentSettings, TurnSettings } from '../settings/agent-settings';
 import type { WatchedProjects } from '../watched-projects';
 import { ConnectedCluster } from './connected-cluster';
@@ -64,6 +65,8 @@ export class ServiceTurns {
   /** When the service last started or reloaded, from `performance.now()`. */
   #lastStartAt = -Infinity;
   #cancelUptimeCheck: (() => void) | undefined;
+  /** The value of `isUnready` after the previous event. */
+  #wasUnready = true;
 
   constructor(
     private readonly settings: AgentSettings,
@@ -92,7 +95,19 @@ export class ServiceTurns {
 
   /** Whether a load balancer should send requests to the service. */
   get isReady(): boolean {
-    return this.#taker.isReady;
+    return this.#taker.isReady && this.#hasProcessAndConfigs;
+  }
+
+  /** Whether the cluster should count this instance as unavailable. It knows of a drain from the turn. */
+  get isUnready(): boolean {
+    return !this.#hasProcessAndConfigs || (this.agent.health !== undefined && !this.#taker.canServe);
+  }
+
+  /** Whether a supervisor should leave the agent running. Killing it would not help a service that is starting. */
+  get isLive(): boolean {
+    const { service, health } = this.agent;
+    if (service && !service.isRunning) return true;
+    return !health?.hasDiedSince(service?.startedAt ?? -Infinity);
   }
 
   /** The configs for which the service waits to restart, or has restarted without a result so far. */
@@ -106,10 +121,11 @@ export class ServiceTurns {
     if (isFirstWrite && !this.agent.service) this.#adoptService(write);
     // A waiting reload is decided again, because the new values may need another turn, or none.
     if (this.#resolveDecision) this.#requestRestart();
+    this.#reportReadiness();
   }
 
-  /** Records that the service starts for the first time, with the values that were written last. */
-  onFirstStart(): void {
+  /** Records a first start, or one after a failed start, with the values that were written last. */
+  onStartWithoutTurn(): void {
     this.#recordStart(this.#latestValues);
   }
 
@@ -130,8 +146,11 @@ export class ServiceTurns {
 
   /** Called just before the reload actions run. */
   beforeActions(): void {
+    // The retry of a failed reload cannot give any values to a service that is held down.
+    if (this.agent.service?.isHeldDown) return;
     this.#taker.onRestarting();
     this.#currentRun = { values: this.#latestValues, wasServiceUp: this.agent.isServiceUp() };
+    this.#reportReadiness();
   }
 
   afterActions(hasSucceeded: boolean): void {
@@ -140,37 +159,41 @@ export class ServiceTurns {
     this.#currentRun = undefined;
     if (!hasSucceeded) {
       if (!wasServiceUp) this.#taker.giveBackTurn();
-      return this.#taker.onRestartFailed(values);
+      this.#taker.onRestartFailed(values);
+      return this.#reportReadiness();
     }
     // A reload gives the service the values that were current when the reload began. A new process has the values of
     // its start, which may have changed while the old one was stopping.
     this.#recordStart(this.settings.restart ? this.#latestValues : values);
   }
 
-  /** `error` is undefined if the health probe succeeded. */
-  onProbe(error: string | undefined): void {
-    if (error === undefined) {
-      // A probe that began before the last start may have reached the old process.
-      if (this.agent.health?.wasGoodAfter(this.#lastStartAt)) this.#taker.onProbe('good');
-      return;
-    }
-    this.#taker.onProbe(isPortClosed(error) ? 'closed' : 'failed');
+  onProbe({ startedAt, error, readyError }: Probe): void {
+    const isUnready = readyError !== undefined;
+    if (error !== undefined) this.#taker.onProbe(isPortClosed(error) ? 'closed' : 'failed', isUnready);
+    // A probe that began before the last start may have reached the old process.
+    else if (showsEffectOf(this.#lastStartAt, startedAt)) this.#taker.onProbe(isUnready ? 'unready' : 'good');
+    this.#reportReadiness();
   }
 
   onUnhealthy(): void {
     this.#taker.onFailure({ kind: 'unhealthy' });
   }
 
-  /** Called when the service has exited. */
+  onFailedStart(exitCode: number): void {
+    this.#endRunEarly();
+    this.#taker.onFailedStart(exitCode);
+  }
+
+  /** Called when the service has exited, and the agent exits too. */
   onExit(exitCode: number): void {
-    // The service can exit before the reload command returns. The exit then counts against that reload's values.
-    if (this.#currentRun) this.#recordStart(this.#currentRun.values);
+    this.#endRunEarly();
     this.#taker.onFailure({ kind: 'exit', exitCode });
-    this.#taker.stop();
+    this.stop();
   }
 
   stop(): void {
     this.#taker.stop();
+    this.#reportReadiness();
   }
 
   /** Resolves once the last result is delivered, or has timed out. Await it before the client sends its goodbye. */
@@ -180,6 +203,23 @@ export class ServiceTurns {
       setTimeout(resolve, lastResultTimeoutMs);
       this.#taker.whenDelivered(resolve);
     });
+  }
+
+  get #hasProcessAndConfigs(): boolean {
+    const { service, projects } = this.agent;
+    return (service?.isRunning ?? true) && projects.status.missing === undefined;
+  }
+
+  #reportReadiness(): void {
+    const { isUnready } = this;
+    if (isUnready !== this.#wasUnready) this.agent.projects.firstClient?.reports.sendReport();
+    this.#wasUnready = isUnready;
+  }
+
+  /** The service can exit before the reload command returns. The exit then counts against that reload's values. */
+  #endRunEarly(): void {
+    if (this.#currentRun) this.#recordStart(this.#currentRun.values);
+    this.#currentRun = undefined;
   }
 
   get #latestValues(): TurnValues {
@@ -202,7 +242,7 @@ export class ServiceTurns {
   /** Infers from the first write which values a service has, if the agent does not start that service itself. */
   #adoptService({ needsReload }: Write): void {
     // Without earlier files, the service can only start with the ones that were just written.
-    if (!this.agent.hadFiles) this.onFirstStart();
+    if (!this.agent.hadFiles) this.onStartWithoutTurn();
     // The existing files were current, so the service may be serving with the latest values.
     else if (!needsReload) this.#taker.onFound(this.#latestValues);
   }
@@ -210,6 +250,7 @@ export class ServiceTurns {
   #recordStart(values: TurnValues): void {
     this.#lastStartAt = performance.now();
     this.#taker.onStarted(values);
+    this.#reportReadiness();
     if (this.agent.health) return;
     // Nothing shows that a new process is not serving yet, so a change in its first seconds needs a turn too.
     if (this.#taker.unreadKeys.length === 0) this.#taker.assumeServing();

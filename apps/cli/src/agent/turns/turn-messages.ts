@@ -30,6 +30,8 @@ export interface NeededRestart extends TurnValues {
 export interface TurnAsk extends NeededRestart {
   /** How many instances may be down together, such as `2` or `25%`. */
   readonly maxUnavailable: string;
+  /** Set if the service is live but not ready, so that its restart cannot make the app less available. */
+  readonly unready?: true;
 }
 
 /** Before it became healthy, the service exited, passed no health probe in time, or could not be reloaded. */

@@ -215,6 +215,70 @@ describe('an instance that has restarted', () => {
   });
 });
 
+describe('a live instance that is not ready', () => {
+  it('gets no traffic and keeps its turn while it warms up', () => {
+    restartInTurn();
+    for (let seconds = 0; seconds < 20; seconds += 2) {
+      taker.onProbe('unready');
+      clock.advance(2_000);
+      expect([taker.isReady, taker.unreadKeys, cluster.results]).toEqual([false, ['env'], []]);
+    }
+    taker.onProbe('good');
+    expect([taker.isReady, sentResults()]).toEqual([true, ['healthy']]);
+  });
+
+  it('needs a turn, and asks again whenever its readiness changes', () => {
+    change();
+    taker.onProbe('unready');
+    taker.onProbe('unready');
+    expect([taker.isReady, cluster.openAsk?.ask.unready]).toEqual([false, undefined]);
+    taker.onProbe('unready');
+    expect([cluster.openAsk?.ask.unready, decisions]).toEqual([true, []]);
+    taker.onProbe('good');
+    expect(cluster.openAsk?.ask).not.toHaveProperty('unready');
+  });
+
+  it('gets no traffic after one probe that fails both checks', () => {
+    taker.onProbe('failed', true);
+    expect(taker.isReady).toBe(false);
+  });
+
+  it('restarts in its turn without a drain', () => {
+    restartInTurn();
+    taker.onProbe('unready');
+    change({ index: 3 });
+    expect([cluster.openAsk?.ask.unready, decisions]).toEqual([true, ['restart']]);
+    cluster.reply(granted);
+    expect(decisions).toEqual(['restart', 'restart']);
+  });
+
+  it('does not give back the turn of its start if a further change is undone', () => {
+    restartInTurn();
+    taker.onProbe('unready');
+    change({ index: 3 });
+    change({ index: 4, keys: [] });
+    expect([decisions, cluster.results]).toEqual([['restart', 'skip'], []]);
+  });
+});
+
+it('reports every failed start, and leaves new values to the next start', () => {
+  restartInTurn();
+  taker.onFailedStart(1);
+  taker.onStarted({ index: 2, candidates: [] });
+  taker.onFailedStart(0);
+  change({ index: 3 });
+  expect([decisions, cluster.openAsk, taker.unreadKeys]).toEqual([['restart'], undefined, []]);
+  needed = { ...needed, keys: [] };
+  taker.onStarted({ index: 3, candidates: [] });
+  taker.onProbe('good');
+  expect(decisions).toEqual(['restart', 'skip']);
+  expect(cluster.results).toMatchObject([
+    { result: 'failed', index: 2, failure: { kind: 'exit', exitCode: 1 } },
+    { result: 'failed', index: 2, failure: { kind: 'exit', exitCode: 0 } },
+    { result: 'healthy', index: 3 },
+  ]);
+});
+
 it('does not vouch for values that it failed to reload, although the service keeps serving', () => {
   change();
   cluster.reply({ status: 'granted', drain: false });

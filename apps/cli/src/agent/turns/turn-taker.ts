@@ -4,10 +4,11 @@
 //   ask is the request for one. See turn-messages.ts.
 // - To drain is to report "not ready" for a while before a restart, so that the load balancer stops sending requests.
 // - A candidate is a value that a rollout is trying. To drop one is to restart without it after it has been withdrawn.
-// - A probe is one health check of the service by the agent.
+// - A probe is one check by the agent of whether the service is live, and whether it is ready.
 //
-// With turns, a serving instance asks for one, drains, restarts, and reports the result. One that is down restarts
-// immediately, because it cannot make its app less available. Without turns, either waits for a random delay.
+// With turns, a serving instance asks for one, drains, restarts, and reports the result. One that is live but not ready
+// asks too, because it may be about to serve. One that is down restarts immediately, because it cannot make its app
+// less available. Without turns, each waits for a random delay.
 // All methods are synchronous and run on the agent's event loop. Times are from the monotonic `clock.now()`.
 import type { Clock } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
@@ -39,13 +40,16 @@ export interface TurnDependencies {
   readonly onDecision: (decision: RestartDecision) => void;
 }
 
-/** `closed` is a failed probe that found the port closed. */
-export type ProbeResult = 'good' | 'failed' | 'closed';
+/** `unready` found the service live but not ready. `closed` is a failed probe that found the port closed. */
+export type ProbeResult = 'good' | 'unready' | 'failed' | 'closed';
+
+/** `unknown` is the state before the first probes, and while the agent holds the service down after a failed start. */
+type Health = 'unknown' | 'serving' | 'unready' | 'down';
 
 type Phase =
   /** No restart is needed. */
   | 'idle'
-  /** A restart is needed, but the first probes have yet to show whether the service is serving. */
+  /** A restart is needed, but the service's health is unknown. */
   | 'undecided'
   /** The agent waits for a turn. */
   | 'asking'
@@ -75,9 +79,11 @@ const dropSpreadFactor = 10;
 export class TurnTaker {
   readonly #outbox: TurnOutbox;
   #phase: Phase = 'idle';
-  #health: 'unknown' | 'serving' | 'down' = 'unknown';
+  #health: Health = 'unknown';
   #failedProbes = 0;
-  #isPortClosed = false;
+  #unreadyProbes = 0;
+  /** Whether the last probe found the port closed, or the service not ready. */
+  #rejectsTraffic = false;
   #isStopped = false;
   /** The configs that the latest ask named. */
   #askedKeys: readonly string[] = [];
@@ -101,8 +107,13 @@ export class TurnTaker {
   /** Whether a balancer should send requests to the service. */
   get isReady(): boolean {
     const isDraining = this.#cancelDrain !== undefined;
-    const isLeaving = this.#isStopped || isDraining || this.#phase === 'restarting';
-    return this.#health === 'serving' && !this.#isPortClosed && !isLeaving;
+    return this.canServe && !isDraining;
+  }
+
+  /** Like `isReady`, but also true during a drain, after which the service may take traffic again. */
+  get canServe(): boolean {
+    const isLeaving = this.#isStopped || this.#phase === 'restarting';
+    return this.#health === 'serving' && !this.#rejectsTraffic && !isLeaving;
   }
 
   /**
@@ -164,12 +175,16 @@ export class TurnTaker {
     this.#lastStart = undefined;
   }
 
-  /** Records a health probe. The caller omits a good one that began before the last start. */
-  onProbe(result: ProbeResult): void {
-    this.#isPortClosed = result === 'closed';
+  /**
+   * Records a probe. The caller omits a live one that began before the last start. One that has `failed` may also have
+   * found the service not ready.
+   */
+  onProbe(result: ProbeResult, isUnready = result === 'unready'): void {
+    this.#rejectsTraffic = result === 'closed' || isUnready;
     // During a restart, a probe may reach the old process or none, so it is no evidence about the new values.
     if (this.#phase === 'restarting') return;
     if (result === 'good') return this.#onGoodProbe();
+    if (result === 'unready') return this.#onUnreadyProbe();
     this.#failedProbes += 1;
     // One failed probe can be a glitch, but a port that is closed before any good probe shows that the service is down.
     const hasNotStarted = this.#health === 'unknown' && result === 'closed';
@@ -184,12 +199,20 @@ export class TurnTaker {
     this.#report(start, { result: 'failed', failure });
   }
 
+  /** Records that the service has exited during its start. No restart is decided until its next start. */
+  onFailedStart(exitCode: number): void {
+    this.#endWaiting(this.#isWaiting ? 'undecided' : 'idle');
+    this.#askedKeys = [];
+    this.#health = 'unknown';
+    this.onFailure({ kind: 'exit', exitCode });
+  }
+
   /** Gives back an unused turn. A turn in which the service has restarted stays taken, because it may be down. */
   stop(): void {
     const wasWaiting = this.#isWaiting;
     this.#isStopped = true;
     this.#endWaiting('idle');
-    if (wasWaiting) this.giveBackTurn();
+    if (wasWaiting && !this.#isInUsedTurn) this.giveBackTurn();
   }
 
   /** Ends a turn without a result, if the agent has asked for one. */
@@ -212,6 +235,19 @@ export class TurnTaker {
     return this.#phase !== 'idle' && this.#phase !== 'restarting';
   }
 
+  /** Whether the service has restarted in a turn, and has not been ready since. */
+  get #isInUsedTurn(): boolean {
+    const start = this.#lastStart;
+    return start !== undefined && start.keys.length > 0 && start.outcome !== 'healthy';
+  }
+
+  #onUnreadyProbe(): void {
+    this.#failedProbes = 0;
+    this.#unreadyProbes += 1;
+    // The limit does not hold an unready asker, so a glitch must not turn a serving instance into one.
+    if (this.#health === 'down' || this.#unreadyProbes >= maxFailedProbes) this.#setHealth('unready');
+  }
+
   #onGoodProbe(): void {
     const start = this.#lastStart;
     // A start that was reported as failed can still become healthy. A stopping service is not reported as healthy.
@@ -221,10 +257,11 @@ export class TurnTaker {
       this.#report(start, { result: 'healthy' });
     }
     this.#failedProbes = 0;
+    this.#unreadyProbes = 0;
     this.#setHealth('serving');
   }
 
-  #setHealth(health: 'serving' | 'down'): void {
+  #setHealth(health: Exclude<Health, 'unknown'>): void {
     if (health === this.#health) return;
     this.#health = health;
     if (this.#isWaiting) this.requestRestart();
@@ -237,7 +274,11 @@ export class TurnTaker {
     this.#askedKeys = keys;
     this.#cancelSpread?.();
     this.#phase = 'asking';
-    this.#outbox.ask(() => ({ ...this.deps.describeRestart(), maxUnavailable }));
+    this.#outbox.ask(() => ({
+      ...this.deps.describeRestart(),
+      maxUnavailable,
+      ...(this.#health === 'unready' && { unready: true }),
+    }));
   }
 
   #spread(): void {
@@ -308,11 +349,11 @@ export class TurnTaker {
     this.#endWaiting('idle');
     if (this.#askedKeys.length > 0) this.deps.log.info('No turn is needed: the service runs with the current values.');
     this.#askedKeys = [];
-    if (wasWaiting) this.giveBackTurn();
+    if (wasWaiting && !this.#isInUsedTurn) this.giveBackTurn();
     this.deps.onDecision('skip');
   }
 
-  #endWaiting(phase: 'idle' | 'restarting'): void {
+  #endWaiting(phase: 'idle' | 'undecided' | 'restarting'): void {
     this.#phase = phase;
     this.#outbox.stopAsking();
     this.#cancelDrain?.();
