@@ -11080,7 +11080,7 @@ components:
         code:
           type: string
           example: secret-replaced
-          description: One of `config-emptied`, `config-shrunk`, `plain-password`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `placeholder-unresolved`, `cipher-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `key-in-use`, `not-checked`, `rotation-halted`, `expiry-ended`, `field-misspelled`, `spring-property-duplicated`. Later releases may add codes.
+          description: One of `config-emptied`, `config-shrunk`, `plain-password`, `secret-replaced`, `secret-shared`, `reference-unresolved`, `placeholder-unresolved`, `cipher-unresolved`, `boolean-becomes-flag`, `flag-malformed`, `halted-change-repeated`, `rollout-interrupted`, `expiry-changed`, `temporary-value-restored`, `secret-rotated-since`, `rollback-reversed`, `undo-incomplete`, `promotion-incomplete`, `promotion-outdated`, `import-incomplete`, `replaced-text-returns`, `key-in-use`, `not-checked`, `rotation-halted`, `restarts-stopped`, `expiry-ended`, `field-misspelled`, `spring-property-duplicated`. Later releases may add codes.
         level:
           type: string
           enum:
@@ -13498,6 +13498,7 @@ components:
         - health.worsened
         - health.recovered
         - restarts.stopped
+        - restarts.blocked
     WebhookFormat:
       type: string
       enum:
@@ -13642,7 +13643,7 @@ components:
           type: array
           example:
             - config.changed
-          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled. For `slack` and `teams`, it defaults to config.changed, config.emergency, request.opened, request.approved, request.rejected, request.published, request.failed, request.ended, rollout.started, rollout.halted, rollout.finished, secret.rotated, health.worsened, health.recovered, restarts.stopped, project.api-key-regenerated, webhook.disabled.
+          description: The event types to subscribe to. Defaults to config.changed, project.api-key-regenerated, webhook.disabled. For `slack` and `teams`, it defaults to config.changed, config.emergency, request.opened, request.approved, request.rejected, request.published, request.failed, request.ended, rollout.started, rollout.halted, rollout.finished, secret.rotated, health.worsened, health.recovered, restarts.stopped, restarts.blocked, project.api-key-regenerated, webhook.disabled.
           items:
             $ref: "#/components/schemas/WebhookEventType"
           x-nullable: true

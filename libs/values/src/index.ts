@@ -56,6 +56,7 @@ export { anyJsonSchemaId } from './product/any-json-schema';
 export { chooseSchemaName, isNameOrNumbered } from './product/schema-name';
 export { describeProxyResponse, isNodeProblem } from './product/proxy-response';
 export { countInstances, describePendingRestarts, formatApp, groupByInstance } from './product/instances';
+export { adviseOnBlockers, hasFailedRestart } from './product/restart-blockers';
 export { describeDistanceFromOnset } from './product/suspects';
 export { durationPattern, parseDuration } from './time/duration';
 export { formatTimeSpan } from './time/time-span';

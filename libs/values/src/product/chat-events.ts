@@ -15,6 +15,7 @@ export const chatEventTypes = [
   'health.worsened',
   'health.recovered',
   'restarts.stopped',
+  'restarts.blocked',
   'project.api-key-regenerated',
   'webhook.disabled',
 ] as const;

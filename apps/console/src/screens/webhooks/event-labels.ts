@@ -19,6 +19,7 @@ export const eventLabels: Readonly<Record<EventType, string>> = {
   'health.worsened': 'An app gets worse after a change',
   'health.recovered': 'An app recovers',
   'restarts.stopped': 'The restarts of an app stop',
+  'restarts.blocked': 'The restarts of an app are blocked',
   'safeguards.changed': 'A safeguard is changed',
   'protection.changed': 'Protection is enabled or changed',
   'protection.lifted': 'Protection is removed',
@@ -38,8 +39,8 @@ export const eventName = (type: string): string => allEventLabels[type] ?? type;
 
 const orList = new Intl.ListFormat('en', { type: 'disjunction' });
 
-/** A chat webhook that the console created before 0.8.0 lacks these two default events. */
-const rareChatEvents = new Set(['project.api-key-regenerated', 'webhook.disabled']);
+/** Chat webhooks from earlier releases can lack these default events. */
+const rareChatEvents = new Set(['project.api-key-regenerated', 'webhook.disabled', 'restarts.blocked']);
 
 function hasChatDefaults(types: readonly string[]): boolean {
   const withoutRare = (all: readonly string[]): string =>

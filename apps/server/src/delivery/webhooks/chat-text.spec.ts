@@ -36,6 +36,29 @@ describe('a message about a failing app', () => {
   });
 });
 
+describe('a message about restarts', () => {
+  const counts = { doneCount: 0, waitingCount: 3, totalCount: 4 };
+  const restarts = { app: 'web', keys: ['env'], changes: [40], instances: [], ...counts };
+
+  it('offers the undo of the first change of a stop, and only lists later ones', () => {
+    const stop = { instance: 'web-1', kind: 'exit', at: event.at } as const;
+    const stopped = { ...restarts, state: 'stopped', stop, laterChanges: [41], text: 'web-1 exited' } as const;
+    expect(textOf({ type: 'restarts.stopped', restarts: stopped })).toBe(
+      'An app in shop / production has stopped restarting: `web: web-1 exited`\n' +
+        'To undo the change that stopped the restarts, run `cg undo 40`. Published since: change 41.',
+    );
+  });
+
+  it('blames no change for a blocked app, and says once what to do about its blockers', () => {
+    const blockers = ['web-1', 'web-2'].map((instance) => ({ instance, reason: 'unready' as const }));
+    const blocked = { ...restarts, state: 'restarting', blockers, text: 'waiting for web-1 and web-2' } as const;
+    expect(textOf({ type: 'restarts.blocked', restarts: blocked })).toBe(
+      'The restarts of an app in shop / production are blocked by unavailable instances: ' +
+        '`web: waiting for web-1 and web-2`\nIf an instance does not become ready, repair or remove it.',
+    );
+  });
+});
+
 describe('escaping user input for chat', () => {
   it.each([
     ['<!channel>', '&lt;!channel&gt;'],

@@ -1,4 +1,4 @@
-import { formatCount, truncate } from '@config-guardian/values';
+import { adviseOnBlockers, formatCount, pluralize, truncate } from '@config-guardian/values';
 import type { ProtectionSummary } from '../../common/problems/released-messages';
 import type { EventChange, WebhookEvent } from './webhook-message';
 
@@ -59,15 +59,21 @@ function describeRestore({ type, projectId, health }: WebhookEvent): string {
   if (type !== 'health.worsened' || !health) return '';
   const { suspects, lessLikely = [] } = health.failure;
   if (suspects.length > 0) return adviseRestore(projectId);
-  return `\nNo change is a likely cause. Less likely: ${formatList(lessLikely.map((index) => `change ${index}`))}.`;
+  return `\nNo change is a likely cause. Less likely: ${formatChanges(lessLikely)}.`;
 }
+
+const formatChanges = (indexes: readonly number[]): string => formatList(indexes.map((index) => `change ${index}`));
 
 function describeWayOut({ projectId, restarts }: WebhookEvent): string {
   if (!restarts) return '';
-  if (restarts.stop?.kind === 'gone') return '\nIf that instance is lost, restart any instance to continue.';
-  if (restarts.stop?.kind === 'worse') return adviseRestore(projectId);
-  const [index] = restarts.changes;
-  return index === undefined ? '' : `\nTo undo the change, run \`cg undo ${index}\`.`;
+  const { state, stop, changes, laterChanges = [] } = restarts;
+  if (state !== 'stopped') return `\n${adviseOnBlockers(restarts).join(' ')}`;
+  if (stop?.kind === 'gone') return '\nIf that instance is lost, restart any instance to continue.';
+  if (stop?.kind === 'worse') return adviseRestore(projectId);
+  if (changes.length === 0) return '';
+  const commands = formatList(changes.map((index) => `\`cg undo ${index}\``));
+  const undo = `\nTo undo the ${pluralize(changes.length, 'change')} that stopped the restarts, run ${commands}.`;
+  return laterChanges.length === 0 ? undo : `${undo} Published since: ${formatChanges(laterChanges)}.`;
 }
 
 function endingOf({ request, rollout, health, restarts }: WebhookEvent): string {
@@ -125,6 +131,8 @@ function describeEvent(
       return `An app in ${projectsLabel} has recovered`;
     case 'restarts.stopped':
       return `An app in ${projectsLabel} has stopped restarting`;
+    case 'restarts.blocked':
+      return `The restarts of an app in ${projectsLabel} are blocked by unavailable instances`;
     case 'safeguards.changed':
       return `${actorLabel} set the safeguards of ${projectsLabel}${safeguards ? `: ${describeSafeguards(safeguards)}` : ''}`;
     case 'protection.changed':

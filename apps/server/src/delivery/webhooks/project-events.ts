@@ -252,7 +252,7 @@ function toEvent(type: EventType, { index, at, actor_id: actorId }: EventRow, pr
 function toStopEvent(row: StopRow, projectId: string): WebhookEvent {
   const restarts = JSON.parse(row.summary) as AppRestartsDto;
   return {
-    ...toEvent('restarts.stopped', row, projectId),
+    ...toEvent(restarts.state === 'stopped' ? 'restarts.stopped' : 'restarts.blocked', row, projectId),
     restarts: row.project_id === projectId ? restarts : { ...restarts, keys: [], consumerId: row.project_id },
   };
 }

@@ -39,7 +39,7 @@ function consolePathOf({ type, projectId, webhookId, changes = [], request, roll
   if (webhookId !== undefined) return `${project}/webhooks/${webhookId}`;
   if (type === 'project.api-key-regenerated' || type === 'api-key.changed') return `${project}/api-key`;
   if (type.startsWith('protection.') || type === 'safeguards.changed') return `${project}/protection`;
-  if (type.startsWith('health.') || type === 'restarts.stopped') return project;
+  if (type.startsWith('health.') || type.startsWith('restarts.')) return project;
   if (type === 'secret.rotated') return `${project}/secrets`;
   const [firstChange, secondChange] = changes;
   return firstChange && !secondChange

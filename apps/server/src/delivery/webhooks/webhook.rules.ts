@@ -20,6 +20,7 @@ export const eventTypes = [
   'health.worsened',
   'health.recovered',
   'restarts.stopped',
+  'restarts.blocked',
 ] as const;
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 
