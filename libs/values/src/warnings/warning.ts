@@ -26,6 +26,7 @@ export const warningLevels = {
   'key-in-use': 'risk',
   'not-checked': 'risk',
   'rotation-halted': 'hint',
+  'restarts-stopped': 'hint',
   'expiry-ended': 'hint',
   'field-misspelled': 'hint',
   'spring-property-duplicated': 'hint',

@@ -42,7 +42,7 @@ export interface Submission {
   readonly undoPlan?: readonly Pick<CheckedWrite, 'projectId' | 'key' | 'planned'>[];
 }
 
-export interface WarningScope extends Pick<Submission, 'emergency' | 'changeRequest' | 'isPromotion'> {
+export interface WarningScope extends Pick<Submission, 'emergency' | 'changeRequest' | 'isPromotion' | 'isRollback'> {
   readonly includesHints: boolean;
   /** Its deadline is that of the checks, which leaves time for the write. */
   readonly context: RequestContext;

@@ -118,9 +118,10 @@ export const termsOf = ({ isDryRun, emergency, isRollback, confirm }: Submission
 });
 
 function toScope(
-  { emergency, changeRequest, isPromotion, isDryRun }: Submission,
+  { emergency, changeRequest, isPromotion, isRollback, isDryRun }: Submission,
   context: RequestContext,
 ): WarningScope {
   const deadline = context.deadline.forStep(context.deadline.remainingMs * timeShare);
-  return { emergency, changeRequest, isPromotion, includesHints: isDryRun === true, context: { ...context, deadline } };
+  const includesHints = isDryRun === true;
+  return { emergency, changeRequest, isPromotion, isRollback, includesHints, context: { ...context, deadline } };
 }

@@ -142,7 +142,8 @@ export class ChangeRequestReader {
     const rotation = rotationOf(changeRequest);
     if (!rotation) {
       const undoPlan = await this.#planUndo(changeRequest, writes, context);
-      return this.warnings.find(writes, { changeRequest, undoPlan }, context);
+      const isRollback = Boolean(changeRequest.reverts || changeRequest.isRollback);
+      return this.warnings.find(writes, { changeRequest, undoPlan, isRollback }, context);
     }
     return changeRequest.stages
       ? []
