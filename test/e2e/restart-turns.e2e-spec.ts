@@ -1,6 +1,7 @@
 import type { AppRestartsDto } from '../../apps/server/src/delivery/instances/app-restarts.dto';
 import { maxWaitMs } from '../../apps/server/src/delivery/turns/api/turns.service';
 import { replace, ValueChanges } from '../support/changes/value-changes';
+import { eventually } from '../support/common/eventually';
 import { inMinutes, skipMinutes } from '../support/common/frozen-clock';
 import { HealthSuite } from '../support/delivery/health-suite';
 import { TurnTakers } from '../support/delivery/turn-takers';
@@ -40,28 +41,76 @@ it('restarts one instance until it has worked, then a quarter at a time, and hal
   expect(await readRestarts()).toMatchObject([{ waitingCount: 3, text: 'Restarting: 1 of 8 done' }]);
 });
 
-it('stops at the first failure, until the config that caused it changes', async () => {
+it('stops at the first failure, which no edit releases, and continues once that instance is back', async () => {
   const bad = await suite.publish('bad');
   await app.ask(bad);
-  const [{ instance }] = await app.takeGrants(1);
-  await instance.reportRestart('failed', { index: bad, failure: { kind: 'exit', exitCode: 1 } });
-  await instance.post('applied', { index: bad - 1, leaving: true });
-  await suite.crash([instance]);
+  const [holder] = await app.takeGrants(1);
+  const { instance } = holder.instance.identity;
+  await app.fail(holder, bad);
   await suite.fixture.create('unrelated');
   expect(await readRestarts()).toMatchObject([
     {
       state: 'stopped',
       changes: [bad],
       stop: { kind: 'exit', exitCode: 1 },
-      text: `Restarts stopped after 1 of 8: ${instance.identity.instance} exited with code 1. 7 instances have not restarted.`,
+      text: `Restarts stopped after 1 of 8: ${instance} exited with code 1. 7 instances have not restarted.`,
     },
   ]);
-  expect(app.grants).toEqual([]);
+
+  const edit = await suite.publish('still bad');
+  await app.ask(edit);
+  expect(await readRestarts()).toMatchObject([{ state: 'restarting', blockers: [{ instance, reason: 'failed' }] }]);
+  await app.fail(holder, edit);
+  expect(await readRestarts()).toMatchObject([{ state: 'stopped', changes: [bad], laterChanges: [edit] }]);
 
   const fix = await suite.publish('fixed');
   await app.ask(fix);
+  expect(await readRestarts()).toMatchObject([{ state: 'restarting', waitingCount: 7 }]);
+  expect(app.grants).toEqual([]);
+  await app.finish(holder, fix);
+  await suite.run(30, 'good');
+  await app.takeGrants(2);
+});
+
+it('warns about a write while the restarts are stopped, but not about an undo or a rollback', async () => {
+  const { world, fixture } = suite;
+  const write = async (method: 'put' | 'post', path: string, body: object): Promise<unknown> => {
+    const response = await world.asAdmin(method, path).send(body);
+    expect(response.ok).toBe(true);
+    return response.body.warnings;
+  };
+  const bad = await suite.publish('bad');
+  await app.ask(bad);
+  await app.fail((await app.takeGrants(1))[0], bad);
+
+  const message = expect.stringMatching(new RegExp(`No edit releases the stop.* run: cg undo ${bad}$`));
+  const menu = fixture.path('configs/menu');
+  expect(await write('put', menu, { content: 'edit', expectedVersion: 2 })).toMatchObject([
+    { code: 'restarts-stopped', level: 'hint', message },
+  ]);
+  expect(await write('post', `${menu}/rollback`, { targetVersion: 2, expectedVersion: 3 })).toBeUndefined();
+  const { items, reverts } = (await world.asAdmin('post', `/v1/activity/${bad}/undo`).send({}).expect(200)).body;
+  expect(await write('post', '/v1/changesets', { title: 'Undo', items, reverts })).toBeUndefined();
+});
+
+it('grants no turn while an instance that is not ready fills the limit', async () => {
+  const index = await suite.publish('harmless');
+  const sick = await suite.connect({ instance: 'web-9', takesTurns: true });
+  await sick.post('applied', { index, unready: true });
+  await app.ask(index, { maxUnavailable: '1' });
+  const blockers = [{ instance: 'web-9', reason: 'unready' }];
+  await eventually(async () => (await readRestarts())[0]?.blockers !== undefined);
+  expect(await readRestarts()).toMatchObject([{ state: 'restarting', instances: [], blockers }]);
+  expect(app.grants).toEqual([]);
+
+  await sick.post('applied', { index, unready: false });
   await app.takeGrants(1);
-  expect(await readRestarts()).toMatchObject([{ state: 'restarting', changes: [fix], waitingCount: 6 }]);
+});
+
+it("does not drain an app's only instance", async () => {
+  const only = await suite.connect({ app: 'jobs', instance: 'jobs-1', takesTurns: true });
+  const index = await suite.publish('harmless');
+  expect(await only.askForTurn({ index })).toEqual({ status: 'granted', drain: false });
 });
 
 it('does not hold the ask of an instance whose values have been replaced', async () => {

@@ -45,12 +45,6 @@ it('calls a change worse if one holder of eight fails to start, and offers the u
     const { body } = await receiver.waitFor('the stop', () => true);
     expect(body).toMatch(/Restarts stopped after 1 of 8: web-\d exited with code 1\. 7 instances have not restarted/);
     expect(body).toContain(`cg undo ${bad}`);
-
-    // The failure of one start is no outage, so a second attempt also reaches only one instance.
-    const attempt = await suite.publish('bad again');
-    await app.ask(attempt);
-    expect(await app.takeGrants(1)).toMatchObject([{ drain: true }]);
-    expect(await readRestarts()).toMatchObject([{ changes: [attempt], waitingCount: 6 }]);
   } finally {
     await receiver.stop();
   }
@@ -73,6 +67,29 @@ it('announces once that failing work has stopped the restarts', async () => {
 
     const { body } = await receiver.waitFor('the stop', () => true);
     expect(body).toMatch(/Restarts stopped after 1 of 8: requests or jobs are failing.*cg restore --last-good/);
+    expect(receiver.received).toHaveLength(1);
+  } finally {
+    await receiver.stop();
+  }
+});
+
+it('announces once that an instance which is not ready has blocked the restarts for two minutes', async () => {
+  const { world, fixture } = suite;
+  const receiver = await WebhookReceiver.start();
+  try {
+    const webhook = { url: receiver.url, events: ['restarts.stopped', 'restarts.blocked'] };
+    await world.asAdmin('post', fixture.path('webhooks')).send(webhook).expect(201);
+    const index = await suite.publish('harmless');
+    const sick = await suite.connect({ instance: 'web-9', takesTurns: true });
+    await sick.post('applied', { index, unready: true });
+    await app.ask(index, { maxUnavailable: '1' });
+    await eventually(async () => ((await readRestarts()) as AppRestartsDto[])[0]?.blockers !== undefined);
+    await watchTurns(125);
+    await watchTurns(125);
+
+    const { event } = await receiver.waitFor('the blockers', () => true);
+    const restarts = { app: 'web', blockers: [{ instance: 'web-9', reason: 'unready' }] };
+    expect(event).toMatchObject({ type: 'restarts.blocked', data: { restarts } });
     expect(receiver.received).toHaveLength(1);
   } finally {
     await receiver.stop();
@@ -157,21 +174,97 @@ describe('cg wait', () => {
   beforeEach(() => (shell = CommandLine.in(suite.world, suite.fixture.project)));
   afterEach(() => shell.remove());
 
+  /** Starts `cg wait`, and returns once it has printed this text. */
+  async function startWaiting(text: string, ...flags: readonly string[]) {
+    const child = shell.start(['wait', 'menu', ...flags]);
+    const result = waitForExit(child);
+    let output = '';
+    child.stderr?.on('data', (chunk: string) => (output += chunk));
+    await eventually((seen) => seen(output).includes(text));
+    return { result };
+  }
+
+  /** Publishes a port with which the start fails, and then an edit with which it fails again. */
+  async function failTwice(editedContent: object) {
+    await suite.publish({ port: 80, title: 'old' });
+    const bad = await suite.publish({ port: -1, title: 'old' });
+    await app.ask(bad);
+    const [holder] = await app.takeGrants(1);
+    await app.fail(holder, bad);
+    const edit = await suite.publish(editedContent);
+    await app.ask(edit);
+    await app.fail(holder, edit);
+    return { bad, edit, holder };
+  }
+
+  /** Runs the one command that a failed `cg wait` has advised, and returns the config. */
+  async function followAdvice(err: string) {
+    const commands = Array.from(err.matchAll(/run: cg (.*)/g), ([, command = '']) => command);
+    expect(commands).toHaveLength(1);
+    expect(await shell.cg(...commands.join().split(' '), '--yes')).toMatchObject({ code: 0 });
+    return (await suite.world.asAdmin('get', suite.fixture.path('configs/menu')).expect(200)).body;
+  }
+
+  it('advises the undo of the first change, and then waits until the instance that failed is back', async () => {
+    const { bad, edit, holder } = await failTwice({ port: -1, title: 'new' });
+    await suite.run(10, 'good');
+    const { code, err } = await shell.cg('wait', 'menu');
+    expect([code, err]).toEqual([1, like(new RegExp(`Later changes .*: ${edit}\\.\\n.*\\n.*run: cg undo ${bad}\\n`))]);
+    const { content, modIndex: index } = await followAdvice(err);
+    expect(content).toEqual({ port: 80, title: 'new' });
+
+    // Every instance has the version, so only the failure can keep the command from succeeding.
+    app.stopAsking();
+    for (const instance of app.instances)
+      await instance.post('applied', { index, unready: instance === holder.instance });
+    const name = holder.instance.identity.instance;
+    const timedOut = like(
+      new RegExp(`Timed out .*:\\s+web: .*${name}.*\\s+If an instance that failed does not come back`),
+    );
+    for (const flags of [[], ['--delivered'], ['--healthy-for', '1s']])
+      expect(await shell.cg('wait', 'menu', '--timeout', '1ms', ...flags)).toMatchObject({ code: 1, err: timedOut });
+
+    const { result } = await startWaiting(name);
+    await app.finish(holder, index);
+    expect(await result).toMatchObject({ code: 0 });
+  });
+
+  it('advises no undo of a harmless edit before the instance that failed has tried it', async () => {
+    const { bad } = await failTwice({ port: -1, title: 'new' });
+    await suite.run(10, 'good');
+    const edit = await suite.publish({ port: -1, title: 'newer' });
+    await suite.run(10, 'good');
+    const { code, err } = await shell.cg('wait', 'menu', '--timeout', '1ms');
+    expect([code, err]).toEqual([1, like(/Timed out/)]);
+    expect(err).not.toContain(`cg undo ${edit}`);
+    expect(await readRestarts()).toMatchObject([{ changes: [bad] }]);
+  });
+
+  it('advises another way back if a failed fix has replaced the values of the first change', async () => {
+    await failTwice({ port: -2, title: 'old' });
+    const { code, err } = await shell.cg('wait', 'menu');
+    expect([code, err]).toEqual([1, like(/cannot be undone/)]);
+    expect((await followAdvice(err)).content).toMatchObject({ port: 80 });
+  });
+
+  it('only warns about an instance that is not ready, if it blocks no restart', async () => {
+    const index = await suite.publish('harmless');
+    for (const [position, instance] of app.instances.entries())
+      await instance.post('applied', { index, unready: position === 0 });
+    expect(await shell.cg('wait', 'menu')).toMatchObject({ code: 0, err: like(/Warning: Not ready: web web-1\./) });
+  });
+
   it('shows the progress, and fails with the undo when the restarts stop, although the holder has left', async () => {
     const index = await suite.publish('bad on the second machine');
     await app.ask(index, { maxUnavailable: '1' });
     await app.finish((await app.takeGrants(1))[0], index);
     await suite.run(30, 'good');
     const [{ instance }] = await app.takeGrants(1);
-    const child = shell.start(['wait', 'menu']);
-    const result = waitForExit(child);
-    let output = '';
-    child.stderr?.on('data', (text: string) => (output += text));
-    await eventually(() => output.includes('web: Restarting: 1 of 8 done'));
+    const { result } = await startWaiting('web: Restarting: 1 of 8 done');
 
     await instance.reportRestart('failed', { index, failure: crash });
     await instance.post('applied', { index: index - 1, leaving: true });
-    const message = `web: Restarts stopped after 2 of 8: .* 6 instances have not restarted.\\s+To undo this change, run: cg undo ${index}`;
+    const message = `web: Restarts stopped after 2 of 8: .* 6 instances have not restarted.\\s+.* change ${index}.\\s+To undo this change, run: cg undo ${index}`;
     expect(await result).toMatchObject({ code: 1, err: like(new RegExp(message)) });
   });
 

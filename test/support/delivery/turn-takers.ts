@@ -11,6 +11,7 @@ export interface Grant {
 export class TurnTakers {
   /** The turns that have been granted, and that the test has not ended. */
   readonly grants: Grant[] = [];
+  readonly #failed = new Set<HealthReporter>();
   #asks = new AbortController();
 
   private constructor(
@@ -28,7 +29,9 @@ export class TurnTakers {
   /** Lets all running instances report that `menu` is pending, and wait for a turn with the values at this index. */
   async ask(index: number, fields: object = {}): Promise<void> {
     this.stopAsking();
-    const running = this.instances.filter((instance) => this.suite.isConnected(instance));
+    const running = this.instances.filter(
+      (instance) => this.suite.isConnected(instance) && !this.#failed.has(instance),
+    );
     for (const instance of running) {
       if (!instance.hasService) instance.startService(index - 1, instance.uptimeMs);
       instance.pendingKeys = ['menu'];
@@ -50,10 +53,18 @@ export class TurnTakers {
   }
 
   async finish({ instance }: Grant, index: number): Promise<void> {
+    this.#failed.delete(instance);
     instance.startService(index);
     instance.pendingKeys = undefined;
     await instance.post('applied', { index });
     await instance.reportRestart('healthy', { index });
+  }
+
+  /** Reports a failed start, as an agent does that stays up. It needs no turn to start again. */
+  async fail({ instance }: Grant, index: number): Promise<void> {
+    await instance.post('applied', { index: index - 1, unready: true });
+    await instance.reportRestart('failed', { index, failure: { kind: 'exit', exitCode: 1 }, serviceUptimeMs: 0 });
+    this.#failed.add(instance);
   }
 
   async #askUntilGranted(instance: HealthReporter, fields: object): Promise<void> {

@@ -2,7 +2,7 @@ import type { ApiSchemas } from '../../api/api-schemas';
 import type { Rollout } from '../change-requests/stages/rollout';
 import { describeArrival, describeFailures, listBlockers, requireNoFailure } from './wait-for-version.command';
 import { describeRestarts, type Instances } from './pending-restarts';
-import { trackProgress } from './restart-turns';
+import { isStopped, selectRestarts, trackProgress } from './restart-turns';
 import { hasWorkedFor } from './wait-for-health';
 
 const createInstance = (instance: string, overrides: object = {}): Instances['items'][number] => ({
@@ -145,6 +145,21 @@ describe('trackProgress', () => {
     expect(isProgressing([{ ...paused, instances: ['a'] }], 600_000)).toBe(true);
     expect(isProgressing([paused], 1_400_000)).toBe(true);
     expect(isProgressing([paused], 1_500_000)).toBe(false);
+  });
+
+  it('does not count the turn of an instance that has failed', () => {
+    const failed = { ...paused, instances: ['a'], blockers: [{ instance: 'a', reason: 'failed' as const }] };
+    expect(trackProgress(0)([failed], 900_000)).toBe(false);
+  });
+});
+
+describe('selectRestarts', () => {
+  const candidate = { state: 'restarting', instances: ['a'], changes: [] } as unknown as ApiSchemas['AppRestartsDto'];
+
+  it("ignores the turn for a rollout's candidate, and waits without advice if that turn has failed", () => {
+    const failed = { ...candidate, state: 'stopped' as const };
+    expect(selectRestarts({ restarts: [candidate, failed] })).toEqual([failed]);
+    expect(isStopped(failed)).toBe(false);
   });
 });
 

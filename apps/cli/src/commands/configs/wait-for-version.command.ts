@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { Option } from 'commander';
-import { countInstances, formatApp, formatCount } from '@config-guardian/values';
+import { adviseOnBlockers, countInstances, formatApp, formatCount } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { ApiError } from '../../api/api-error';
 import type { ApiSchemas, Page } from '../../api/api-schemas';
@@ -80,6 +80,7 @@ export const waitCommand = (): Command =>
       '\nExits with 1 if an instance has failed on the value, or if an app is already worse after the change.\n' +
         'Waits while an instance needs a restart to use the value.\n' +
         'Waits for instances that restart in turns, and exits with 1 if their restarts have stopped.\n' +
+        'Waits until an instance whose start failed is back, also after an undo and with --delivered.\n' +
         'With --healthy-for, also exits with 1 if an app gets worse in that time, or if it cannot tell.',
     )
     .action((key: string, flags: Omit<Options, 'hasDefaultTimeout'>, command: Command) => {
@@ -112,15 +113,16 @@ async function waitForVersion(context: Context, key: string, options: Options): 
       ...describeArrival(label, instances.items, rollouts ?? []),
       ...describeRestarts(instances, key),
       ...describeFailures(instances, key),
+      ...describeUnready(instances),
       ...describeUncounted(instances),
     ]),
   );
   if (durationMs === undefined) return;
   await progress.during('Watching', () => waitForHealth(context, target, { durationMs, lastBlockedAt }));
-  if (delivered) return;
   const latest = await retryDuringOutage(context, () => fetchInstances(api, project.id, key), options.timeout);
-  if (isUsedByAll(latest, key)) return;
-  await waitForInstances(context, target, { ...options, goal: 'used' }, Date.now() + options.timeout);
+  if (selectRestarts(latest).length === 0 && (delivered || isUsedByAll(latest, key))) return;
+  const finalGoal = delivered ? 'delivered' : 'used';
+  await waitForInstances(context, target, { ...options, goal: finalGoal }, Date.now() + options.timeout);
 }
 
 async function findTarget(context: Context, key: string, options: Options): Promise<AwaitedVersion> {
@@ -185,6 +187,7 @@ async function waitForDelivery(
     const restarts = selectRestarts(instances);
     const turns = restarts.map(describeTurns);
     if (goal === 'used') requireNoFailure(instances, target);
+    const blockerAdvice = [...new Set(restarts.flatMap(adviseOnBlockers))];
     // Restarts in turns are described already.
     const pending = goal === 'used' && turns.length === 0 ? describeRestarts(instances, key) : [];
     const blockers = [...turns, ...listBlockers(instances, modIndex), ...pending];
@@ -200,10 +203,11 @@ async function waitForDelivery(
           `Timed out waiting for ${label}:`,
           ...blockers,
           ...describeFailures(instances, key),
+          ...blockerAdvice,
           ...(pending.length > 0 ? [restartAdvice] : []),
         ]),
       );
-    const progress = [...turns, ...pending];
+    const progress = [...turns, ...blockerAdvice, ...pending];
     for (const line of progress) if (!shownProgress.includes(line)) context.out.message(line);
     shownProgress = progress;
     await wait(pollIntervalMs);
@@ -261,6 +265,12 @@ export function describeFailures({ items }: Pick<Instances, 'items'>, key: strin
   );
   // The workers of an instance share its name.
   return [...new Set(warnings)];
+}
+
+/** This is only a warning, because a large app always has an instance that is starting or stopping. */
+function describeUnready({ items }: Instances): readonly string[] {
+  const names = items.filter(({ unready, lost }) => unready && !lost).map((it) => `${formatApp(it)} ${it.instance}`);
+  return names.length === 0 ? [] : [`Warning: Not ready: ${escapeControls(listNames([...new Set(names)]))}.`];
 }
 
 function describeUncounted({ items, uncountedApps = [] }: Instances): readonly string[] {
