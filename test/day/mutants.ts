@@ -96,4 +96,32 @@ export const dayMutants: readonly DayMutant[] = [
     '  });\n}',
     '  }).map((process) => ({ ...process, wasStopped: undefined }));\n}',
   ),
+  without(
+    'unready instances in the limit',
+    { setup: 'agent', firstSeed: 1 },
+    'delivery/turns/rule/availability.rules',
+    'of findUnready(round, connected, now))',
+    'of [])',
+  ),
+  without(
+    'failed starts in the limit',
+    { setup: 'starter', firstSeed: 1 },
+    'delivery/turns/rule/availability.rules',
+    'of selectRecent(round.failedStarts, maxAbsenceMs, now))',
+    'of [])',
+  ),
+  without(
+    'stops that outlast an edit',
+    { setup: 'agent', firstSeed: 1 },
+    'delivery/turns/rule/turn.rules',
+    'changes.some(isWithdrawn) && hasStartedWith(app.round, changes.filter(isPublished))',
+    'changes.some((change) => !current.isCurrent(change))',
+  ),
+  without(
+    'a ready instance beside the spare turn',
+    { setup: 'agent-metrics', firstSeed: 1 },
+    'delivery/turns/rule/grant.rules',
+    '(hasOtherReady || ask.isUnready)',
+    'true',
+  ),
 ];

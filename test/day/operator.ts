@@ -79,6 +79,7 @@ export class Operator {
   ) {
     this.random = new Random(plan.seed);
     this.nextMoveAt = this.drawMs(2, 60);
+    if (takesTurns(plan.setup)) this.moves.push([8, () => this.publish('breaks-start', false)]);
     if (plan.hasProbeFaults) this.moves.push([7, () => this.failProbe()]);
   }
 
@@ -175,11 +176,19 @@ export class Operator {
     if (this.now < (isLocked ? givesUpAt + maxLockMs : Math.min(givesUpAt, alarmedAt + reactionMs))) return undefined;
 
     this.remedy = undefined;
+    if (takesTurns(this.plan.setup) && !isLocked && this.random.happens(0.55)) return this.attemptFix(culprit);
     if (this.random.happens(0.2)) this.later(10, 90, () => this.stopApp());
     if (hasAlarm && this.random.happens(0.6)) return { kind: 'restore' };
     if (this.random.happens(0.5)) return { kind: 'undo', index: this.situation.indexOf(culprit.edit)! };
-    const isStaged = this.plan.setup !== 'startup-sdk' && !this.situation.hasRollout && this.random.happens(0.2);
+    const isStaged = this.plan.setup === 'live-sdk' && this.random.happens(0.2);
     return { ...this.newEdit(culprit.key, 'harmless', isStaged), removes: [culprit.edit] };
+  }
+
+  /** Edits the culprit's config. The attempt may miss the culprit, and the product cannot tell that from a fix. */
+  private attemptFix({ key, edit }: Publish): Action {
+    const isStaged = !this.situation.hasRollout && this.random.happens(0.4);
+    const attempt = this.newEdit(key, 'harmless', isStaged);
+    return isStaged && this.random.happens(0.6) ? { ...attempt, removes: [edit] } : attempt;
   }
 
   /** An app that reads at startup needs a restart to drop a withdrawn value, and to try each stage of a rollout. */

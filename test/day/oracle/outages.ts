@@ -1,4 +1,5 @@
 import { groupBy } from '../../../apps/server/src/common/group-by';
+import { countsRequests } from '../history';
 import type { EditName, ServedRequest, Statements } from '../world';
 import { hasLoaded, maxPauseMs, within } from './timeline';
 import type { InstancePeriod, Period, Timeline } from './timeline';
@@ -53,6 +54,7 @@ export function wasAlreadyFailing(day: Timeline, at: number): boolean {
 
 /** Like `wasAlreadyFailing`, but an instance that is down is no outage while the others serve. */
 export function wasFailingRequests(day: Timeline, at: number): boolean {
+  if (!countsRequests(day.plan.setup)) return false;
   const isUnconfirmed = within(day.statements, at - 5_000, at).some(hasAlarm);
   const from = isUnconfirmed ? day.findStartOfGoodWork(at, day.deadline(at, recoveryMs) - at) : at - recoveryMs;
   return within(day.failures, from, at).some(

@@ -1,6 +1,6 @@
 // Invariant 3: the culprit is always a suspect. A change that did 75 s of good work before the culprit arrived is never
 // likely.
-import { formatTime } from '../history';
+import { countsRequests, formatTime } from '../history';
 import { alarmMs } from './alarms';
 import type { Finding } from './finding';
 import {
@@ -21,6 +21,8 @@ export function checkCulprits(day: Timeline): readonly Finding[] {
     const [edit] = day.badEditsIn(change.added);
     const harm = edit === undefined ? undefined : findHarm(day, edit);
     if (edit === undefined || !harm) return [];
+    if (day.effectOf(edit) === 'fails-requests' && !countsRequests(day.plan.setup))
+      return { check, at: harm.from, exemption: 'nothing counts the failed requests' };
     if (wasAlreadyFailing(day, harm.from)) return { check, at: harm.from, exemption: 'the app was already failing' };
 
     // An alarm that is older than the harm is about something else, until the product has had time to judge the harm.

@@ -1,12 +1,16 @@
 import { ConfigRevisionEntity } from '../../../apps/server/src/content/configs/tables/config-revision.entity';
 import { RolloutEventEntity } from '../../../apps/server/src/content/write-gate/tables/rollout.entity';
 import { HealthEventEntity } from '../../../apps/server/src/delivery/change-health/log/health.entity';
+import type { AppRestartsDto } from '../../../apps/server/src/delivery/instances/app-restarts.dto';
 import { RestartStopEntity } from '../../../apps/server/src/delivery/turns/log/turn.entity';
 import type { AppliedEntry } from '../../../apps/server/src/storage/consensus/state-machine';
 import type { Announcement, ConfigValue, Publication } from '../world';
 import type { StatementReader } from './statement-reader';
 
 const announcedRolloutSteps: readonly string[] = ['started', 'halted', 'finished'];
+
+const toRestartsEvent = ({ summary }: RestartStopEntity): string =>
+  (JSON.parse(summary) as AppRestartsDto).state === 'stopped' ? 'restarts.stopped' : 'restarts.blocked';
 
 /** Finds the publications in the log, and the rows from which webhooks get their events. */
 export class LogFollower {
@@ -24,7 +28,7 @@ export class LogFollower {
     const types = [
       ...rolloutEvents.map(({ type }) => `rollout.${type}`),
       ...rowsOf(HealthEventEntity).map(({ type }) => `health.${type}`),
-      ...rowsOf(RestartStopEntity).map(() => 'restarts.stopped'),
+      ...rowsOf(RestartStopEntity).map(toRestartsEvent),
     ];
     for (const type of types) this.announcements.push({ at, type });
     for (const { type, requestId } of rolloutEvents) if (type === 'started') this.statements.addRollout(requestId);

@@ -74,12 +74,13 @@ export class StarterService extends SdkService {
     this.#connectedAtMs = this.process.uptimeMs;
     const service: ExternalService = {
       takesTurns: true,
+      isUnready: () => this.#isUnready,
       hasReceived: () => true,
       onConnected: (client) => (this.#client = client),
     };
     const connecting = connectSdk(this.host, this.process, counter, service);
     // Set only now, this makes the client report pending configs, which it still finds from the service's own reads.
-    Object.assign(service, { findUnreadKeys: () => [], isUnready: () => this.#isUnready });
+    Object.assign(service, { findUnreadKeys: () => [] });
     return connecting;
   }
 
