@@ -8,3 +8,13 @@ it('starts a timer in an emulated browser, where timers are numbers', () => {
     setTimer.mockRestore();
   }
 });
+
+it('starts no timer with a negative delay, which Node would warn about', () => {
+  const setTimer = jest.spyOn(globalThis, 'setTimeout');
+  try {
+    systemClock.after(-5, () => undefined)();
+    expect(setTimer).toHaveBeenCalledWith(expect.any(Function), 0);
+  } finally {
+    setTimer.mockRestore();
+  }
+});

@@ -15,7 +15,8 @@ export const systemClock: Clock = {
   now: () => performance.now(),
   date: () => Date.now(),
   after: (ms, run, keepAlive) => {
-    const timer = setTimeout(run, ms);
+    // The time until a deadline is negative once it has passed, and Node warns about such a delay.
+    const timer = setTimeout(run, Math.max(0, ms));
     // In an emulated browser, such as Jest's jsdom, a timer is a number.
     if (keepAlive === undefined) timer.unref?.();
     return () => clearTimeout(timer);

@@ -20,7 +20,9 @@ export class PendingRequests {
     return this.pending.size;
   }
 
-  add(frameOf: (id: number) => OutgoingFrame, timeoutMs: number, onSettled: () => void) {
+  /** `remainingMs` is negative if connecting took longer than the request's timeout. */
+  add(frameOf: (id: number) => OutgoingFrame, remainingMs: number, onSettled: () => void) {
+    const timeoutMs = Math.max(0, remainingMs);
     const id = (this.lastId += 1);
     const frame = frameOf(id);
     const response = new Promise<Uint8Array>((resolve, reject) => {

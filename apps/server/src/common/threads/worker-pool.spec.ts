@@ -51,6 +51,20 @@ describe('WorkerPool', () => {
     await strictPool.close();
   });
 
+  it('starts no timer with a negative delay if a phase begins after the wall-clock limit', async () => {
+    const strictPool = createPool(300);
+    await runShortJob(strictPool);
+    const setTimer = jest.spyOn(globalThis, 'setTimeout');
+    const job = strictPool.run([1, -60_000], [60_000, 60_000]);
+    // Block the main thread, so that it learns of the second phase too late.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);
+    await expect(job).rejects.toThrow(JobStarvedError);
+    const delays = setTimer.mock.calls.map(([, delayMs = 0]) => delayMs);
+    setTimer.mockRestore();
+    await strictPool.close();
+    expect(delays.filter((delayMs) => delayMs < 0)).toEqual([]);
+  });
+
   it('drops a job whose deadline passes in the queue', async () => {
     const runningJob = pool.run([-100], [60_000]);
     const expiredJob = pool.run([Infinity], [60_000], { deadline: Deadline.after(1) });

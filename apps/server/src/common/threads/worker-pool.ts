@@ -216,7 +216,7 @@ export class WorkerPool<Request, Reply> {
   }
 
   private wallLeftMs({ startedAt }: PoolThread<Request, Reply>): number {
-    return this.options.wallLimitMs - (performance.now() - startedAt);
+    return Math.max(0, this.options.wallLimitMs - (performance.now() - startedAt));
   }
 
   private enforceLimitsAfter(thread: PoolThread<Request, Reply>, job: Job<Request, Reply>, delayMs: number): void {
