@@ -295,6 +295,13 @@ services:
     volumes: ['./deploy/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro']
     ports: ['127.0.0.1:8084:8080']
     networks: [cluster]
+    # Passes only once a request through the balancer reaches a ready replica.
+    healthcheck:
+      test: [CMD, wget, -q, -O, /dev/null, 'http://127.0.0.1:8080/ready']
+      interval: 5s
+      timeout: 5s
+      retries: 3
+      start_period: 30s
     depends_on:
       replica:
         condition: service_healthy

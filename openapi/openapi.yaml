@@ -1996,7 +1996,7 @@ paths:
         - Cluster
   /v1/cluster/members/{nodeId}:
     delete:
-      description: The node stops serving, and its ID can never be reused. Requires a system administrator. Returns the cluster once the change has taken effect.
+      description: A running node first fails `/ready` for `REMOVAL_DRAIN_TIME`, which this request waits for. It then stops serving, and its ID can never be reused. Requires a system administrator. Returns the cluster once the change has taken effect.
       operationId: removeMember
       parameters:
         - $ref: "#/components/parameters/nodeId"

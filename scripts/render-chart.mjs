@@ -11,7 +11,9 @@ const [, , target = join(root, 'helm', 'rendered')] = process.argv;
 const env = { ...process.env, PATH: ['/opt/config-guardian-tests/deploy/bin', process.env.PATH].join(delimiter) };
 
 const file = 'production.yaml';
-const args = ['template', 'config-guardian', chart, '--namespace', 'config', '--values', join(chart, 'ci', file)];
+const values = join(chart, 'ci', file);
+// kubectl would create the pod of `helm test` like any other.
+const args = ['template', 'config-guardian', chart, '--namespace', 'config', '--values', values, '--skip-tests'];
 // Versions of Helm differ in the blank lines between documents.
 const manifests = execFileSync('helm', args, { env, encoding: 'utf8' }).replaceAll(/\n+(?=\n---\n|\n$)/g, '');
 writeFileSync(join(target, file), manifests);

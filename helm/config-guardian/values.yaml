@@ -117,8 +117,19 @@ resources:
   requests: { cpu: 250m, memory: 512Mi }
   limits: { memory: 1Gi }
 terminationGracePeriodSeconds: 30
-# Delay before shutdown, so that load balancers can stop sending traffic.
+# Delay before a node shuts down or is removed, so that load balancers can stop sending traffic.
 drainSeconds: 5
+# Raise these timeouts on slow machines. startup also applies to the PostgreSQL sidecar, and readiness to the updater.
+probes:
+  startup: { timeoutSeconds: 5 }
+  liveness: { timeoutSeconds: 5 }
+  readiness: { timeoutSeconds: 3 }
+# The pod of helm test, which waits this long for the Services and all voters to be ready.
+test:
+  timeoutSeconds: 60
+  resources:
+    requests: { cpu: 10m, memory: 64Mi }
+    limits: { memory: 128Mi }
 # Additions to the node container and its pod, in Kubernetes' format.
 extraEnv: []
 extraVolumes: []
@@ -126,7 +137,7 @@ extraVolumeMounts: []
 # The nodes' service account. The name defaults to that of the StatefulSet.
 serviceAccount: { create: true, name: '', annotations: {} }
 podAnnotations: {}
-# The next five values also apply to the updater.
+# The next five values also apply to the updater and the test.
 podLabels: {}
 # Set a field to null to remove it.
 podSecurityContext:

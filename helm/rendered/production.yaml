@@ -36,6 +36,11 @@ spec:
         - namespaceSelector:
             matchLabels:
               config-guardian: client
+        # The pod of helm test.
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: config-guardian-test
+              app.kubernetes.io/instance: config-guardian
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: monitoring
@@ -91,6 +96,7 @@ data:
   AUTH_RULES: "strict"
   LOG_LEVEL: "info"
   RATE_LIMIT_ADMIN: "600"
+  REMOVAL_DRAIN_TIME: "15s"
   REQUIRE_HTTPS: "true"
   TRUST_PROXY: "true"
 ---
@@ -3033,7 +3039,7 @@ metadata:
     helm.sh/chart: "config-guardian-0.10.0"
     app.kubernetes.io/component: member
   annotations:
-    checksum/pods: "e29438b880c4fc04b072a61404b82190acd5763c7c2f41e361b58b7c4a81bbd3"
+    checksum/pods: "8ab24a88ad1f6b5270c9b9d3415c10440260c8620e4cf3d9f63abb0c40b8032e"
 spec:
   replicas: 3
   serviceName: config-guardian-peers
@@ -3112,6 +3118,7 @@ spec:
             exec:
               command: [pg_isready, --host=127.0.0.1, --username=config_guardian]
             periodSeconds: 2
+            timeoutSeconds: 5
             failureThreshold: 150
           securityContext:
             runAsUser: 70
@@ -3200,6 +3207,7 @@ spec:
               port: http
               scheme: HTTP
             periodSeconds: 2
+            timeoutSeconds: 5
             failureThreshold: 150
           livenessProbe:
             httpGet:

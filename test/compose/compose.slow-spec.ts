@@ -136,6 +136,11 @@ describe('docker-compose.yml', () => {
     expect(replica?.volumes).toBeUndefined();
   });
 
+  it("checks the balancer's health through its own port, so that --wait notices a crash", () => {
+    const [, port] = /^ +bind :(\d+)$/m.exec(readFileSync(join(root, 'deploy', 'haproxy.cfg'), 'utf8')) ?? [];
+    expect(compose.services['balancer']?.healthcheck?.test).toContain(`http://127.0.0.1:${port}/ready`);
+  });
+
   itUnless(withoutHaproxy, 'has a valid HAProxy configuration', () => {
     const result = spawnSync('haproxy', ['-c', '-f', join(root, 'deploy', 'haproxy.cfg')], { encoding: 'utf8' });
     expect(`${result.stdout}${result.stderr}`).toMatch(/Configuration file is valid|^$/);

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { objectsIn, root, onlyOfKind } from './chart';
+import { containersIn, objectsIn, root, onlyOfKind, requestsAndLimits } from './chart';
 import { validateObject } from './object-validation';
 
 const objects = objectsIn(join(root, 'helm', 'examples', 'backup.yaml'));
@@ -13,6 +13,10 @@ describe('the nightly backup', () => {
 
   it('consists of valid objects', () => {
     for (const object of objects) expect(() => validateObject(object)).not.toThrow();
+  });
+
+  it('has requests and limits', () => {
+    expect(containersIn(objects)).toMatchObject([{ resources: requestsAndLimits }]);
   });
 
   it("uses a backup token, and has no access to the nodes' Secret", () => {

@@ -22,9 +22,13 @@ export interface KubernetesObject {
 
 export interface Probe {
   readonly httpGet?: { readonly scheme: string };
+  readonly periodSeconds: number;
+  readonly timeoutSeconds?: number;
+  readonly failureThreshold: number;
 }
 export interface Container {
   readonly name: string;
+  readonly command?: readonly string[];
   readonly args?: readonly string[];
   readonly resources: { readonly requests?: Readonly<Record<string, string>> };
   readonly startupProbe: Probe;
@@ -103,3 +107,17 @@ export const isShared = (set: string): boolean =>
 /** The StatefulSet or Deployment of a component, or undefined if it is not deployed. */
 export const podsOf = (objects: readonly KubernetesObject[], component: 'member' | 'replica') =>
   podSetsOf(objects).find(({ metadata }) => metadata.labels['app.kubernetes.io/component'] === component);
+
+/** All containers and init containers in a manifest, whatever its kind. */
+export function containersIn(manifest: unknown): readonly Container[] {
+  if (typeof manifest !== 'object' || manifest === null) return [];
+  return Object.entries(manifest).flatMap(([field, value]) =>
+    field === 'containers' || field === 'initContainers' ? (value as readonly Container[]) : containersIn(value),
+  );
+}
+
+/** Matches the resources with which a ResourceQuota admits a container, unless it also covers `limits.cpu`. */
+export const requestsAndLimits = {
+  requests: { cpu: expect.any(String), memory: expect.any(String) },
+  limits: { memory: expect.any(String) },
+};

@@ -8,12 +8,14 @@ import { itUnless } from '../support/runner/skip-reasons';
 import type { KubernetesObject, PodSetSpec } from './chart';
 import {
   chart,
+  containersIn,
   isShared,
   objectsOf,
   podSetsOf,
   podsOf,
   availableSets,
   onlyOfKind,
+  requestsAndLimits,
   valuesOf,
   withoutHelm,
 } from './chart';
@@ -45,6 +47,11 @@ describe.each(availableSets)('the %s values', (set) => {
   it('give every node an encryption key', () => {
     for (const { template } of specs)
       expect(template.spec.containers[0]?.env.map(({ name }) => name)).toContain('SECRETS_KEYS_FILE');
+  });
+
+  it('give every container requests and limits', () => {
+    expect(containersIn(objects)).toContain(container);
+    for (const each of containersIn(objects)) expect(each).toMatchObject({ resources: requestsAndLimits });
   });
 
   it('render no two objects with the same kind and name', () => {
@@ -106,6 +113,13 @@ describe.each(availableSets)('the %s values', (set) => {
 
   // Shared-database value sets have their own suite.
   if (isShared(set)) return;
+  it('drain a node before its removal for longer than its readiness probe needs to fail', () => {
+    const { periodSeconds, failureThreshold } = container!.readinessProbe!;
+    expect(parseSettings({ ...configOf(objects) }).removalDrainMs).toBeGreaterThan(
+      periodSeconds * failureThreshold * 1_000,
+    );
+  });
+
   it('give each node valid settings: the initial nodes form the cluster, and the others join it', () => {
     const { members: { initial = 3, renamed = {} } = {} } = valuesOf(set) as {
       members?: { initial?: number; renamed?: Readonly<Record<string, string>> };
@@ -153,6 +167,7 @@ it.each([
   { config: { CONSENSUS: 'database' } },
   { secret: { databaseUrl: 'mysql://db/config' } },
   { replicas: 3 },
+  { probes: { readiness: { timeoutSeconds: 0 } } },
   { secret: { clusterSecret: 'short' } },
 ])('rejects the values %j', (values) => {
   expect(validateValues(values)).toBe(false);

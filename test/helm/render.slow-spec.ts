@@ -8,11 +8,13 @@ import { describeUnless } from '../support/runner/skip-reasons';
 import type { Container } from './chart';
 import {
   chart,
+  containersIn,
   objectsIn,
   onlyOfKind,
   parseObjects,
   podsOf,
   renderedDirectory,
+  requestsAndLimits,
   root,
   valuesOf,
   withoutHelm,
@@ -135,7 +137,50 @@ describeUnless(withoutHelm, 'the chart, rendered by Helm', () => {
       OTEL_TRACES_SAMPLER_ARG: '0.1',
       REQUIRE_HTTPS: 'true',
       LOG_LEVEL: 'warn',
+      REMOVAL_DRAIN_TIME: '15s',
     });
+  });
+
+  it('lets config override the drain before a removal', () => {
+    expect(configOf(render({ config: { REMOVAL_DRAIN_TIME: '1m' } }).objects)).toMatchObject({
+      REMOVAL_DRAIN_TIME: '1m',
+    });
+  });
+
+  const withAllContainers = { database: { mode: 'sidecar' }, secret: { existingSecret: 'x' } };
+
+  it('takes the timeout of every probe from the values', () => {
+    const probes = {
+      startup: { timeoutSeconds: 21 },
+      liveness: { timeoutSeconds: 22 },
+      readiness: { timeoutSeconds: 23 },
+    };
+    const { objects } = render({ ...withAllContainers, updater: { enabled: true }, probes });
+    const timeouts = containersIn(objects).map(({ name, startupProbe, livenessProbe, readinessProbe }) => [
+      name,
+      [startupProbe, livenessProbe, readinessProbe].flatMap((probe) => (probe ? [probe.timeoutSeconds] : [])),
+    ]);
+    expect(Object.fromEntries(timeouts)).toEqual({ node: [21, 22, 23], postgres: [21], updater: [23], test: [] });
+  });
+
+  it('renders the same without the values that --reuse-values leaves out after an older chart', () => {
+    const { objects } = render({ ...withAllContainers, updater: { enabled: true } });
+    const older = render({
+      ...withAllContainers,
+      updater: { enabled: true, resources: null },
+      probes: null,
+      test: null,
+    });
+    expect(older).toEqual({ objects, error: '' });
+    for (const each of containersIn(objects)) expect(each).toMatchObject({ resources: requestsAndLimits });
+  });
+
+  it('tells clients to list both Services', () => {
+    const args = ['install', 'config-guardian', chart, '--namespace', 'config', '--values', '-', '--dry-run=client'];
+    const input = JSON.stringify({ ...(valuesOf('development') as object), service: { port: 80 } });
+    expect(execFileSync('helm', args, { env, input, encoding: 'utf8' })).toContain(
+      'CG_URL=http://config-guardian.config.svc:80,http://config-guardian-peers.config.svc:8080\n',
+    );
   });
 
   it("applies the usual pod values, but keeps the selector's labels", () => {

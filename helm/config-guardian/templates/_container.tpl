@@ -132,6 +132,7 @@
     exec:
       command: [pg_isready, --host=127.0.0.1, --username=config_guardian]
     periodSeconds: 2
+    timeoutSeconds: {{ include "config-guardian.probeTimeout" (list . "startup") }}
     failureThreshold: 150
   securityContext:
     runAsUser: 70
@@ -263,4 +264,14 @@
       requests:
         storage: {{ .Values.database.sidecar.storage.size }}
 {{- end }}
+{{- end -}}
+
+{{- /* Takes the values of the updater or the test. helm upgrade --reuse-values can leave them without their defaults. */ -}}
+{{- define "config-guardian.scriptResources" -}}
+{{- with (. | default dict).resources -}}
+{{- toYaml . -}}
+{{- else -}}
+requests: { cpu: 10m, memory: 64Mi }
+limits: { memory: 128Mi }
+{{- end -}}
 {{- end -}}

@@ -85,6 +85,18 @@ annotations:
 {{- printf "%s-peers.%s.svc.%s" (include "config-guardian.fullname" .) .Release.Namespace .Values.clusterDomain -}}
 {{- end -}}
 
+{{- /* The URL of a client Service. Takes a list of the root and the suffix of the Service's name. */ -}}
+{{- define "config-guardian.serviceUrl" -}}
+{{- $root := first . -}}
+{{- printf "%s://%s%s.%s.svc:%d" (include "config-guardian.apiScheme" $root) (include "config-guardian.fullname" $root) (last .) $root.Release.Namespace (int $root.Values.service.port) -}}
+{{- end -}}
+
+{{- /* A different name label keeps the test's pod out of the nodes' Services. */ -}}
+{{- define "config-guardian.testSelector" -}}
+app.kubernetes.io/name: config-guardian-test
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end -}}
+
 {{- define "config-guardian.firstPeers" -}}
 {{- $name := include "config-guardian.fullname" . -}}
 {{- $domain := include "config-guardian.peerDomain" . -}}

@@ -76,6 +76,7 @@ containers:
         port: http
         scheme: {{ include "config-guardian.apiScheme" . | upper }}
       periodSeconds: 2
+      timeoutSeconds: {{ include "config-guardian.probeTimeout" (list . "startup") }}
       failureThreshold: 150
     livenessProbe:
       httpGet:
@@ -83,7 +84,7 @@ containers:
         port: http
         scheme: {{ include "config-guardian.apiScheme" . | upper }}
       periodSeconds: 10
-      timeoutSeconds: 5
+      timeoutSeconds: {{ include "config-guardian.probeTimeout" (list . "liveness") }}
       failureThreshold: 6
     readinessProbe:
       httpGet:
@@ -91,7 +92,7 @@ containers:
         port: http
         scheme: {{ include "config-guardian.apiScheme" . | upper }}
       periodSeconds: 5
-      timeoutSeconds: 3
+      timeoutSeconds: {{ include "config-guardian.probeTimeout" (list . "readiness") }}
       failureThreshold: 2
     {{- end }}
     lifecycle:
@@ -177,4 +178,10 @@ securityContext:
 {{- define "config-guardian.podsChecksum" -}}
 {{- $pod := dict "root" .root "component" "member" "resources" .root.Values.resources -}}
 {{- list .count (include "config-guardian.podMetadata" $pod) (include "config-guardian.pod" $pod) | toJson | sha256sum -}}
+{{- end -}}
+
+{{- /* Takes a list of the root and a probe's name. The defaults are repeated here for helm upgrade --reuse-values. */ -}}
+{{- define "config-guardian.probeTimeout" -}}
+{{- $default := get (dict "startup" 5 "liveness" 5 "readiness" 3) (last .) -}}
+{{- dig (last .) "timeoutSeconds" $default ((first .).Values.probes | default dict) | int -}}
 {{- end -}}

@@ -6,7 +6,12 @@ metadata:
   labels:
     {{- include "config-guardian.labels" . | nindent 4 }}
 data:
-  {{- range $name, $value := .Values.config }}
+  {{- $config := deepCopy (.Values.config | default dict) }}
+  {{- if not (or (include "config-guardian.isShared" .) (hasKey $config "REMOVAL_DRAIN_TIME")) }}
+  {{- /* The readiness probe must fail twice, 5 s apart, before the Service's endpoints even start to change. */}}
+  {{- $_ := set $config "REMOVAL_DRAIN_TIME" (printf "%ds" (add 10 .Values.drainSeconds)) }}
+  {{- end }}
+  {{- range $name, $value := $config }}
   {{- /* Helm reads numbers as floats, and toString would write 2097152 as 2.097152e+06. */}}
   {{ $name }}: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
   {{- end }}

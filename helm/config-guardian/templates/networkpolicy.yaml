@@ -30,6 +30,10 @@ spec:
       {{- if .Values.networkPolicy.clients }}
       from:
         {{- toYaml .Values.networkPolicy.clients | nindent 8 }}
+        # The pod of helm test.
+        - podSelector:
+            matchLabels:
+              {{- include "config-guardian.testSelector" . | nindent 14 }}
         {{- with .Values.networkPolicy.monitoringNamespace }}
         - namespaceSelector:
             matchLabels:

@@ -97,16 +97,15 @@ spec:
             exec:
               command: [test, -e, /tmp/up-to-date]
             periodSeconds: 5
+            timeoutSeconds: {{ include "config-guardian.probeTimeout" (list . "readiness") }}
             failureThreshold: 1
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          {{- with (.Values.updater).resources }}
           resources:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
+            {{- include "config-guardian.scriptResources" .Values.updater | nindent 12 }}
           volumeMounts:
             - name: script
               mountPath: /run/updater

@@ -82,6 +82,7 @@ const invalidValues: Readonly<Record<string, string>> = {
   RAFT_TLS_CA: '/nowhere/authority.pem',
   HEARTBEAT_MS: '100ms',
   ELECTION_MS: '1s',
+  REMOVAL_DRAIN_TIME: '1h',
   REDIS_URL: `http://user:${secretMarker}@redis.example.com`,
   REDIS_TLS_CA: '/nowhere/authority.pem',
   REDIS_MIRROR: 'yes',

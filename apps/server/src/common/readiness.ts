@@ -6,11 +6,22 @@ export class Readiness {
   #startupReason: string | null = 'The node is starting.';
   #closedReason: string | null = null;
   #suspendedReason: string | null = null;
+  #isDraining = false;
   readonly #listeners: (() => void)[] = [];
 
   /** Why the node is not serving, or null if it is. */
   get reason(): string | null {
     return this.#closedReason ?? this.#startupReason ?? this.#suspendedReason;
+  }
+
+  /** A draining node still serves, but sends its clients elsewhere: `/ready` fails, and connections are not reused. */
+  get isDraining(): boolean {
+    return this.#isDraining;
+  }
+
+  setDraining(isDraining: boolean): void {
+    this.#isDraining = isDraining;
+    this.#notify();
   }
 
   /** Reports what startup is waiting for. */
@@ -43,7 +54,7 @@ export class Readiness {
     return isFirst;
   }
 
-  /** Calls the listener whenever `reason` may have changed. The listener must not throw. */
+  /** Calls the listener whenever `reason` or `isDraining` may have changed. The listener must not throw. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }

@@ -1,4 +1,4 @@
-import { InvalidSettingError, optional, required, integer } from './setting';
+import { InvalidSettingError, optional, required, integer, duration } from './setting';
 import type { ValuesOf } from './setting';
 import { requireUsableKeyPair } from './tls-settings';
 import { pem } from './pem';
@@ -66,7 +66,8 @@ export const clusterSettings = {
     expected: 'a URL such as http://10.0.0.1:8080, without a query',
     parse: parseUrl,
     description:
-      "The URL that clients and other nodes use to reach this node's API. Defaults to http://HOST:PORT, or https with TLS_CERT.",
+      "The URL that clients and other nodes use to reach this node's API. Defaults to http://HOST:PORT, or https with TLS_CERT. " +
+      "If HOST is a wildcard, the host of RAFT_ADVERTISE or the machine's name takes its place.",
   }),
   clusterPeers: optional({
     name: 'CLUSTER_PEERS',
@@ -126,6 +127,14 @@ export const clusterSettings = {
     description:
       'The election timeout: milliseconds without a heartbeat before the nodes elect a new leader. Must be at ' +
       'least three times HEARTBEAT_MS, and the same on all nodes.',
+  }),
+  removalDrainMs: required({
+    name: 'REMOVAL_DRAIN_TIME',
+    fallback: '0s',
+    ...duration(0, 120_000, 'up to 2m'),
+    description:
+      'How long a running node fails /ready, but still serves, before it is removed from the cluster. Set it on all ' +
+      'nodes to the time that your load balancer needs to notice. The Helm chart sets it.',
   }),
 } as const;
 

@@ -77,6 +77,7 @@ const sections: Readonly<Record<string, readonly SettingName[]>> = {
     'raftTlsCa',
     'heartbeatMs',
     'electionMs',
+    'removalDrainMs',
   ],
   Webhooks: ['publicUrl', 'webhookAllowedHosts'],
   'Outbound proxy': ['outboundProxy', 'noProxy'],

@@ -66,6 +66,8 @@ export async function createApp(options: AppOptions): Promise<NestExpressApplica
   const [express] = server.listeners('request') as [RequestListener];
   await setUpTracing(options, app.get(Circuits, { strict: false }), logger);
   const requests = OpenRequests.of(server).letHandlersReportEnd();
+  const readiness = app.get(Readiness);
+  readiness.onChange(() => requests.setDraining(readiness.isDraining));
   const routes = requests.track(tracing()?.routes(express) ?? express);
   const watches = requests.track(app.get(FastWatches, { strict: false }).wrap(routes));
   const reads = app.get(FastReads, { strict: false }).wrap(watches, slowReaderTimeoutMs, requests);

@@ -18,6 +18,7 @@ import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import type { ReplicationProgress } from './replication-progress';
 import { PeerDirectory } from './peer-directory';
+import type { RemovalDrain } from './removal-drain';
 import type { SharedReplicas } from './shared-replicas';
 import type { WaitingNodes } from './waiting-nodes';
 
@@ -82,6 +83,8 @@ function aClusterWithASilentMember(waitingNodes: object = {}) {
       waitingNodes as WaitingNodes,
       directory,
       {} as SharedReplicas,
+      {} as RemovalDrain,
+      { removalDrainMs: 0, requestTimeoutMs: 5_000 },
     ),
   };
 }

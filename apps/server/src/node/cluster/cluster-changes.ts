@@ -1,8 +1,10 @@
 import type { LogStatus } from '@config-guardian/raft-node';
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RequestContext } from '../../common/http/request-context';
 import { reject } from '../../common/problems/rejected';
+import { SETTINGS } from '../../common/settings/settings';
+import type { Settings } from '../../common/settings/settings';
 import type { CommandDefinition } from '../../storage/consensus/command';
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import type { AddMemberDto, ClusterDto, TransferLeadershipDto } from './cluster.dto';
@@ -18,6 +20,7 @@ import { requireMember } from './member.rules';
 import type { MemberView } from './member.rules';
 import { isSafeChange, pendingChanges, endangersQuorum } from './membership.rules';
 import { PeerDirectory } from './peer-directory';
+import { RemovalDrain } from './removal-drain';
 import { SharedReplicas } from './shared-replicas';
 import { WaitingNodes } from './waiting-nodes';
 
@@ -38,6 +41,8 @@ export class ClusterChanges {
     private readonly waitingNodes: WaitingNodes,
     private readonly directory: PeerDirectory,
     private readonly replicas: SharedReplicas,
+    private readonly removalDrain: RemovalDrain,
+    @Inject(SETTINGS) private readonly settings: Pick<Settings, 'removalDrainMs' | 'requestTimeoutMs'>,
   ) {}
 
   async add(dto: AddMemberDto, context: RequestContext): Promise<ClusterDto> {
@@ -58,7 +63,8 @@ export class ClusterChanges {
     );
   }
 
-  async remove(nodeId: string, context: RequestContext): Promise<ClusterDto> {
+  async remove(nodeId: string, request: RequestContext): Promise<ClusterDto> {
+    const context = await this.#drainForRemoval(nodeId, request);
     await this.#removeOrDemote(removeMember, nodeId, context);
     return this.#waitUntilEffective(context, `${nodeId} has not been removed yet`, ({ members }) =>
       members.every((member) => member.nodeId !== nodeId),
@@ -102,6 +108,16 @@ export class ClusterChanges {
 
   #requireRaftCluster(): void {
     if (this.consensus.sharesDatabase) reject('replicas-come-and-go');
+  }
+
+  /** Drains a node unless its removal would be rejected. The returned context has a deadline that starts afterwards. */
+  async #drainForRemoval(nodeId: string, context: RequestContext): Promise<RequestContext> {
+    if (this.settings.removalDrainMs === 0 || this.consensus.findRepeated(context)) return context;
+    this.#requireRaftCluster();
+    await this.#requireQuorumWithout(nodeId);
+    await this.#requireNoPendingChange();
+    await this.removalDrain.drain(nodeId);
+    return { ...context, deadline: context.deadline.forStep(this.settings.requestTimeoutMs) };
   }
 
   /** Removes or demotes a node, provided that enough live voters remain. */

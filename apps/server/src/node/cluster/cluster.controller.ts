@@ -6,6 +6,7 @@ import { Ctx } from '../../common/http/decorators';
 import { OptionalBody, ApiOptionalBody } from '../../common/http/validation/optional-body';
 import { parseReadConsistency } from '../../common/http/read-query';
 import type { RequestContext } from '../../common/http/request-context';
+import { LongRunning } from '../../common/http/response.interceptor';
 import { Executes, Requires } from '../../storage/consensus/access.decorators';
 import { anyUser } from '../../access/users/users.permissions';
 import { ClusterChanges } from './cluster-changes';
@@ -61,10 +62,11 @@ export class ClusterController {
 
   @Delete('members/:nodeId')
   @Executes(removeMember)
+  @LongRunning()
   @ApiOperation({
     operationId: 'removeMember',
     summary: 'Remove a node',
-    description: `The node stops serving, and its ID can never be reused. Requires a system administrator. ${returnsCluster}`,
+    description: `A running node first fails \`/ready\` for \`REMOVAL_DRAIN_TIME\`, which this request waits for. It then stops serving, and its ID can never be reused. Requires a system administrator. ${returnsCluster}`,
   })
   @Writes(ClusterDto, {
     problems: ['member-not-found', 'last-voter', 'quorum-at-risk', 'membership-change-pending', 'replicas-come-and-go'],

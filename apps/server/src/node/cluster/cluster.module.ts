@@ -10,6 +10,7 @@ import { ReplicationProgress } from './replication-progress';
 import { OwnMembership } from './own-membership';
 import { PeerDirectory } from './peer-directory';
 import { Reconciler } from './reconciler';
+import { RemovalDrain } from './removal-drain';
 import { SharedReplicas } from './shared-replicas';
 import { StateComparison } from './state-comparison';
 import { ClusterVersionUpgrader } from './cluster-version-upgrader';
@@ -28,6 +29,7 @@ import { WaitingNodes } from './waiting-nodes';
     OwnMembership,
     PeerDirectory,
     Reconciler,
+    RemovalDrain,
     SharedReplicas,
     StateComparison,
     ClusterVersionUpgrader,

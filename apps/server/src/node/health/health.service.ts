@@ -143,6 +143,7 @@ export class HealthService {
 
   async #checkRaft(): Promise<string> {
     if (this.nodeReadiness.reason !== null) throw new UnavailableError(this.nodeReadiness.reason);
+    if (this.nodeReadiness.isDraining) throw new UnavailableError('The node is draining, and will then be removed.');
     const { leaderId, role, term } = this.node.log.status();
     if (this.node.sharesDatabase) {
       // Replicas coordinate through the database. Without it, each is isolated, like a node without a quorum.

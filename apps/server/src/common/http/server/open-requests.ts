@@ -39,6 +39,7 @@ export class OpenRequests {
   readonly #queued = new QueuedResponses();
   readonly #endListeners: EndListener[] = [];
   #isStopping = false;
+  #isDraining = false;
   #handlersReportEnd = false;
   #onEmpty: (() => void) | undefined;
 
@@ -110,6 +111,11 @@ export class OpenRequests {
     for (const { response } of this.#openResponses.all()) closeAfterResponse(response);
   }
 
+  /** While draining, each connection closes after its next request, so that the client reconnects to another node. */
+  setDraining(isDraining: boolean): void {
+    this.#isDraining = isDraining;
+  }
+
   /** Resolves when no requests are in flight. */
   waitUntilEmpty(): Promise<void> {
     return this.size === 0 ? Promise.resolve() : new Promise((resolve) => (this.#onEmpty = resolve));
@@ -129,7 +135,7 @@ export class OpenRequests {
     const slot = this.#openResponses.add({ response: open, startedAt: performance.now(), hasCloseListener: false });
     response[slotKey] = slot;
     if (open.socket === null) this.#queued.add(open);
-    if (this.#isStopping) closeAfterResponse(open);
+    if (this.#isStopping || this.#isDraining) closeAfterResponse(open);
     return slot;
   }
 }

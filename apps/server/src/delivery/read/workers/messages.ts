@@ -15,6 +15,7 @@ export type ApiKeyState = readonly [hash: string, projectId: string | null];
 /** Whether the node serves reads, and how fresh its state is. */
 export interface Freshness {
   readonly isServing: boolean;
+  readonly isDraining?: boolean;
   /**
    * When the latest successful read barrier round started, in milliseconds on the machine's monotonic clock. Null
    * before the first round.

@@ -100,6 +100,7 @@ export class ReadFeed implements OnModuleDestroy {
     const now = monotonicMs();
     return {
       isServing: this.readiness.reason === null,
+      isDraining: this.readiness.isDraining,
       confirmedAt: isConfirmed ? now - this.node.barrier.ageMs : null,
     };
   }

@@ -154,6 +154,7 @@ const reader = new FrameReader((received) => {
   replica.receive(message);
   if (message.type === 'settings') serve(message.settings);
   else if (message.type === 'key-pair' && server) setCertificate(server, message.keyPair);
+  else if (message.type === 'fresh') requests?.setDraining(message.isDraining === true);
   else if (message.type === 'stop') void stop();
 });
 channel.on('data', (chunk: Buffer) => reader.push(chunk));

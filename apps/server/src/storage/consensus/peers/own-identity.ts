@@ -1,4 +1,5 @@
 import type { PeerIdentity } from '@config-guardian/raft-node';
+import { hostname } from 'node:os';
 import { ownRaftAddress } from '../../../common/settings/cluster-settings';
 import type { Settings } from '../../../common/settings/settings';
 import { newestClusterVersion, release } from '../../../common/release';
@@ -21,12 +22,17 @@ export function identityOf(settings: AddressSettings): PeerIdentity {
   };
 }
 
-/** If the node listens on all interfaces, clients can use the same host name as its peers. */
+/**
+ * If the node listens on all interfaces, clients can use the same host name as its peers. Without peers, that can be a
+ * wildcard too, and the machine's name takes its place.
+ */
 export function ownApiAddress(settings: AddressSettings): string {
   const { apiAdvertise, host, port, tlsCert } = settings;
   const scheme = tlsCert === null ? 'http' : 'https';
   if (apiAdvertise !== null) return apiAdvertise;
   if (host !== '0.0.0.0' && host !== '::') return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`;
   const address = ownRaftAddress(settings);
-  return `${scheme}://${address.slice(0, address.lastIndexOf(':'))}:${port}`;
+  const peerHost = address.slice(0, address.lastIndexOf(':'));
+  const isWildcard = peerHost === '0.0.0.0' || peerHost === '[::]';
+  return `${scheme}://${isWildcard ? hostname() : peerHost}:${port}`;
 }
