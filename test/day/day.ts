@@ -11,17 +11,21 @@ import { judgeDay } from './oracle/oracle';
 import { defaultMinutes, playDay } from './player';
 import { formatReport, isMet } from './report';
 import type { DayFinding } from './report';
+import { loadDays, saveDay } from './saved-days';
 import { traceDay } from './trace';
 import { setupNames } from './world';
 import type { OpenWorld, Plan } from './world';
 
 const maxMutantDays = 60;
 
-const usage = `npm run day -- [--days 2000] [--first 2000000] [--setup NAME] [--minutes ${defaultMinutes}] [--trace] [--out DIR]
+const usage = `npm run day -- [--days 2000] [--first 2000000] [--setup NAME,...] [--minutes ${defaultMinutes}] [--trace] [--out DIR] [--save FILE]
+       npm run day -- --report FILE
        npm run day -- --mutants [--only TEXT]
-  --setup    one of ${setupNames.join(', ')}. Otherwise, the seeds take them in turn
+  --setup    some of ${setupNames.join(', ')}. The seeds take them in turn. The default is all
   --trace    prints the timeline of each day. The default is then one day
   --out      saves the timeline of each day that violates an invariant in this directory
+  --save     appends the findings of each day to this file, which several runs can share
+  --report   prints one report for all days in that file
   --mutants  removes each rule in turn, and plays days until an invariant fails, ${maxMutantDays} at most
 npm run day -- --real --help  describes the day with real processes, and its replay
 Tune the rules on seeds below 100000, so that the default ones remain a fair test.`;
@@ -39,6 +43,7 @@ interface Options {
   readonly minutes: number;
   readonly isTraced?: boolean | undefined;
   readonly outDirectory?: string | undefined;
+  readonly savePath?: string | undefined;
 }
 
 async function runDay(openWorld: OpenWorld, plan: Plan, options: Options): Promise<DayFinding[]> {
@@ -59,10 +64,29 @@ async function runDay(openWorld: OpenWorld, plan: Plan, options: Options): Promi
 async function checkInvariants(plans: readonly Plan[], options: Options): Promise<boolean> {
   const openWorld = loadVirtualWorld(null);
   const findings: DayFinding[] = [];
-  for (const plan of plans) findings.push(...(await runDay(openWorld, plan, options)));
+  for (const plan of plans) {
+    const dayFindings = await runDay(openWorld, plan, options);
+    if (options.savePath) saveDay(options.savePath, { seed: plan.seed, setup: plan.setup, findings: dayFindings });
+    findings.push(...dayFindings);
+  }
+  return printReport(findings);
+}
+
+/** Returns whether all checks are met. */
+function printReport(findings: readonly DayFinding[]): boolean {
   console.log(formatReport(findings));
   return checks.every((check) => isMet(check, findings));
 }
+
+function reportSavedDays(path: string): boolean {
+  const days = loadDays(path);
+  const violatingDays = days.filter(({ findings }) => findings.some(isStrictViolation));
+  console.log(`${days.length} days, of which ${violatingDays.length} violate a check that tolerates no violation`);
+  return printReport(days.flatMap(({ findings }) => findings)) && days.length > 0;
+}
+
+const isStrictViolation = ({ check, violation, exemption }: DayFinding): boolean =>
+  violation !== undefined && exemption === undefined && !(check in toleratedShares);
 
 /** A violation counts only if the same day keeps that invariant with the rule. */
 async function isCaught(mutant: DayMutant, options: Options): Promise<boolean> {
@@ -87,32 +111,46 @@ async function main(): Promise<number> {
   if (process.argv.some((argument) => /^--(real|replay)\b/.test(argument))) return loadRealDay().runRealDay();
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
   const { values } = parseArgs({
-    options: { days: text, first: text, setup: text, minutes: text, only: text, out: text, trace: flag, mutants: flag },
+    options: {
+      days: text,
+      first: text,
+      setup: text,
+      minutes: text,
+      only: text,
+      out: text,
+      save: text,
+      report: text,
+      trace: flag,
+      mutants: flag,
+    },
   });
+  if (values.report) return reportSavedDays(values.report) ? 0 : 1;
   const days = Number(values.days ?? (values.trace ? 1 : 2_000));
   const first = Number(values.first ?? 2_000_000);
   const minutes = Number(values.minutes ?? defaultMinutes);
-  const setup = setupNames.find((name) => name === values.setup);
+  const requestedSetups: readonly string[] = values.setup?.split(',') ?? setupNames;
+  const setups = setupNames.filter((name) => requestedSetups.includes(name));
   const mutants = dayMutants.filter(({ name }) => name.includes(values.only ?? ''));
   const areNumbersValid = [days, first, minutes, mutants.length].every(
     (number) => Number.isInteger(number) && number > 0,
   );
-  if (setup !== values.setup || !areNumbersValid) {
+  if (setups.length !== requestedSetups.length || !areNumbersValid) {
     console.error(usage);
     return 2;
   }
   const seeds = Array.from({ length: days }, (_, n) => first + n);
-  const options = { minutes, isTraced: values.trace, outDirectory: values.out };
+  const options = { minutes, isTraced: values.trace, outDirectory: values.out, savePath: values.save };
   const results: boolean[] = [];
   if (values.mutants) for (const mutant of mutants) results.push(await isCaught(mutant, options));
   else
     results.push(
       await checkInvariants(
-        seeds.map((seed) => drawPlan(seed, setup)),
+        seeds.map((seed) => drawPlan(seed, setups[seed % setups.length])),
         options,
       ),
     );
-  console.log(`${(process.cpuUsage().user / 1e6).toFixed(0)} s of CPU time`);
+  const { user, system } = process.cpuUsage();
+  console.log(`${((user + system) / 1e6).toFixed(0)} s of CPU time`);
   return results.every(Boolean) ? 0 : 1;
 }
 

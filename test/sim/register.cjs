@@ -1,37 +1,56 @@
 /**
  * Loads the TypeScript sources of the libraries and the simulator through swc, so no build is needed. A mutant replaces
- * text in one source file as it loads. The text must occur exactly once.
+ * text in one source file as it loads. The text must occur exactly once. Compiled sources are cached on disk.
  */
-const { readFileSync } = require('node:fs');
+const { hash } = require('node:crypto');
+const { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
 const { join, relative } = require('node:path');
-const { transformSync } = require('@swc/core');
+const { threadId } = require('node:worker_threads');
 
 const root = join(__dirname, '..', '..');
 const { exclude: _, $schema: __, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
 options.jsc.baseUrl = root;
 // The build leaves this import as it is, because the SDK's adapters get it from its package.
 options.jsc.paths['@config-guardian/client'] = ['libs/client/src/index.ts'];
-/** Caches unmodified sources, so each is compiled once however many mutants a thread runs. */
+const cacheDirectory = join(root, 'node_modules', '.cache', 'swc-register');
+const compilerKey = JSON.stringify([require('@swc/core/package.json').version, options]);
+/** Caches unmodified sources, so each is read once however many mutants a thread runs. */
 const compiledSources = new Map();
 let mutant = null;
 
 process.setSourceMapsEnabled(true);
 Module._extensions['.ts'] = (module, filename) => {
-  const isMutated = mutant?.file === relative(root, filename);
-  if (isMutated || !compiledSources.has(filename)) {
-    const source = readFileSync(filename, 'utf8');
-    const { code } = transformSync(isMutated ? applyMutant(source) : source, {
-      ...options,
-      filename,
-      swcrc: false,
-      sourceMaps: 'inline',
-    });
-    if (isMutated) return module._compile(code, filename);
-    compiledSources.set(filename, code);
-  }
-  module._compile(compiledSources.get(filename), filename);
+  module._compile(codeOf(filename), filename);
+  // swc exports through getters, which V8 cannot inline. A copy is equivalent unless the module has `export let`.
+  module.exports = Object.defineProperty({ ...module.exports }, '__esModule', { value: true });
 };
+
+function codeOf(filename) {
+  if (mutant?.file === relative(root, filename)) return compile(applyMutant(readFileSync(filename, 'utf8')), filename);
+  if (!compiledSources.has(filename)) compiledSources.set(filename, compileWithCache(filename));
+  return compiledSources.get(filename);
+}
+
+function compile(source, filename) {
+  return require('@swc/core').transformSync(source, { ...options, filename, swcrc: false, sourceMaps: 'inline' }).code;
+}
+
+/** Each file has one cache entry, which starts with a hash of the compiler's input. */
+function compileWithCache(filename) {
+  const source = readFileSync(filename, 'utf8');
+  const inputHash = hash('sha256', compilerKey + source);
+  const entryPath = join(cacheDirectory, hash('sha256', filename));
+  const entry = existsSync(entryPath) ? readFileSync(entryPath, 'utf8') : '';
+  if (entry.startsWith(inputHash)) return entry.slice(inputHash.length);
+  const code = compile(source, filename);
+  // Other processes and threads read the cache, so an entry must appear atomically.
+  const temporaryPath = `${entryPath}.${process.pid}.${threadId}`;
+  mkdirSync(cacheDirectory, { recursive: true });
+  writeFileSync(temporaryPath, inputHash + code);
+  renameSync(temporaryPath, entryPath);
+  return code;
+}
 
 function applyMutant(source) {
   const parts = source.split(mutant.find);

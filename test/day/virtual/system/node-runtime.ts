@@ -25,11 +25,18 @@ export const createIntercept =
     });
   };
 
+const RealDate = Date;
+
+/** Inherits the static methods of `Date`. A proxy would slow down each call of `Date.now` and `Date.parse`. */
+function VirtualDate(...parameters: unknown[]): Date {
+  return Reflect.construct(RealDate, parameters.length > 0 ? parameters : [RealDate.now()]) as Date;
+}
+Object.setPrototypeOf(VirtualDate, RealDate);
+VirtualDate.prototype = RealDate.prototype;
+
 /** `new Date()` does not call `Date.now`. The order of an instance's processes depends on such dates. */
 export function interceptDates(replacements: Replacements): void {
-  const construct = (RealDate: DateConstructor, parameters: unknown[]): Date =>
-    Reflect.construct(RealDate, parameters.length > 0 ? parameters : [RealDate.now()]) as Date;
-  replacements.set(globalThis, 'Date', new Proxy(Date, { construct }));
+  replacements.set(globalThis, 'Date', VirtualDate);
 }
 
 export function interceptRuntime(scheduler: Scheduler, intercept: Intercept): void {

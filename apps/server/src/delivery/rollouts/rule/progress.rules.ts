@@ -109,7 +109,14 @@ export interface Progress extends Trial {
   readonly apps: readonly AppProgress[];
 }
 
-export const appsOf = ({ apps }: Pick<Rollout, 'apps'>): readonly AppProgress[] => JSON.parse(apps) as AppProgress[];
+/** A row never changes, and each pass of the conductor reads its apps several times. */
+const parsedApps = new WeakMap<Pick<Rollout, 'apps'>, readonly AppProgress[]>();
+
+export function appsOf(rollout: Pick<Rollout, 'apps'>): readonly AppProgress[] {
+  const apps = parsedApps.get(rollout) ?? (JSON.parse(rollout.apps) as AppProgress[]);
+  parsedApps.set(rollout, apps);
+  return apps;
+}
 
 /** A change that is published without stages counts as one stage of no length. */
 export const stageOf = (rollout: Pick<Rollout, 'stages' | 'stage'>): Stage =>

@@ -75,6 +75,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
 
   /** Yields all rows in key order, starting after the key `after`. */
   *rows(after?: string): Generator<Row> {
+    if (this.size === 0) return;
     for (const [key, slot] of this.#keys.entries(after, [])) if (key !== after) yield this.#store.at(slot);
   }
 
