@@ -46,6 +46,42 @@ describeConsole('the console while an app restarts in turns', () => {
     await user.page.getByRole('alert').getByText('Restarts stopped after 2 of 8').waitFor();
   });
 
+  it('offers the undo of the first change after an edit, and looks fine only once the instance is back', async () => {
+    const menu = `/projects/${suite.fixture.project.id}/configs/menu`;
+    await suite.publish({ port: 80, title: 'old' });
+    const bad = await suite.publish({ port: -1, title: 'old' });
+    await app.ask(bad);
+    const [holder] = await app.takeGrants(1);
+    const name = holder.instance.identity.instance;
+    await app.fail(holder, bad);
+    const edit = await suite.publish({ port: -1, title: 'new' });
+    await app.ask(edit);
+    await app.fail(holder, edit);
+    await user.open(menu);
+    await user.page.getByRole('status').getByRole('button', { name: 'Undo the change that failed first' }).waitFor();
+
+    const undo = await suite.undo(bad);
+    await expectOn(menu, 'If an instance that failed does not come back');
+    await user.page.getByRole('link', { name: 'View instances' }).click();
+    await user.page.getByRole('row').filter({ hasText: name }).getByText('Not ready').waitFor();
+    await expectOn('/', `Blocked by ${name}`);
+    const failing = user.page.locator('.service-health[data-state=failing]');
+    await failing.waitFor();
+
+    await app.finish(holder, undo);
+    await suite.run(120, 'good');
+    await failing.waitFor({ state: 'detached' });
+  });
+
+  it('names an instance that is not ready, and blocks the restarts', async () => {
+    const index = await suite.publish('harmless');
+    const sick = await suite.connect({ instance: 'web-9', takesTurns: true });
+    await sick.post('applied', { index, unready: true });
+    await app.ask(index, { maxUnavailable: '1' });
+    await expectOn('/', 'Blocked by web-9');
+    await expectOn(`/projects/${suite.fixture.project.id}/configs`, /web: Restarting: .*web-9/);
+  });
+
   it('shows the way out instead of the undo when an instance is lost', async () => {
     const conductor = suite.world.app.get(TurnConductor);
     const watchTurns = (): Promise<void> => conductor.runPass().then(() => conductor.runPass());

@@ -13,7 +13,8 @@ const showsVerdict = (data: OverviewPages | undefined): boolean =>
   (data?.pages ?? [])
     .flatMap(({ items }) => items)
     .flatMap(({ environments }) => environments)
-    .some(({ connections }) => connections.workingApps?.length || connections.failingApps.length);
+    .map(({ connections }) => connections)
+    .some(({ workingApps, failingApps, restarts }) => workingApps?.length || failingApps.length || restarts?.length);
 
 /** Each project carries the nodes that are missing from its connections. */
 export const overviewQuery = (q: string) => ({

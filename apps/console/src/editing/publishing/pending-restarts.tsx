@@ -1,4 +1,4 @@
-import { describePendingRestarts, formatCount } from '@config-guardian/values';
+import { adviseOnBlockers, describePendingRestarts, formatCount } from '@config-guardian/values';
 import { useQueries } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { type AppRestarts, type PendingRestart, pendingRestartsQuery, turnsOf } from '../../api/pending-restarts';
@@ -18,17 +18,25 @@ const maxPolledProjects = 10;
 /** Leaves time to read a pending restart, which appears after a few seconds. */
 const noticeDurationMs = 12_000;
 
-/** The owner of a shared config can have many apps. Those whose restarts have stopped come first. */
+/** The owner of a shared config can have many apps. Those that need attention come first. */
 const maxListedApps = 3;
 
+const needsAttention = ({ state, blockers = [] }: AppRestarts): boolean => state === 'stopped' || blockers.length > 0;
+
+function adviseOn(turns: AppRestarts): readonly string[] {
+  if (turns.state !== 'stopped') return adviseOnBlockers(turns);
+  return turns.stop?.kind === 'gone' ? ['If that instance is lost, restart any instance to continue.'] : [];
+}
+
+/** The server's `text` names the blockers. */
 function TurnsLabel({ turns }: { readonly turns: AppRestarts }) {
-  const { state, stop, text } = turns;
+  const advice = adviseOn(turns);
   return (
-    <span className="pending-restart" data-state={state}>
-      <Icon name={stop ? 'alert' : 'redo'} size={14} />
+    <span className="pending-restart" data-progressing={!needsAttention(turns) || undefined}>
+      <Icon name={needsAttention(turns) ? 'alert' : 'redo'} size={14} />
       <span>
-        <UserText>{`${describeApp(turns)}: ${text}`}</UserText>
-        {stop?.kind === 'gone' && ' If that instance is lost, restart any instance to continue.'}
+        <UserText>{`${describeApp(turns)}: ${turns.text}`}</UserText>
+        {advice.length > 0 && <span className="restart-advice">{advice.join(' ')}</span>}
       </span>
     </span>
   );
@@ -43,7 +51,7 @@ export function RestartLabel({
   readonly children?: ReactNode;
 }) {
   if (restarts.length === 0) return null;
-  const apps = turnsOf(restarts).toSorted((a, b) => Number(b.stop !== undefined) - Number(a.stop !== undefined));
+  const apps = turnsOf(restarts).toSorted((a, b) => Number(needsAttention(b)) - Number(needsAttention(a)));
   const manual = restarts.filter(({ turns }) => !turns);
   return (
     <span className="pending-restarts">

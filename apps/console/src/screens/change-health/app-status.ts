@@ -1,3 +1,4 @@
+import { hasFailedRestart } from '@config-guardian/values';
 import { useQuery } from '@tanstack/react-query';
 import type { Activity } from '../../api/activity';
 import { suspectsQuery } from '../../api/change-health';
@@ -45,6 +46,9 @@ export function listFailingApps(
 export const hasUncountedApps = ({ apps, uncountedApps = [] }: ApiSchemas['ConnectionsDto']): boolean =>
   uncountedApps.some((app) => apps.includes(app));
 
-/** Whether good work is being measured for every connected app. Only then may they be shown in green. */
-export const areAllWorking = ({ apps, appCount, workingApps = [] }: ApiSchemas['ConnectionsDto']): boolean =>
-  appCount > 0 && workingApps.length >= appCount && apps.every((app) => workingApps.includes(app));
+/** Whether good work is being measured for every connected app, and no restart has failed. Only then are they green. */
+export function areAllWorking(connections: ApiSchemas['ConnectionsDto']): boolean {
+  const { apps, appCount, workingApps = [], restarts = [] } = connections;
+  if (appCount === 0 || restarts.some(hasFailedRestart)) return false;
+  return workingApps.length >= appCount && apps.every((app) => workingApps.includes(app));
+}

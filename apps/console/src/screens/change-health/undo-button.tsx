@@ -3,12 +3,18 @@ import { useDisclosure } from '@mantine/hooks';
 import { type Activity, describeActivity } from '../../api/activity';
 import { UndoDialog } from '../drafts/undo-dialog';
 
-export function UndoButton({ change, variant }: { readonly change: Activity; readonly variant?: 'default' }) {
+interface UndoButtonProps {
+  readonly change: Activity;
+  readonly variant?: 'default';
+  readonly label?: string | undefined;
+}
+
+export function UndoButton({ change, variant, label = 'Undo this change' }: UndoButtonProps) {
   const [isUndoing, dialog] = useDisclosure();
   return (
     <>
       <Button size="xs" color="red" variant={variant} onClick={dialog.open}>
-        Undo this change
+        {label}
       </Button>
       {isUndoing && (
         <UndoDialog change={{ index: change.index, title: describeActivity(change) }} onClose={dialog.close} />

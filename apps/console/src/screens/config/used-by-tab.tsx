@@ -157,6 +157,7 @@ function InstanceRow({ processes, environment, status, isFailing }: InstanceRowP
   const distinctFailures = new Map(failures.map((failure) => [`${failure.key} ${failure.kind}`, failure]));
   const lostCount = processes.filter(({ lost }) => lost).length;
   const needsRestart = processes.some(({ lost, unreadKeys = [] }) => !lost && unreadKeys.length > 0);
+  const isUnready = processes.some(({ lost, unready }) => !lost && unready);
   return (
     <tr>
       {environment && (
@@ -169,7 +170,7 @@ function InstanceRow({ processes, environment, status, isFailing }: InstanceRowP
         {isFailing && <StatusBadge tone="red">Failing</StatusBadge>}
       </td>
       <td>
-        <UserText isCode>{instance}</UserText>{' '}
+        <UserText isCode>{instance}</UserText> {isUnready && <StatusBadge tone="red">Not ready</StatusBadge>}{' '}
         {processes.length > 1 && (
           <span className="hint">
             {processes.length} processes{lostCount > 0 && `, ${lostCount} disconnected`}

@@ -1,3 +1,4 @@
+import { hasFailedRestart } from '@config-guardian/values';
 import type { ApiSchemas } from '../../api/client';
 import { byStage, environmentNameOf, isProduction } from '../../ui/environment';
 import { formatRelativeTime } from '../../ui/relative-time';
@@ -20,10 +21,19 @@ export function healthOf(statuses: readonly Status[], failingAppsOf: (status: St
   };
   const failing = lastStageFirst.find((status) => failingAppsOf(status).length > 0);
   if (failing) return { state: 'failing', text: `${prefixOf(failing)}${failingAppsOf(failing).join(', ')} failing` };
+  for (const status of lastStageFirst) {
+    const failed = status.connections.restarts?.find(hasFailedRestart);
+    if (failed) return { state: 'failing', text: prefixOf(status) + describeFailedRestart(failed) };
+  }
 
   const judged = statuses.some(isProduction) ? statuses.filter(isProduction) : lastStageFirst.slice(0, 1);
   const { state, text } = describeConnections(judged.map(({ connections }) => connections));
   return { state, text: prefixOf(judged[0]) + text };
+}
+
+function describeFailedRestart({ app, blockers = [] }: ApiSchemas['RestartStateDto']): string {
+  const names = blockers.filter(({ reason }) => reason === 'failed').map(({ instance }) => instance);
+  return `${app}: ${names.length > 0 ? `${names.join(', ')} failed` : 'restarts stopped'}`;
 }
 
 function describeConnections(all: readonly Status['connections'][]): Health {

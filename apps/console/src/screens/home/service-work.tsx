@@ -26,14 +26,18 @@ const paths = {
   rollout: '/projects/$projectId/requests/$requestId/rollout',
 } as const;
 
+function describeRestarts(restarts: ApiSchemas['RestartStateDto']): Pick<WorkItem, 'icon' | 'label' | 'title'> {
+  const { app, state, blockers = [] } = restarts;
+  const names = blockers.map(({ instance }) => instance).join(', ');
+  const title = names === '' ? app : `The restarts of ${app} wait for ${names}`;
+  if (state === 'stopped') return { icon: 'alert', label: 'Restarts stopped', title };
+  return names === ''
+    ? { icon: 'redo', label: 'Restarting', title }
+    : { icon: 'alert', label: `Blocked by ${names}`, title };
+}
+
 const listRestarts = (status: Status): readonly WorkItem[] =>
-  (status.connections.restarts ?? []).map(({ app, state }) => ({
-    icon: state === 'stopped' ? 'alert' : 'redo',
-    label: state === 'stopped' ? 'Restarts stopped' : 'Restarting',
-    title: app,
-    status,
-    link: 'project',
-  }));
+  (status.connections.restarts ?? []).map((restarts) => ({ ...describeRestarts(restarts), status, link: 'project' }));
 
 function labelOfRollout({ state, stage, stages }: RolloutSummary): string {
   return state === 'running' ? `Rolling out, ${stages[stage - 1]?.percent}%` : `Rollout ${state}`;
@@ -81,7 +85,7 @@ export function ServiceWork({ statuses, work }: { readonly statuses: readonly St
       <Icon name={icon} size={14} />
       <span className="clipped">
         {statuses.length > 1 && !isProduction(status) && <UserText>{environmentNameOf(status)}: </UserText>}
-        {label}
+        <UserText>{label}</UserText>
       </span>
       {others.length > 0 && <span className="hint">+{others.length}</span>}
     </Link>
