@@ -4,7 +4,7 @@ import { formatTime, takesTurns } from '../history';
 import type { Announcement } from '../world';
 import type { Finding } from './finding';
 import { findBlames, hasAlarm } from './outages';
-import { listRemovals, removalWaitMs } from './restart-times';
+import { listRemovals, removalWaitMs, removedInTurn } from './restart-times';
 import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
@@ -29,6 +29,7 @@ export function checkOperations(day: Timeline): readonly Finding[] {
     const alarms = within(day.announcements, at, Math.min(nextAt, at + maxVerdictDelayMs));
     const alarm = alarms.find((it) => alarmTypes.includes(it.type) && !announcesOverwrite(day, it));
     if (hasReason(day, alarm?.at ?? at)) return [];
+    if (alarm && followsRemoval(day, alarm)) return { check, at, exemption: removedInTurn };
     if (alarm && hadColdOutage(day, alarm.at)) return { check, at, exemption: coldOutage };
     if (alarm && wasStoppedAfterChange(day, alarm.at)) return { check, at, exemption: stopAfterChange };
     return { check, at, violation: alarm && `${alarm.type} at ${formatTime(alarm.at)} followed ${action.kind}` };
@@ -41,6 +42,10 @@ function hasReason(day: Timeline, at: number): boolean {
   const from = Math.min(at - (hadAlarm ? maxVerdictDelayMs : 60_000), day.findStartOfGoodWork(at, minCalmMs));
   return day.hasTrouble(from, at + 1);
 }
+
+const followsRemoval = (day: Timeline, { type, at }: Announcement): boolean =>
+  type === 'restarts.stopped' &&
+  listRemovals(day).some((removedAt) => at - maxVerdictDelayMs < removedAt && removedAt < at);
 
 /** One cold start is over before a verdict. Several without a pause of good work between them are a real outage. */
 function hadColdOutage(day: Timeline, at: number): boolean {

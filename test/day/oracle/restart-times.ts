@@ -35,6 +35,8 @@ export function listBackOffs(day: Timeline): readonly Period[] {
     .sort((a, b) => a.from - b.from);
 }
 
+export const removedInTurn = 'an instance was removed in its turn, or after a failed start';
+
 /** Returns the times at which an action stopped an instance that was in a turn, or had yet to recover from one. */
 export const listRemovals = (day: Timeline): readonly number[] =>
   day.runs

@@ -5,7 +5,7 @@ import { Availability, reportMs } from './availability';
 import type { Turn } from './availability';
 import type { Finding } from './finding';
 import { recoveryMs, wasAlreadyFailing } from './outages';
-import { allowForTurns, findRestartDeadline, listRemovals, removalWaitMs } from './restart-times';
+import { allowForTurns, findRestartDeadline, listRemovals, removalWaitMs, removedInTurn } from './restart-times';
 import { areEqual, containsChange, editsAt, hasLoaded, within } from './timeline';
 import type { Change, Run, Timeline } from './timeline';
 
@@ -58,8 +58,7 @@ function checkCompletion(day: Timeline, change: Change, turns: readonly Turn[]):
     ({ restarts }) => restarts?.state === 'stopped' && restarts.changes.includes(change.index),
   );
   const awaitsRemoved = listRemovals(day).some((removedAt) => at - removalWaitMs < removedAt && removedAt < until);
-  if (awaitsRemoved && (stop || doneAt > deadline))
-    return { check, at, exemption: 'an instance was removed in its turn, or after a failed start' };
+  if (awaitsRemoved && (stop || doneAt > deadline)) return { check, at, exemption: removedInTurn };
   if (stop) return { check, at, violation: `the restarts for #${change.index} stopped: ${stop.restarts?.text}` };
   if (doneAt > deadline)
     return { check, at, violation: `#${change.index} was not everywhere after ${formatSeconds(deadline - at)}` };
