@@ -5,7 +5,7 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { LeaderTasks } from '../../../storage/consensus/leader-tasks';
 import type { LeaderTask } from '../../../storage/consensus/leader-tasks';
 import { recordTurns } from '../log/record-turns.command';
-import { currentValuesOf, loadProjectTurns, loadTurns, needsUpgrade, toPayload } from '../log/stored-turns.rules';
+import { currentValuesOf, isStored, loadProjectTurns, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartRounds } from '../log/turns.table';
 import { announceBlock, announceStops, findUnannouncedOutage } from '../rule/announcement.rules';
@@ -74,15 +74,15 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
   async #stepApp(name: AppName, survey: Survey): Promise<void> {
     const { state, now } = this.consensus;
     const current = currentValuesOf(state, name.projectId);
-    const logged = loadTurns(state, name);
-    const watched = this.#holders.step(logged, survey, current, now);
+    const watched = this.#holders.step(loadTurns(state, name), survey, current, now);
     const restarts = describeRestarts(name.app, watched, survey.connected, { work: this.works.of(name), now, current });
     const stops = announceStops(watched, now);
     const block = announceBlock(stops.app, isBlocked(restarts), now);
-    if (block.app === logged && !needsUpgrade(state, logged)) return;
+    const payload = toPayload(state, name, block.app);
+    if (isStored(state, payload)) return;
     // An outage may have ended in the meantime.
     const isNews = (stops.isNews && restarts?.state === 'stopped') || block.isNews;
     const stop = isNews ? JSON.stringify(restarts) : null;
-    await this.consensus.executeAsSystem(recordTurns, { ...toPayload(state, name, block.app), stop });
+    await this.consensus.executeAsSystem(recordTurns, { ...payload, stop });
   }
 }

@@ -46,7 +46,7 @@ export function currentValuesOf(state: StateView, projectId: string): CurrentVal
   };
 }
 
-/** Leaves out the stops that have been released. Their rows are deleted with the app's next step. */
+/** Applies the halts and edits since the app's last step. Its rows follow with the next one. */
 export function loadTurns(state: StateView, { projectId, app }: AppName): AppTurns {
   const row = state.of(restartRounds).get(projectId, app);
   if (!row) return noTurns;
@@ -57,10 +57,6 @@ export function loadTurns(state: StateView, { projectId, app }: AppName): AppTur
     .sort((a, b) => a.grantedAt - b.grantedAt);
   return withoutReleased({ turns, round }, current);
 }
-
-/** Returns whether the app has a stop of cluster version 9, which the next edit would release. */
-export const needsUpgrade = (state: StateView, { turns, round }: AppTurns): boolean =>
-  state.clusterVersion >= keepsStopsSince && turns.length > 0 && !(round as StoredRound).keepsStops;
 
 /** Returns the turns of each app of the project that has ever taken one. */
 export const loadProjectTurns = (state: StateView, projectId: string): ReadonlyMap<string, AppTurns> =>
@@ -85,3 +81,7 @@ export function toPayload(state: StateView, { projectId, app }: AppName, next: A
     stop: null,
   };
 }
+
+/** Returns whether the app's rows already have the payload's content. */
+export const isStored = (state: StateView, { projectId, app, round, turns, endedHolders }: RecordTurns): boolean =>
+  turns.length + endedHolders.length === 0 && state.of(restartRounds).get(projectId, app)?.summary === round;

@@ -11,7 +11,7 @@ export interface Announcement {
 
 /**
  * The delay between a stop and its webhook. By then, the other instances have reported that they wait. If a rollout
- * caused the stop, it has halted, which removes the stopped turn.
+ * caused the stop, it has halted, which ends the stop.
  */
 const stopDelayMs = 3_000;
 /** A new instance blocks the restarts while it starts, which is no reason to alert anyone. */

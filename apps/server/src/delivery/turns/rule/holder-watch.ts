@@ -62,7 +62,11 @@ export class HolderWatch {
     let next = app;
     for (const turn of app.turns) {
       const state = turn.stop ? stateOfStop(turn, survey, current) : stateOf(turn, byInstance.get(turn.instance));
-      next = stepTurn(next, turn, state, this.#trackTimeInState(turn, state, now), now);
+      const durationMs = this.#trackTimeInState(turn, state, now);
+      next =
+        state === 'needed'
+          ? addTriedChanges(next, turn, survey, current)
+          : stepTurn(next, turn, state, durationMs, now);
     }
     return next;
   }
@@ -75,16 +79,31 @@ export class HolderWatch {
   }
 }
 
+/**
+ * A holder starts with the latest values, so its first failure can be due to another config, which changed after its
+ * ask. The instances that wait show which of those configs the app reads.
+ */
+function addTriedChanges(app: AppTurns, turn: Turn, { connected }: Survey, current: CurrentValues): AppTurns {
+  const { stop } = turn;
+  const failure = stop?.lastFailure;
+  if (!failure || failure.at !== stop.at) return app;
+  const askedIndex = Math.max(...turn.changes.map(({ index }) => index));
+  const tried = [...new Set(connected.flatMap(({ unreadKeys = [] }) => unreadKeys))]
+    .flatMap((key) => current.changeOf(key, []) ?? [])
+    .filter(({ index }) => askedIndex < index && index <= failure.index);
+  if (tried.length === 0) return app;
+  const changes = [...tried, ...turn.changes];
+  return replaceTurn(app, turn, { ...turn, changes, stop: { ...stop, lastFailure: { ...failure, changes } } });
+}
+
 function stepTurn(
   app: AppTurns,
   turn: Turn,
-  state: HolderState | StopState,
+  state: HolderState | 'pointless',
   durationMs: number,
   now: number,
 ): AppTurns {
   switch (state) {
-    case 'needed':
-      return app;
     case 'pointless':
     case 'settled':
       return durationMs >= graceMs ? withoutTurn(app, turn) : app;

@@ -123,7 +123,7 @@ const findStoppedTurn = ({ turns }: AppTurns, start: Start, current: CurrentValu
 
 /** Notes that a holder has shut down, in order to restart or for good. From then on, another process can end its turn. */
 export function recordGoodbye(app: AppTurns, client: ClientName, now: number): AppTurns {
-  const turn = app.turns.find((other) => !other.stop && !hasLeft(other) && isSameClient(other, client));
+  const turn = app.turns.find((other) => !hasLeft(other) && isSameClient(other, client));
   return turn ? replaceTurn(app, turn, { ...turn, leftAt: now }) : app;
 }
 
@@ -216,7 +216,9 @@ function recordFailed(
   const turn =
     findOwnTurn(app, start, current) ?? findInheritedTurn(app, start, current) ?? findStoppedTurn(app, start, current);
   if (!turn) return app;
-  const hasTriedValues = isSameClient(turn, start) || hasValuesOf(start, turn, current);
+  // A candidate can hide the turn's values, and is then judged by its rollout.
+  const isPlainRestart = isSameClient(turn, start) && start.values.candidates.length === 0;
+  const hasTriedValues = isPlainRestart || hasValuesOf(start, turn, current);
   if (!hasTriedValues) return app;
   // The holder restarts with the latest values, which can be newer than those that it asked for.
   const changes = latestChangesOf(turn).map((change) => findLoaded(start, change, current) ?? change);

@@ -1,5 +1,6 @@
 import { App, listed } from '../../../../../../test/support/delivery/app-in-turns';
 import { announceStops } from './announcement.rules';
+import type { Result } from './result.rules';
 
 const oldValues = { values: { index: 9, candidates: [] } };
 
@@ -232,24 +233,43 @@ describe('the progress of a change that overlaps with earlier restarts', () => {
   });
 });
 
-it('releases a failed turn when its rollout halts', () => {
-  const app = new App();
-  const candidates = app.startRollout();
-  app.ask('a', { candidates });
-  app.report('a', 'failed', { values: { index: app.index, candidates } });
-  expect(app.holders).toEqual(['a exit']);
-  app.attempts.clear();
-  expect(app.holders).toEqual([]);
+describe('a failed start with a candidate', () => {
+  let app: App;
+  let failure: Partial<Result>;
+  beforeEach(() => {
+    app = new App();
+    failure = { values: { index: app.index, candidates: app.startRollout() } };
+  });
+
+  it('stops nothing once its rollout has halted, but its holder is the first to try the published value', () => {
+    app.ask('a', failure.values);
+    app.report('a', 'failed', failure);
+    expect(app.holders).toEqual(['a exit']);
+    app.attempts.clear();
+    expect([app.holders, app.ask('b')]).toEqual([['a'], 'waiting']);
+    app.report('a', 'failed', failure);
+    expect(app.holders).toEqual(['a']);
+    app.report('a', 'failed');
+    expect(app.describe([listed('b', ['env'])])).toMatchObject({ state: 'stopped', changes: [10] });
+  });
+
+  it('is no result of a turn for the published value that the candidate hides', () => {
+    app.ask('a');
+    app.report('a', 'failed', failure);
+    app.attempts.clear();
+    expect([app.holders, app.ask('b')]).toEqual([['a'], 'waiting']);
+  });
 });
 
-it('keeps the stop of a halted rollout if the start also had an untested published value', () => {
+it('also blames the change of another config that the holder has started with', () => {
   const app = new App();
-  const candidates = app.startRollout();
+  const connected = [listed('b', ['env', 'other'])];
+  app.ask('a');
   app.publish('other');
-  app.ask('a', { keys: ['env', 'other'], candidates });
-  app.report('a', 'failed', { values: { index: app.index, candidates } });
-  app.attempts.clear();
-  expect(app.ask('b', { keys: ['other'] })).toBe('stopped');
+  app.report('a', 'failed');
+  app.watch(2, connected);
+  app.publish('other');
+  expect(app.describe(connected)).toMatchObject({ changes: [11, 10], laterChanges: [12] });
 });
 
 describe('a holder without a result', () => {

@@ -206,16 +206,21 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
 });
 
 /**
- * Removes the stops of withdrawn candidates, and the outage whose values have been replaced. A stop stays if its start
- * also had an untested published value, which may be the cause.
+ * Ends the stops of withdrawn candidates, and the outage whose values have been replaced. The holder of such a stop keeps
+ * its turn, to return with the published values, which may be untested too.
  */
 export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns {
   const isWithdrawn = (change: Change): boolean => !isPublished(change) && !current.isCurrent(change);
-  const isReleased = ({ stop, changes }: Turn): boolean =>
-    stop !== undefined && changes.some(isWithdrawn) && hasStartedWith(app.round, changes.filter(isPublished));
-  const turns = app.turns.filter((turn) => !isReleased(turn));
+  const isReleased = ({ stop, changes }: Turn): boolean => stop !== undefined && changes.some(isWithdrawn);
+  const resume = (turn: Turn): Turn => {
+    const changes = turn.changes.flatMap((change) =>
+      isWithdrawn(change) ? (current.changeOf(change.key, []) ?? []) : change,
+    );
+    return { ...turn, changes, stop: undefined };
+  };
   const round = withoutReplacedOutage(app.round, current);
-  return turns.length === app.turns.length && round === app.round ? app : { turns, round };
+  if (round === app.round && !app.turns.some(isReleased)) return app;
+  return { turns: app.turns.map((turn) => (isReleased(turn) ? resume(turn) : turn)), round };
 }
 
 function withoutReplacedOutage(round: Round, current: CurrentValues): Round {
