@@ -41,6 +41,12 @@ spec:
                 - --app=report
                 - --cache-dir=/cache
                 - --write=report=/configs/report.yaml
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 64Mi
+                limits:
+                  memory: 128Mi
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true
@@ -58,6 +64,12 @@ spec:
             - name: report
               image: report:1
               args: [--config, /configs/report.yaml]
+              resources:
+                requests:
+                  cpu: 100m
+                  memory: 128Mi
+                limits:
+                  memory: 256Mi
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

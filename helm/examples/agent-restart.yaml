@@ -14,7 +14,12 @@ spec:
     metadata:
       labels:
         app: shop
+      annotations:
+        # Otherwise the Cluster Autoscaler keeps every machine that has this volume.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: cg
     spec:
+      # A Service named `redis` would otherwise set REDIS_PORT, which a config may set too.
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -26,6 +31,12 @@ spec:
         - name: cg
           image: config-guardian-agent:0.10.0 # x-release-please-version
           command: [cp, -R, /cg/., /copy]
+          resources:
+            requests:
+              cpu: 10m
+              memory: 32Mi
+            limits:
+              memory: 128Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -48,8 +59,9 @@ spec:
             # The pod's `env` wins, as it did over `envFrom`.
             - --keep-env
             - --restart
-            # The service's liveness endpoint. A turn ends when it passes.
+            # The service's liveness and readiness endpoints. A turn ends when the service is ready.
             - --health=http://127.0.0.1:3000/health
+            - --ready=http://127.0.0.1:3000/ready
             - --ready-listen=0.0.0.0:8017
             - --cache-dir=/cache
             - --fallback=/run/secrets/config-guardian-fallback/configs.json
@@ -59,22 +71,33 @@ spec:
           ports:
             - name: http
               containerPort: 3000
-            - name: ready
+            - name: probes
               containerPort: 8017
           startupProbe:
-            httpGet: { path: /ready, port: ready }
+            httpGet: { path: /live, port: probes }
             periodSeconds: 2
             failureThreshold: 60
           # It must notice a failure well within --unready-for, which is 10 s by default.
           readinessProbe:
-            httpGet: { path: /ready, port: ready }
+            httpGet: { path: /ready, port: probes }
             periodSeconds: 2
             failureThreshold: 2
-          # It fails during each restart, so it must outlast --stop-timeout plus --health-timeout, 90 s by default.
+          # /live follows --health, but passes while the service starts or restarts, and after a failed start.
           livenessProbe:
-            httpGet: { path: /health, port: http }
+            httpGet: { path: /live, port: probes }
             periodSeconds: 10
-            failureThreshold: 12
+            failureThreshold: 3
+          # The pod gets requests for a moment after its deletion. This delays SIGTERM, and needs Kubernetes 1.30.
+          lifecycle:
+            preStop:
+              sleep: { seconds: 5 }
+          # Your service's needs, plus 100 MiB of memory for the agent.
+          resources:
+            requests:
+              cpu: 100m
+              memory: 256Mi
+            limits:
+              memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -39,8 +39,12 @@ spec:
             - --signal=HUP:shop
             # The service's liveness endpoint. A staged rollout halts if it fails.
             - --health=http://127.0.0.1:3000/health
+            # The service's readiness endpoint. A turn ends when it passes.
+            - --ready=http://127.0.0.1:3000/ready
+            - --ready-listen=0.0.0.0:8017
             # The service's Prometheus page. A staged rollout also halts if requests fail or slow down.
             - --metrics=http://127.0.0.1:3000/metrics
+          # The service starts when this passes. /live would pass before the files exist.
           startupProbe:
             exec:
               command: [test, -e, /configs/checkout.json]
@@ -71,6 +75,21 @@ spec:
           env:
             - name: CHECKOUT
               value: /configs/checkout.json
+          # The agent's port, so that the pod leaves its Service before a reload.
+          readinessProbe:
+            httpGet: { path: /ready, port: 8017 }
+            periodSeconds: 2
+            failureThreshold: 2
+          # The pod gets requests for a moment after its deletion. This delays SIGTERM, and needs Kubernetes 1.30.
+          lifecycle:
+            preStop:
+              sleep: { seconds: 5 }
+          resources:
+            requests:
+              cpu: 100m
+              memory: 128Mi
+            limits:
+              memory: 256Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -21,6 +21,7 @@ interface Container {
   readonly command?: readonly string[];
   readonly args?: readonly string[];
   readonly startupProbe?: { readonly exec: { readonly command: readonly string[] } };
+  readonly resources?: object;
   readonly securityContext: { readonly runAsUser?: number };
   readonly volumeMounts: readonly { readonly name: string; readonly mountPath: string }[];
 }
@@ -36,6 +37,13 @@ function findPod(value: unknown): Pod | undefined {
 const flags: readonly string[] = Object.values(agentOptions).map(({ flag }) => flag.replace(/ .*/, ''));
 
 const workloads = agentExamples.filter(findPod);
+
+it.each(['agent-init', 'agent-restart', 'agent-sidecar'])('%s.yaml fits a namespace with a quota', (name) => {
+  const { initContainers, containers } = findPod(objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)))!;
+  const quantity = expect.any(String) as string;
+  for (const { resources } of [...initContainers, ...containers])
+    expect(resources).toEqual({ requests: { cpu: quantity, memory: quantity }, limits: { memory: quantity } });
+});
 
 describe.each(workloads.map((object) => [object.kind, object] as const))('the agent in a %s', (_, object) => {
   const pod = findPod(object)!;
@@ -90,26 +98,30 @@ describe.each(workloads.map((object) => [object.kind, object] as const))('the ag
 
 describe("the agent in the service's container", () => {
   interface Probe {
+    readonly httpGet: { readonly path: string; readonly port: string };
     readonly periodSeconds: number;
     readonly failureThreshold: number;
   }
   const [deployment] = objectsIn(join(root, 'helm', 'examples', 'agent-restart.yaml'));
-  const { command, readinessProbe, livenessProbe } = findPod(deployment)!.containers[0] as Container &
-    Record<'readinessProbe' | 'livenessProbe', Probe>;
+  const { command, startupProbe, readinessProbe, livenessProbe } = findPod(deployment)!.containers[0] as Container &
+    Record<'startupProbe' | 'readinessProbe' | 'livenessProbe', Probe>;
   const options = command!.slice(2, -1).map((word) => word.slice('--'.length).split('='));
   const toCamelCase = (flag = ''): string => flag.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
   const given = Object.fromEntries(options.map(([flag, value]) => [toCamelCase(flag), value ?? true]));
-  const { health, turns, stopTimeoutMs = 30_000, projects } = parseSettings(given, {}, ['shop']);
+  const { turns, projects } = parseSettings(given, {}, ['shop']);
 
   it('is a valid Kubernetes object', () => {
     expect(() => validateObject(deployment!)).not.toThrow();
   });
 
-  it('leaves its Service in the first half of the drain, and is not killed during a restart', () => {
-    const failsAfterMs = ({ periodSeconds, failureThreshold }: Probe): number =>
-      periodSeconds * failureThreshold * 1_000;
-    expect(failsAfterMs(readinessProbe)).toBeLessThanOrEqual(turns!.drainMs / 2);
-    expect(failsAfterMs(livenessProbe)).toBeGreaterThan(stopTimeoutMs + health!.timeoutMs);
+  it('leaves its Service in the first half of the drain', () => {
+    const { periodSeconds, failureThreshold } = readinessProbe;
+    expect(periodSeconds * failureThreshold * 1_000).toBeLessThanOrEqual(turns!.drainMs / 2);
+  });
+
+  it("is killed only if the agent's /live fails, which passes during a restart", () => {
+    const live = { path: '/live', port: readinessProbe.httpGet.port };
+    expect([startupProbe.httpGet, livenessProbe.httpGet]).toEqual([live, live]);
   });
 
   it('has a fallback Secret with the same configs, which is valid under the v1beta1 schemas', () => {
