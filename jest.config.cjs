@@ -86,6 +86,7 @@ const setupByKind = {
     globalSetup: '<rootDir>/test/support/runner/cluster-global-setup.ts',
     setupFilesAfterEnv: ['<rootDir>/test/support/runner/cluster-test-timeout.cjs'],
   },
+  kubelet: { setupFilesAfterEnv: ['<rootDir>/test/support/runner/cluster-test-timeout.cjs'] },
 };
 
 /** One project for each kind of test. CONTRIBUTING.md describes the kinds. */

@@ -84,6 +84,46 @@ jobs:
           install -d -m 0777 "$RUNNER_TEMP/cg"
           docker run --rm --read-only --cap-drop ALL -v "$RUNNER_TEMP/cg:/copy" config-guardian-agent:ci cp -R /cg/. /copy
           docker run --rm --read-only --cap-drop ALL --user 4242 -v "$RUNNER_TEMP/cg:/cg:ro" alpine /cg/cg --version
+  kubelet:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: '24'
+          cache: npm
+      - uses: azure/setup-helm@v4
+        with:
+          version: v4.2.0
+      - uses: docker/setup-buildx-action@v3
+      - uses: docker/build-push-action@v6
+        with:
+          context: .
+          load: true
+          tags: config-guardian:ci
+          cache-from: type=gha
+      - uses: docker/build-push-action@v6
+        with:
+          context: .
+          target: agent
+          load: true
+          tags: config-guardian-agent:ci
+          cache-from: type=gha
+      - uses: helm/kind-action@v1
+        with:
+          cluster_name: tests
+      - name: Run the chart and the agent examples on kind
+        env:
+          KUBECONFIG: ${{ runner.temp }}/kubeconfig
+          KUBELET_IMAGE: config-guardian:ci
+          KUBELET_AGENT_IMAGE: config-guardian-agent:ci
+        run: |
+          kind export kubeconfig --name tests --kubeconfig "$KUBECONFIG"
+          docker build --tag config-guardian-shop:test test/kubelet/shop
+          kind load docker-image --name tests "$KUBELET_IMAGE" "$KUBELET_AGENT_IMAGE" config-guardian-shop:test
+          npm ci --no-audit --no-fund
+          npm run test:kubelet
   audit:
     runs-on: ubuntu-latest
     timeout-minutes: 10

@@ -15,6 +15,7 @@ const suffixes = {
   nightly: /\.nightly-spec\.ts$/,
   cluster: /\.cluster-spec\.ts$/,
   interop: /\.interop-spec\.ts$/,
+  kubelet: /\.kubelet-spec\.ts$/,
 };
 const kinds = Object.keys(suffixes);
 const kindOf = (file) => kinds.find((kind) => suffixes[kind].test(file));

@@ -1,0 +1,3 @@
+module config-guardian.invalid/shop
+
+go 1.25
