@@ -250,6 +250,15 @@ describe('an app that is worse after its first restart', () => {
     expect(app.askAll('bcd')).toEqual(['b']);
   });
 
+  it('stays stopped if the app recovers with a staged fix', () => {
+    const candidates = app.startRollout();
+    app.ask('a', { candidates });
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    app.now += 60_000;
+    app.work = { provenIndex: 0, recoveredAt: app.now };
+    expect([app.ask('b'), app.ask('c', { candidates })]).toEqual(['stopped', 'granted']);
+  });
+
   it('tries the values on one more instance after a recovery', () => {
     app.work = { provenIndex: 0, recoveredAt: ++app.now };
     expect(describeApp()?.state).toBe('restarting');
