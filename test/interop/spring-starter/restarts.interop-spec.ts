@@ -131,15 +131,18 @@ describeUnless(
       });
     });
 
-    describe('as a single instance', () => {
+    // An app's only instance does not drain.
+    describe('as two instances', () => {
       afterEach(stopShops);
 
       it('shut down normally on SIGTERM while they drain', async () => {
         const project = await GreetingProject.create(admin, 'SIGTERM');
-        const shop = await launch(project.apiKey, { unreadyFor: '10m' });
-        await shop.untilServing('Hello');
+        for (let count = 0; count < 2; count++) await launch(project.apiKey, { unreadyFor: '10m' });
+        await untilAllServe('Hello');
         await project.publish({ text: 'Hi' });
-        await eventually('it drains', () => shop.output.includes('Refusing traffic'));
+        const shop = await eventually('one drains', () =>
+          shops.find(({ output }) => output.includes('Refusing traffic')),
+        );
 
         await shop.terminate();
         await shop.untilServing('Hi');

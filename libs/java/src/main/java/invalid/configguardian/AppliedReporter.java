@@ -4,8 +4,11 @@ import invalid.configguardian.internal.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
-/** Reports the applied index, the failures and the pending restarts, and finally says goodbye. */
+/**
+ * Reports the applied index, failures, pending restarts and readiness, and finally says goodbye.
+ */
 final class AppliedReporter {
   private static final String PATH = "/v1/watch/applied";
   private static final long MAX_DELAY_MS = 1000;
@@ -34,11 +37,31 @@ final class AppliedReporter {
     task.requestAfter(session.clock.jitterMs(0, MAX_DELAY_MS));
   }
 
-  /** Repeats the failures and the unread keys, because only the node with the stream keeps them. */
+  /** The nodes grant turns by readiness, so its report is not delayed. */
+  void reportReadiness() {
+    task.requestNow();
+  }
+
+  /**
+   * Repeats the last report, because only the node with the stream keeps it. That node may also
+   * remember from an earlier stream that the service was unready.
+   */
   void onFirstHealthEvent() {
-    if (!session.store.applied.describeFailures().isEmpty() || !lastReport.unreadKeys().isEmpty()) {
+    if (session.isUnready()) {
+      reportReadiness();
+    } else if (session.settings.turns.isPresent()
+        || !session.store.applied.describeFailures().isEmpty()
+        || !lastReport.unreadKeys().isEmpty()) {
       request();
     }
+  }
+
+  /**
+   * Ends the reports, and returns a future that is complete once none is on its way. One that
+   * arrived after the goodbye would list the instance again, and it would then count as lost.
+   */
+  CompletableFuture<Void> stop() {
+    return task.stop();
   }
 
   void checkUnreadKeys() {
@@ -56,6 +79,9 @@ final class AppliedReporter {
     report.put("index", session.store.applied.index());
     if (session.settings.takesRollouts) {
       Session.putUnlessEmpty(report, "failures", session.store.applied.describeFailures());
+    }
+    if (session.isUnready()) {
+      report.put("unready", true);
     }
     List<String> keys = session.settledUnreadKeys();
     lastReport = new LastReport(keys, session.clock.nowMs());

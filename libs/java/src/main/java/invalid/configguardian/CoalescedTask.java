@@ -1,5 +1,6 @@
 package invalid.configguardian;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** Runs work in the background on request. Requests that arrive before it starts are merged. */
@@ -16,6 +17,9 @@ final class CoalescedTask {
   private final long retryDelayMs;
   private final BooleanSupplier work;
   private Phase phase = Phase.IDLE;
+  private boolean isStopped;
+  private CompletableFuture<Void> lastRun = CompletableFuture.completedFuture(null);
+  private Clock.Timer timer = () -> {};
 
   /** The work returns whether it has succeeded, and is repeated until it does. */
   CoalescedTask(Background background, Clock clock, long retryDelayMs, BooleanSupplier work) {
@@ -37,18 +41,39 @@ final class CoalescedTask {
     }
   }
 
+  /** Unlike {@link #request}, this also cuts short the delay of an earlier request or a retry. */
+  synchronized void requestNow() {
+    if (phase == Phase.WAITING) {
+      timer.cancel();
+      startAfter(0);
+    } else {
+      request();
+    }
+  }
+
+  /** Starts no further work, and returns a future that is complete once none is running. */
+  synchronized CompletableFuture<Void> stop() {
+    isStopped = true;
+    return lastRun;
+  }
+
   private synchronized void startAfter(long delayMs) {
     phase = Phase.WAITING;
     if (delayMs == 0) {
       background.execute(this::run);
     } else {
-      clock.schedule(delayMs, () -> background.execute(this::run));
+      timer = clock.schedule(delayMs, () -> background.execute(this::run));
     }
   }
 
   private void run() {
     synchronized (this) {
+      // A timer can fire just before it is canceled, so two threads may get here.
+      if (isStopped || phase != Phase.WAITING) {
+        return;
+      }
       phase = Phase.RUNNING;
+      lastRun = new CompletableFuture<>();
     }
     boolean hasSucceeded = false;
     try {
@@ -59,6 +84,7 @@ final class CoalescedTask {
   }
 
   private synchronized void finish(boolean hasSucceeded) {
+    lastRun.complete(null);
     if (background.isStopped()) {
       return;
     }

@@ -17,6 +17,7 @@ final class Connection {
   private static final long STARTUP_MS = 60_000;
 
   private static final long METER_INTERVAL_MS = 200;
+  private static final long READINESS_INTERVAL_MS = 200;
   private static final long LAST_COUNTS_TIMEOUT_MS = 500;
   private static final long REJECTION_TIMEOUT_MS = 3000;
   private static final long REJECTION_RETRY_DELAY_MS = 1000;
@@ -119,15 +120,21 @@ final class Connection {
   synchronized void startRestarter(Values startedWith, Integration.Restartable service) {
     Optional<TurnSettings> turns = session.settings.turns;
     if (turns.isPresent() && restarter.isEmpty()) {
-      session.meter.resumeCountingProbes();
+      background.every(READINESS_INTERVAL_MS, () -> checkReadiness(service));
       restarter = Optional.of(new Restarter(session, turns.get(), startedWith, service));
       var unused = background.submit(restarter.get()::run);
     }
   }
 
+  private void checkReadiness(Integration.Restartable service) {
+    if (session.readiness.update(service.isReady())) {
+      reporters.applied().reportReadiness();
+    }
+  }
+
   void reportFailedStart(Values startedWith, String program) {
     Optional<TurnSettings> turns = session.settings.turns;
-    if (turns.isEmpty()) {
+    if (turns.isEmpty() || isClosed.get()) {
       return;
     }
     TurnRequests requests = new TurnRequests(session, turns.get(), program, startedWith);
@@ -187,6 +194,7 @@ final class Connection {
     long startedAtMs = clock.nowMs();
     List<CompletableFuture<Void>> counts = new ArrayList<>();
     List<CompletableFuture<Void>> rejections = new ArrayList<>();
+    counts.add(reporters.applied().stop());
     counts.add(background.submit(reporters.window()::send));
     for (TrialReporter reporter : reporters.rollouts().offered()) {
       if (reporter.reportsRegularly()) {

@@ -51,8 +51,9 @@ public final class Integration {
   }
 
   /**
-   * Reports that the service is ready with the first {@link #snapshot}, and lets the client restart
-   * it from now on. It does nothing without {@link Options#restartInTurns}, or when called again.
+   * Declares that the service has started with the first {@link #snapshot}, and lets the client
+   * restart it from now on. The start counts as healthy once {@link Restartable#isReady} is true.
+   * It does nothing without {@link Options#restartInTurns}, or when called again.
    */
   public void ready(Restartable service) {
     connection.ifPresent(open -> open.startRestarter(valuesAtStart(), service));
@@ -72,10 +73,16 @@ public final class Integration {
     return Objects.requireNonNull(startedWith.get(), "Start the service from a snapshot first.");
   }
 
-  /** A service that a supervisor starts again after it exits. One background thread calls it. */
+  /** A service that a supervisor starts again after it exits. Background threads call it. */
   public interface Restartable {
     /** Returns a name that is equal for all instances that run the same program. */
     String program();
+
+    /**
+     * Returns whether the service accepts traffic, or would without {@link #refuseTraffic}. This is
+     * called several times a second, so it must not block.
+     */
+    boolean isReady();
 
     /** Fails the readiness probes but keeps serving, because these configs need a restart. */
     void refuseTraffic(List<String> keys);

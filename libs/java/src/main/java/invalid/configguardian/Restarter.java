@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Ends the process when a change needs a restart and the nodes have granted a turn. Its supervisor
- * then starts it again. One background thread runs the loop, from the time that the service is
- * ready.
+ * then starts it again. One background thread runs the loop, from the time that the service has
+ * started. A service that is still warming up also asks, because a fix may be what it needs.
  *
  * <p>The next process may have no cache to start from, so in any doubt this one keeps running:
  *
@@ -91,13 +91,17 @@ final class Restarter {
 
   /** Returns whether the process is exiting. */
   private boolean step() throws NodeException, InterruptedException {
-    if (!hasReportedHealthy) {
+    if (!hasReportedHealthy && session.readiness.isReady()) {
+      session.meter.resumeCountingProbes();
       requests.reportHealthy();
       hasReportedHealthy = true;
     }
     Optional<Restart> restart = findRestart();
     if (restart.isEmpty()) {
-      skipTurn();
+      // Before the service is healthy, a skip would end the turn in which this process was started.
+      if (hasReportedHealthy) {
+        skipTurn();
+      }
       return false;
     }
     if (!hasHandledLatestChange()) {
@@ -142,11 +146,13 @@ final class Restarter {
         && findRestart().filter(restart::hasSameEffectAs).isPresent();
   }
 
-  private Response ask(Restart restart, long timeoutMs) throws NodeException {
+  private Response ask(Restart restart, long timeoutMs) throws NodeException, InterruptedException {
     mayHoldTurn = true;
     repeatSkipAtMs = NEVER;
     try {
-      return requests.ask(restart, timeoutMs);
+      Optional<Response> response = requests.ask(restart, timeoutMs);
+      hasUnansweredAsk |= response.isEmpty();
+      return response.orElse(Response.WAIT);
     } catch (NodeException e) {
       hasUnansweredAsk = true;
       throw e;
@@ -191,7 +197,7 @@ final class Restarter {
     }
   }
 
-  private boolean confirmTurn() throws NodeException {
+  private boolean confirmTurn() throws NodeException, InterruptedException {
     Optional<Restart> restart = findRestart();
     return restart.isPresent()
         && ask(restart.get(), CONFIRMATION_TIMEOUT_MS) != Response.WAIT

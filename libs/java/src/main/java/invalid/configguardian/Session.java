@@ -20,6 +20,7 @@ final class Session {
   final Background background;
   final Clock clock;
   final Log log;
+  final Readiness readiness = new Readiness();
   final long startedAtMs;
 
   Session(Settings settings, Store store, Meter meter, Clock clock, Log log) {
@@ -39,6 +40,11 @@ final class Session {
 
   long uptimeMs() {
     return clock.nowMs() - startedAtMs;
+  }
+
+  /** Only a client that takes turns knows whether its service is ready. */
+  boolean isUnready() {
+    return settings.turns.isPresent() && !readiness.isReady();
   }
 
   /** Returns those of the keys that have waited for a restart for some time. */

@@ -4,7 +4,11 @@ import invalid.configguardian.internal.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Asks the nodes for a turn to restart, and reports the results of restarts. */
@@ -47,11 +51,32 @@ final class TurnRequests {
     this.startedWith = startedWith;
   }
 
-  Response ask(Restart restart, long timeoutMs) throws NodeException {
+  /** Returns an empty result if the readiness changes first, which outdates the request. */
+  Optional<Response> ask(Restart restart, long timeoutMs)
+      throws NodeException, InterruptedException {
+    CompletableFuture<Void> readinessChanged = session.readiness.nextChange();
+    FutureTask<Response> request = new FutureTask<>(() -> sendAsk(restart, timeoutMs));
+    try {
+      CompletableFuture.anyOf(session.background.submit(request::run), readinessChanged).get();
+      return request.isDone() ? Optional.of(request.get()) : Optional.empty();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof NodeException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException(e.getCause());
+    } finally {
+      request.cancel(/* mayInterruptIfRunning= */ true);
+    }
+  }
+
+  private Response sendAsk(Restart restart, long timeoutMs) throws NodeException {
     Map<String, Object> request = describe(restart.values());
     request.put("keys", restart.keys());
     request.put("maxUnavailable", settings.maxUnavailable());
     request.put("exits", true);
+    if (session.isUnready()) {
+      request.put("unready", true);
+    }
     if (restart.dropsCandidate()) {
       request.put("dropsCandidate", true);
     }
@@ -102,7 +127,10 @@ final class TurnRequests {
     try {
       return request.sendTo(urls.get(failureCount.get() % urls.size()));
     } catch (NodeException e) {
-      failureCount.incrementAndGet();
+      // A request that this client has canceled is not the node's fault.
+      if (!Thread.currentThread().isInterrupted()) {
+        failureCount.incrementAndGet();
+      }
       throw e;
     }
   }

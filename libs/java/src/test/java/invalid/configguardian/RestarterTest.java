@@ -27,6 +27,7 @@ class RestarterTest extends ConnectedTest {
     final List<String> calls = new CopyOnWriteArrayList<>();
     volatile Snapshot started;
     volatile Snapshot accepted;
+    volatile boolean isReady = true;
     volatile long refusedAtMs;
     volatile long exitedAtMs;
     volatile Runnable onRefusal = () -> {};
@@ -48,6 +49,11 @@ class RestarterTest extends ConnectedTest {
     @Override
     public String program() {
       return "shop";
+    }
+
+    @Override
+    public boolean isReady() {
+      return isReady;
     }
 
     @Override
@@ -119,7 +125,7 @@ class RestarterTest extends ConnectedTest {
     assertThat(service.calls).isEmpty();
     assertThat(node.lastReport("turns").toString())
         .contains("\"exits\":true", "\"maxUnavailable\":\"25%\"")
-        .doesNotContain("dropsCandidate");
+        .doesNotContain("dropsCandidate", "unready");
 
     node.respondToTurns(GRANTED);
     advanceUntil(() -> assertThat(service.calls).endsWith("refuse", "exit"));
@@ -140,10 +146,113 @@ class RestarterTest extends ConnectedTest {
 
     client.integration().ready(service);
 
-    awaitReport("turns/results", "result", "\"healthy\"");
+    advanceUntilReported("turns/results", "result", "\"healthy\"");
     awaitReport("turns/results", "index", "1");
     Json candidate = node.lastReport("turns/results").get("candidates").asList().get(0);
     assertThat(candidate).isEqualTo(Json.parse("{\"key\":\"a\",\"rollout\":\"r\",\"attempt\":1}"));
+  }
+
+  @Test
+  void isUnreadyFromItsFirstConnectionAndHealthyOnlyOnceItAcceptsTraffic() {
+    service.isReady = false;
+    startWithoutBecomingReady(SHORT_DRAIN);
+    awaitReport("applied", "unready", "true");
+
+    client.integration().ready(service);
+    passHalfAMinute();
+    assertThat(node.reports("turns/results")).isEmpty();
+    awaitReport("applied", "unready", "true");
+
+    service.isReady = true;
+    advanceUntilReported("turns/results", "result", "\"healthy\"");
+    awaitReport("applied", "unready", "null");
+  }
+
+  @Test
+  void repeatsOnANewStreamThatItIsUnready() {
+    startWithoutBecomingReady(SHORT_DRAIN);
+    awaitReport("applied", "unready", "true");
+    passHalfAMinute();
+    int earlierReports = node.reports("applied").size();
+
+    node.endStreams();
+    eventually(
+        () -> {
+          clock.advance(1000);
+          assertThat(node.reports("applied")).hasSizeGreaterThan(earlierReports);
+        });
+    awaitReport("applied", "unready", "true");
+  }
+
+  @Test
+  void reportsNoReadinessWithoutTurns() {
+    connect();
+    node.publish(Map.of("a", "2"));
+    advanceUntil(() -> assertThat(node.reports("applied")).isNotEmpty());
+
+    assertThat(node.reports("applied").toString()).doesNotContain("unready");
+  }
+
+  @Test
+  void replacesAWaitingAskWhenItsReadinessChanges() {
+    start(SHORT_DRAIN);
+    advanceUntilReported("turns/results", "result", "\"healthy\"");
+    node.hold("turns");
+    node.publish(Map.of("a", "2"));
+    advanceUntilReported("turns", "keys", "[\"a\"]");
+
+    service.isReady = false;
+    // The waiting ask would time out only after 30 s.
+    long changedAtMs = clock.nowMs();
+    eventually(
+        () -> {
+          clock.advance(clock.nowMs() - changedAtMs < 10_000 ? 200 : 0);
+          assertThat(node.lastReport("turns").get("unready").isTrue()).isTrue();
+        });
+    awaitReport("applied", "unready", "true");
+  }
+
+  @Test
+  void keepsTheTurnOfItsStartIfAChangeIsUndoneWhileItWarmsUp() {
+    service.isReady = false;
+    start(SHORT_DRAIN);
+    node.publish(Map.of("a", "2"));
+    advanceUntilReported("turns", "unready", "true");
+
+    node.publish(Map.of("a", "1"));
+    passHalfAMinute();
+    assertThat(node.reports("turns/results")).isEmpty();
+  }
+
+  @Test
+  void saysGoodbyeOnlyAfterItsLastReport() throws InterruptedException {
+    node.hold("applied");
+    startWithoutBecomingReady(SHORT_DRAIN);
+    awaitReport("applied", "unready", "true");
+
+    Thread closing = new Thread(client::close);
+    closing.start();
+    eventually(() -> assertThat(closing.getState()).isEqualTo(Thread.State.WAITING));
+    closing.join(500);
+    assertThat(node.reports("applied").toString()).doesNotContain("leaving");
+
+    // The node responds to neither request, so each has to time out.
+    clock.advance(500);
+    awaitReport("applied", "leaving", "true");
+    eventually(
+        () -> {
+          clock.advance(1000);
+          assertThat(closing.isAlive()).isFalse();
+        });
+  }
+
+  @Test
+  void exitsWithoutADrainIfTheNodeSaysSo() {
+    start(ENDLESS_DRAIN);
+    node.respondToTurns("{\"status\":\"granted\",\"drain\":false}");
+    node.publish(Map.of("a", "2"));
+
+    advanceUntil(() -> assertThat(service.calls).contains("exit"));
   }
 
   @Test

@@ -37,7 +37,8 @@ final class GuardianApplicationListener
       ConfigurableApplicationContext context = initialized.getApplicationContext();
       configs = ImportedConfigs.claimFrom(context.getEnvironment());
       configs.ifPresent(claimed -> claimed.verifyImport(context.getEnvironment()));
-      configs.ifPresent(claimed -> new GuardianLifecycle(context, claimed).install());
+      String program = RestartableContext.programOf(event.getSpringApplication());
+      configs.ifPresent(claimed -> new GuardianLifecycle(context, claimed, program).install());
     } else if (event instanceof ApplicationFailedEvent && environment != null) {
       configs
           .or(() -> ImportedConfigs.claimFrom(environment))

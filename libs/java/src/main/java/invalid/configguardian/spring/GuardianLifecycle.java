@@ -20,19 +20,23 @@ import org.springframework.context.event.ContextClosedEvent;
 
 /** Ties a connection to its application context, from before the first bean until the goodbye. */
 final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, SmartLifecycle {
+  static final String BEAN_NAME = "configGuardianLifecycle";
+
   private final ConfigurableApplicationContext context;
   private final ImportedConfigs configs;
+  private final String program;
   private final StartupPeriod startup = new StartupPeriod();
   private final BindingCollector collector;
   private final RefreshScopedBeans refreshScoped;
   private volatile ConfigUsage usage;
-  private volatile String program = "";
   private volatile boolean isReady;
   private volatile boolean isClosing;
 
-  GuardianLifecycle(ConfigurableApplicationContext context, ImportedConfigs configs) {
+  GuardianLifecycle(
+      ConfigurableApplicationContext context, ImportedConfigs configs, String program) {
     this.context = context;
     this.configs = configs;
+    this.program = program;
     collector = new BindingCollector(context.getBeanFactory(), configs.reads(), startup);
     refreshScoped = new RefreshScopedBeans(context, configs.reads());
   }
@@ -41,7 +45,7 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
   void install() {
     ConfigurableListableBeanFactory beanFactory = context.getBeanFactory();
     beanFactory.registerSingleton("configGuardian", configs.guardian());
-    beanFactory.registerSingleton("configGuardianLifecycle", this);
+    beanFactory.registerSingleton(BEAN_NAME, this);
     boolean hasLiveBeans =
         context.getEnvironment().getProperty("cg.live-beans", Boolean.class, true);
     beanFactory.registerSingleton(
@@ -65,7 +69,6 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
       }
     } else if (event instanceof ApplicationReadyEvent ready) {
       if (ready.getApplicationContext() == context) {
-        program = RestartableContext.programOf(ready.getSpringApplication());
         isReady = true;
       }
     } else if (event instanceof AvailabilityChangeEvent<?> change) {
@@ -114,6 +117,12 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
       return Optional.of(
           new LogLevels(system, context.getBean(groupsName, LoggerGroups.class), initial));
     }
+  }
+
+  /** Reports a failed start, and ends the connection without a goodbye. */
+  void failStart() {
+    configs.guardian().integration().startFailed(program);
+    configs.guardian().abort();
   }
 
   ImportedConfigs configs() {

@@ -2,6 +2,7 @@ package invalid.configguardian.spring;
 
 import invalid.configguardian.Integration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -19,14 +20,19 @@ final class RestartableContext implements Integration.Restartable {
   private final String program;
   private final BooleanSupplier isClosing;
 
+  /** Is empty without Spring Boot's auto-configuration, and there are no readiness probes then. */
+  private final Optional<ApplicationAvailability> availability;
+
   /** An application that refused traffic for its own reasons must keep refusing it. */
-  private boolean wasAcceptingTraffic;
+  private volatile boolean wasAcceptingTraffic;
 
   RestartableContext(
       ConfigurableApplicationContext context, String program, BooleanSupplier isClosing) {
     this.context = context;
     this.program = program;
     this.isClosing = isClosing;
+    availability =
+        Optional.ofNullable(context.getBeanProvider(ApplicationAvailability.class).getIfUnique());
   }
 
   /** Unlike the command line, the main class is the same for all instances and versions. */
@@ -41,24 +47,37 @@ final class RestartableContext implements Integration.Restartable {
   }
 
   @Override
+  public boolean isReady() {
+    return !isClosing.getAsBoolean() && availability.map(this::acceptsTraffic).orElse(true);
+  }
+
+  /** Looks past this class's own events, so that a drain does not count as unready. */
+  private boolean acceptsTraffic(ApplicationAvailability current) {
+    AvailabilityChangeEvent<ReadinessState> last = current.getLastChangeEvent(ReadinessState.class);
+    if (last == null) {
+      return false;
+    }
+    return last.getSource() == this
+        ? wasAcceptingTraffic
+        : last.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+  }
+
+  @Override
   public void refuseTraffic(List<String> keys) {
     if (isClosing.getAsBoolean()) {
       return;
     }
     log.info("Refusing traffic, to restart with the changed configs " + keys);
-    ApplicationAvailability availability =
-        context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
-    wasAcceptingTraffic =
-        availability == null
-            || availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC;
-    AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+    wasAcceptingTraffic = isReady();
+    AvailabilityChangeEvent.publish(context, this, ReadinessState.REFUSING_TRAFFIC);
   }
 
   @Override
   public void acceptTraffic() {
-    if (wasAcceptingTraffic && !isClosing.getAsBoolean()) {
+    if (isReady()) {
+      wasAcceptingTraffic = true;
       log.info("Accepting traffic again, because the restart is canceled or postponed");
-      AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+      AvailabilityChangeEvent.publish(context, this, ReadinessState.ACCEPTING_TRAFFIC);
     }
   }
 

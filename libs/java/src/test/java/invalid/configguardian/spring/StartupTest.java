@@ -11,6 +11,7 @@ import invalid.configguardian.Integration.Use;
 import invalid.configguardian.Live;
 import invalid.configguardian.testing.FakeNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,10 +27,13 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -265,6 +269,72 @@ class StartupTest {
 
       node.publish(Map.of("shop", "{\"retries\": 1}"));
       eventually(() -> assertThat(availability.getReadinessState()).isEqualTo(ACCEPTING_TRAFFIC));
+    }
+  }
+
+  private static void awaitUnready(FakeNode node, boolean isUnready) {
+    eventually(
+        () -> assertThat(node.lastReport("applied").get("unready").isTrue()).isEqualTo(isUnready));
+  }
+
+  @Test
+  void reportsAStartThatFailsInAListenerOfTheReadyEvent() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{}"))) {
+      assertThatThrownBy(
+              () -> TestApplication.application(FailingWarmUp.class).run(argumentsWithTurns(node)))
+          .hasStackTraceContaining("The cache is cold.");
+
+      assertThat(node.reports("turns/results"))
+          .singleElement()
+          .asString()
+          .contains("\"result\":\"failed\"");
+      assertThat(node.reports("applied").toString()).doesNotContain("leaving");
+    }
+  }
+
+  static class FailingWarmUp {
+    @Bean
+    ApplicationListener<ApplicationReadyEvent> warmUp() {
+      return event -> {
+        throw new IllegalStateException("The cache is cold.");
+      };
+    }
+  }
+
+  @Test
+  void isUnreadyWhileTheApplicationRefusesTraffic() {
+    try (FakeNode node = new FakeNode(Map.of("shop", "{}"));
+        ConfigurableApplicationContext context =
+            TestApplication.application(WithAvailability.class).run(argumentsWithTurns(node))) {
+      eventually(() -> assertThat(node.reports("turns/results").toString()).contains("healthy"));
+      assertThat(node.reports("applied").toString()).contains("\"unready\":true");
+      awaitUnready(node, false);
+
+      AvailabilityChangeEvent.publish(context, REFUSING_TRAFFIC);
+      awaitUnready(node, true);
+
+      AvailabilityChangeEvent.publish(context, ACCEPTING_TRAFFIC);
+      awaitUnready(node, false);
+    }
+  }
+
+  @Test
+  void staysReadyDuringItsOwnDrainAndKeepsARefusalOfTheApplication() {
+    try (TestApplication application = TestApplication.start(WithAvailability.class, "{}")) {
+      RestartableContext service = new RestartableContext(application.context(), "", () -> false);
+      ApplicationAvailability availability = application.bean(ApplicationAvailability.class);
+
+      service.refuseTraffic(List.of("shop"));
+      assertThat(availability.getReadinessState()).isEqualTo(REFUSING_TRAFFIC);
+      assertThat(service.isReady()).isTrue();
+
+      AvailabilityChangeEvent.publish(application.context(), REFUSING_TRAFFIC);
+      service.acceptTraffic();
+      assertThat(availability.getReadinessState()).isEqualTo(REFUSING_TRAFFIC);
+      assertThat(service.isReady()).isFalse();
+
+      service.refuseTraffic(List.of("shop"));
+      assertThat(service.isReady()).isFalse();
     }
   }
 

@@ -40,6 +40,7 @@ public final class FakeNode implements AutoCloseable {
   private String rollouts = "[]";
   private String window = "null";
   private String turnResponse = "{\"status\":\"waiting\"}";
+  private final Set<String> heldRoutes = ConcurrentHashMap.newKeySet();
   private volatile boolean isSilent;
 
   /** Starts a node with the JSON text of each config. */
@@ -99,6 +100,11 @@ public final class FakeNode implements AutoCloseable {
   /** Sets the body of the responses to requests for a turn. Null makes them fail. */
   public synchronized void respondToTurns(String json) {
     turnResponse = json;
+  }
+
+  /** Records the requests to {@code /v1/watch/ROUTE} from now on, but does not respond to them. */
+  public void hold(String route) {
+    heldRoutes.add(route);
   }
 
   /** Returns the bodies that were posted to {@code /v1/watch/ROUTE}, such as applied or turns. */
@@ -194,6 +200,11 @@ public final class FakeNode implements AutoCloseable {
   }
 
   private synchronized void respond(Socket socket, String path, String body) {
+    String route = path.replace("/v1/watch/", "");
+    if (heldRoutes.contains(route)) {
+      reports.add(new Report(route, Json.parse(body)));
+      return;
+    }
     String listing = "{\"index\":" + index + ",\"items\":" + items(configs) + "}";
     switch (path) {
       case "/v1/read" ->
@@ -220,7 +231,7 @@ public final class FakeNode implements AutoCloseable {
                     .formatted(turnResponse.length(), turnResponse));
       }
       default -> {
-        reports.add(new Report(path.substring("/v1/watch/".length()), Json.parse(body)));
+        reports.add(new Report(route, Json.parse(body)));
         write(socket, "HTTP/1.1 204 No Content\r\n\r\n");
       }
     }
