@@ -54,6 +54,8 @@ function split({ from, to }: Period, times: readonly number[]): readonly Period[
 
 function findExemption(day: Timeline, statements: TimedStatements): string | undefined {
   const { at } = statements;
+  const breaksStart = day.publishedAt(at).some((edit) => day.effectOf(edit) === 'breaks-start');
+  if (breaksStart && statements.restarts?.state === 'stopped') return 'the published values still break the start';
   if (mayKeepHaltedCandidate(day, at)) return 'an instance may still run a halted candidate';
   if (areNewestValuesStarting(day, at)) return 'all instances with the newest values are starting';
   const hasRestarted = day.runs.some(({ to }) => at - recoveryMs < to && to < at);

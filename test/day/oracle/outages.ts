@@ -47,9 +47,10 @@ export function wasAlreadyFailing(day: Timeline, at: number): boolean {
   const leaderChangeMs = day.deadline(at, 0) - at;
   const isUnconfirmed = within(day.statements, at - 5_000, at).some(hasAlarm);
   const from = day.findStartOfGoodWork(at, isUnconfirmed ? recoveryMs + leaderChangeMs : justBeforeMs);
-  // Cold starts raise no alarm, but they prolong one.
-  const isProlonged = isUnconfirmed && within(day.failures, from, at).some(({ failure }) => failure === 'cold-start');
-  return isProlonged || day.hasTrouble(from, at);
+  // Cold starts and restarts raise no alarm, but they prolong one.
+  const hasColdStart = within(day.failures, from, at).some(({ failure }) => failure === 'cold-start');
+  const hasRestart = day.runs.some(({ to }) => from <= to && to < at);
+  return (isUnconfirmed && (hasColdStart || hasRestart)) || day.hasTrouble(from, at);
 }
 
 /** Like `wasAlreadyFailing`, but an instance that is down is no outage while the others serve. */

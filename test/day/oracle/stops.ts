@@ -29,7 +29,11 @@ function checkBlame(day: Timeline, { instance, from, to, firstRun }: FailedStart
     .filter((edit) => day.effectOf(edit) === 'breaks-start')
     .flatMap((edit) => day.changes.findLast(({ at, added }) => at <= firstRun.from && added.includes(edit)) ?? [])
     .sort((a, b) => a.at - b.at)[0];
-  if (!culprit || stops.length === 0) return undefined;
+  // A stop continues if its holder restarts again before a probe has seen it ready.
+  const continuesStop = day.failedStarts.some(
+    (other) => other.instance === instance && other.from < from && firstRun.from - other.to < reportMs,
+  );
+  if (!culprit || stops.length === 0 || continuesStop) return undefined;
   const wrong = stops.find(({ restarts }) => !restarts!.changes.includes(culprit.index));
   if (!wrong) return { check, at: from };
   if (wasSuperseded(day, culprit, firstRun.from))

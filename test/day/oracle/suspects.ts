@@ -15,6 +15,9 @@ import {
 import { within } from './timeline';
 import type { Change, Timeline } from './timeline';
 
+/** Home shows a stop immediately, and change health names its suspects within this time. */
+const namingMs = 10_000;
+
 export function checkCulprits(day: Timeline): readonly Finding[] {
   const check = '3 the culprit is a suspect';
   return day.changes.flatMap((change): Finding | [] => {
@@ -27,7 +30,7 @@ export function checkCulprits(day: Timeline): readonly Finding[] {
 
     // An alarm that is older than the harm is about something else, until the product has had time to judge the harm.
     const hadAlarm = within(day.statements, harm.from - 5_000, harm.from).some(hasAlarm);
-    const from = Math.max(change.at, hadAlarm ? day.deadline(harm.from, alarmMs) : harm.from);
+    const from = Math.max(change.at, hadAlarm ? day.deadline(harm.from, alarmMs) : harm.from + namingMs);
     const removedAt = day.changes.find(({ removed }) => removed.includes(edit))?.at ?? Infinity;
     const alarms = within(day.statements, from, Math.min(harm.to, removedAt)).filter(hasAlarm);
     if (alarms.length === 0) return [];

@@ -1,6 +1,7 @@
 // Invariant 5: with turns, a change without stages reaches one running instance if it fails requests that are counted.
 // Harmless changes complete, and their restarts fail no request.
 import { countsRequests, formatSeconds } from '../history';
+import type { EditName } from '../world';
 import { Availability, reportMs } from './availability';
 import type { Turn } from './availability';
 import type { Finding } from './finding';
@@ -31,8 +32,17 @@ function checkContainment(day: Timeline, change: Change, turns: readonly Turn[])
   const alreadyDown = new Set(bad.filter(({ run }) => run.to <= at + reportMs).map(({ instance }) => instance));
   if (reached.size > 1 && alreadyDown.size === reached.size)
     return { check, at, exemption: 'several instances were already restarting' };
+  const candidates = day.rollouts.map(({ publish }) => publish).filter(({ key }) => key === day.keyOf(edit));
+  const isAttempt = ({ run }: Turn): boolean =>
+    candidates.some((candidate) => isCandidateOf(day, run.next!, candidate.edit));
+  const others = bad.filter(({ instance }) => instance !== bad[0]!.instance);
+  if (others.length > 0 && others.every(isAttempt))
+    return { check, at, exemption: 'a staged attempt at a fix still had the bad value' };
   return { check, at, violation: reached.size > 1 ? `turns gave ${edit} to ${[...reached].join(', ')}` : undefined };
 }
+
+const isCandidateOf = (day: Timeline, run: Run, edit: EditName): boolean =>
+  hasLoaded(run, edit) && !day.publishedAt(run.from).includes(edit);
 
 function checkCompletion(day: Timeline, change: Change, turns: readonly Turn[]): Finding | undefined {
   const [check, { at }] = ['5 harmless restarts complete', change] as const;
