@@ -51,6 +51,8 @@ export interface ServiceClient {
   readonly trials: Pick<Trials, 'all'>;
   readonly turns: TurnRoutes;
   readonly reports: Pick<AppliedReports, 'scheduleReport' | 'sendReport'>;
+  /** Resolves once all values are at least as recent as the call, and their listeners have run. */
+  confirmAll(): Promise<void>;
 }
 
 /** The process for which the agent reads the configs. */
@@ -244,6 +246,10 @@ class Session implements ConfigSession {
 
   confirm(key: string): Promise<void> {
     return this.#confirmations.confirm(key);
+  }
+
+  confirmAll(): Promise<void> {
+    return this.#confirmations.confirmAll();
   }
 
   reportApplied(index: number): void {

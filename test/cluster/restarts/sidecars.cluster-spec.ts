@@ -14,7 +14,7 @@ const reloadScript = 'cat $NAME.txt >> $NAME.loaded; ! grep -q broken $NAME.txt'
 const names = ['web-1', 'web-2', 'web-3'];
 
 async function isReady(agent: Supervisor): Promise<boolean> {
-  const [, address] = /Serving \/ready on (\S+)\.$/m.exec(agent.err) ?? [];
+  const [, address] = /Serving \/ready and \/live on (\S+)\.$/m.exec(agent.err) ?? [];
   return (await fetch(`http://${address}/ready`)).ok;
 }
 
@@ -108,12 +108,9 @@ it('a failed reload reaches one service, although a waiting agent is restarted a
       await waitingAgent.waitForOutput('Cannot ask for a turn');
       expect(await isReady(waitingAgent)).toBe(true);
       await node.start();
-      // The first project gives the turns, and cannot tell whether an agent has the second one's latest value. So the
-      // fix must wait until their streams of the second project are back.
-      await sidecars.publish('still broken ');
-      for (const name of names) await eventually(() => sidecars.shell.read(`${name}.txt`) === 'still broken ');
       expect([sidecars.loadedBy(restarted), sidecars.loadedBy(waiting)]).toEqual(['hello hi ', 'hello hi ']);
 
+      // The agents' streams may still be reconnecting when the fix is published.
       await sidecars.publish('hi ');
       await waitingAgent.waitForOutput('No turn is needed');
       // A new agent cannot know which values its service runs with.

@@ -1,8 +1,10 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import type { AppInstance } from '../../support/cli/restarting-app';
 import { withCluster } from '../processes/cluster-of-processes';
 import { engines } from '../rollouts/engines';
 import { type RestartedProject, withRestartedProject } from './restarted-project';
 
+const drainMs = 10_000;
 const hasDrained = ({ agent }: AppInstance): boolean => agent.err.includes('Draining');
 
 describe.each(Object.entries(engines))('with %s', (_engine, withEngine) => {
@@ -15,13 +17,10 @@ describe.each(Object.entries(engines))('with %s', (_engine, withEngine) => {
           await project.waitUntilStopped();
           let failed = app.instance(app.listStarts()[0]);
 
-          /** Three more failed starts take longer than a drain, so a second turn would have shown by then. */
           const expectOneInstanceDown = async (keys: string[]): Promise<void> => {
-            const startCount = app.listStarts().length;
-            await app.waitUntil(
-              'the supervisor has tried three times',
-              () => app.listStarts().length >= startCount + 3,
-            );
+            await project.waitUntilStopped(keys);
+            // No event shows that a second turn is not given, but its instance would have stopped after this time.
+            await wait(2 * drainMs);
             expect(await project.waitUntilStopped(keys)).toMatchObject({ stop: { kind: 'exit', exitCode: 1 } });
             const others = app.instances.filter((instance) => instance !== failed);
             expect(await Promise.all(others.map((other) => app.readinessOf(other)))).toEqual(Array(7).fill(200));

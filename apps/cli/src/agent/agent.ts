@@ -205,6 +205,7 @@ class Agent {
   #onChange(keys: readonly string[]): void {
     for (const key of keys) this.#unwrittenKeys.add(key);
     this.#loads.running.recordChange(keys);
+    this.#turns?.onChange();
     this.#hasUpdates = true;
     this.#consulPort?.notifyChange();
     this.#wakeup.notify();

@@ -148,6 +148,11 @@ export class WatchedProjects implements AgentValues {
     return first && this.#clients.get(first);
   }
 
+  /** Reads all projects again, and passes any changes to `onChange`. Rejects if a project cannot be confirmed. */
+  async reread(): Promise<void> {
+    await Promise.all([...this.#clients.values()].map((client) => client.confirmAll()));
+  }
+
   finishedCandidate(key: string): AgentConfig | undefined {
     for (const live of this.#projects) {
       const finished = this.#clientOf(live)?.values.finishedCandidates.get(key);

@@ -65,6 +65,8 @@ export class ServiceTurns {
   /** When the service last started or reloaded, from `performance.now()`. */
   #lastStartAt = -Infinity;
   #cancelUptimeCheck: (() => void) | undefined;
+  /** Ends the current reread without a result. */
+  #cancelReread: (() => void) | undefined;
   /** The value of `isUnready` after the previous event. */
   #wasUnready = true;
 
@@ -88,6 +90,7 @@ export class ServiceTurns {
           keys: this.running.outdatedKeys,
           dropsCandidate: this.running.runsWithdrawnCandidate,
         }),
+        reread: (onDone) => this.#reread(onDone),
         onDecision: (decision) => this.#resolveDecision?.(decision),
       },
     );
@@ -113,6 +116,11 @@ export class ServiceTurns {
   /** The configs for which the service waits to restart, or has restarted without a result so far. */
   get unreadKeys(): readonly string[] {
     return this.#taker.unreadKeys;
+  }
+
+  /** Called when new values arrive. No restart follows until they are written, and then it is decided again. */
+  onChange(): void {
+    this.#cancelReread?.();
   }
 
   onWritten(write: Write): void {
@@ -208,6 +216,19 @@ export class ServiceTurns {
   get #hasProcessAndConfigs(): boolean {
     const { service, projects } = this.agent;
     return (service?.isRunning ?? true) && projects.status.missing === undefined;
+  }
+
+  #reread(onDone: (error: string | undefined) => void): () => void {
+    let isCanceled = false;
+    const finish = (error?: string): void => {
+      if (!isCanceled) onDone(error);
+    };
+    this.#cancelReread = () => (isCanceled = true);
+    this.agent.projects.reread().then(
+      () => finish(),
+      (error: Error) => finish(error.message),
+    );
+    return this.#cancelReread;
   }
 
   #reportReadiness(): void {

@@ -1,6 +1,6 @@
 import { SimulatedClock } from '../../../../../libs/client/test/simulated-clock';
 import type { NeededRestart, TurnAsk, TurnCluster, TurnReply, TurnResult } from './turn-messages';
-import { type RestartDecision, type TurnOptions, TurnTaker } from './turn-taker';
+import { type RestartDecision, type TurnDependencies, type TurnOptions, TurnTaker } from './turn-taker';
 
 /** Holds each request until the test responds. */
 class ManualCluster implements TurnCluster {
@@ -42,7 +42,7 @@ let taker: TurnTaker;
 let needed: NeededRestart;
 let decisions: RestartDecision[];
 
-function create(options: Partial<TurnOptions> = {}): void {
+function create(options: Partial<TurnOptions> = {}, deps: Partial<TurnDependencies> = {}): void {
   clock = new SimulatedClock();
   cluster = new ManualCluster();
   decisions = [];
@@ -55,6 +55,7 @@ function create(options: Partial<TurnOptions> = {}): void {
       log: { info: jest.fn(), warnIfNew: jest.fn() },
       describeRestart: () => needed,
       onDecision: (decision) => decisions.push(decision),
+      ...deps,
     },
   );
 }
@@ -304,6 +305,58 @@ it.each([
   change();
   taker.onProbe(result);
   expect([cluster.openAsk !== undefined, decisions]).toEqual([asks, expected]);
+});
+
+describe('before a restart in a turn', () => {
+  let finishReread: ((error: string | undefined) => void) | undefined;
+
+  function drain(fields: Partial<NeededRestart> = {}): void {
+    change(fields);
+    cluster.reply(granted);
+    clock.advance(drainMs);
+  }
+
+  beforeEach(() => {
+    finishReread = undefined;
+    const reread = (onDone: typeof finishReread) => {
+      finishReread = onDone;
+      return () => (finishReread = undefined);
+    };
+    create({}, { reread });
+    startServing();
+  });
+
+  it('an instance stays drained until a reread has confirmed its values', () => {
+    drain();
+    expect([taker.isReady, decisions]).toEqual([false, []]);
+    finishReread?.(undefined);
+    expect(decisions).toEqual(['restart']);
+  });
+
+  it('an instance asks again if the reread finds other values', () => {
+    drain();
+    change({ index: 3 });
+    expect([finishReread, cluster.openAsk?.ask.index, decisions]).toEqual([undefined, 3, []]);
+  });
+
+  it('an instance that cannot reread serves on and gives its turn back, until it can', () => {
+    drain();
+    for (let attempts = 0; attempts < 3; attempts += 1) {
+      finishReread?.('no node');
+      cluster.acknowledge();
+      clock.advance(60_000);
+    }
+    expect([taker.isReady, sentResults(), cluster.openAsk, decisions]).toEqual([true, ['skipped'], undefined, []]);
+    finishReread?.(undefined);
+    clock.advance(1);
+    expect(cluster.openAsk?.ask.keys).toEqual(['env']);
+  });
+
+  it('an instance that cannot reread still drops a withdrawn candidate', () => {
+    drain({ dropsCandidate: true });
+    finishReread?.('no node');
+    expect(decisions).toEqual(['restart']);
+  });
 });
 
 describe('without a reachable node', () => {

@@ -4,11 +4,13 @@
 //   ask is the request for one. See turn-messages.ts.
 // - To drain is to report "not ready" for a while before a restart, so that the load balancer stops sending requests.
 // - A candidate is a value that a rollout is trying. To drop one is to restart without it after it has been withdrawn.
+// - To reread is to confirm the values of all projects. A turn comes from the first project, and the stream of another
+//   may have missed the fix of a bad value.
 // - A probe is one check by the agent of whether the service is live, and whether it is ready.
 //
-// With turns, a serving instance asks for one, drains, restarts, and reports the result. One that is live but not ready
-// asks too, because it may be about to serve. One that is down restarts immediately, because it cannot make its app
-// less available. Without turns, each waits for a random delay.
+// With turns, a serving instance asks for one, drains, rereads, restarts, and reports the result. One that is live but
+// not ready asks too, because it may be about to serve. One that is down restarts immediately, because it cannot make
+// its app less available. Without turns, each waits for a random delay.
 // All methods are synchronous and run on the agent's event loop. Times are from the monotonic `clock.now()`.
 import type { Clock } from '../../../../../libs/client/src/connect';
 import type { AgentLog } from '../agent-log';
@@ -36,6 +38,11 @@ export interface TurnDependencies {
   readonly log: Pick<AgentLog, 'info' | 'warnIfNew'>;
   /** Compares the latest values with the running ones. `keys` is empty if they are equal. */
   readonly describeRestart: () => NeededRestart;
+  /**
+   * Rereads the values, and returns a function that cancels this. If they have changed, `requestRestart` is called in
+   * place of `onDone`. Omit it if the values cannot be stale.
+   */
+  readonly reread?: (onDone: (error: string | undefined) => void) => () => void;
   /** Called once with the decision, however often `requestRestart` was called while the decision was open. */
   readonly onDecision: (decision: RestartDecision) => void;
 }
@@ -57,6 +64,10 @@ type Phase =
   | 'spreading'
   /** The turn has been granted or the delay has passed, and the restart follows when the drain ends. */
   | 'granted'
+  /** The drain has ended, and the restart follows if a reread confirms the values. */
+  | 'rereading'
+  /** A reread has failed, and the turn has been given back. The agent asks again once one succeeds. */
+  | 'unconfirmed'
   /** The restart or reload is running. */
   | 'restarting';
 
@@ -75,6 +86,7 @@ interface Start {
  * duration. About a tenth of the instances that drop it are then down at the same time.
  */
 const dropSpreadFactor = 10;
+const rereadRetryMs = 5_000;
 
 export class TurnTaker {
   readonly #outbox: TurnOutbox;
@@ -96,6 +108,11 @@ export class TurnTaker {
   #cancelDrain: (() => void) | undefined;
   #cancelSpread: (() => void) | undefined;
   #cancelDropDelay: (() => void) | undefined;
+  /** Cancels a reread, or the delay before the next one. */
+  #cancelReread: (() => void) | undefined;
+  /** Whether the last reread has failed. */
+  #isUnconfirmed = false;
+  #hasDrained = false;
 
   constructor(
     private readonly options: TurnOptions,
@@ -106,7 +123,7 @@ export class TurnTaker {
 
   /** Whether a balancer should send requests to the service. */
   get isReady(): boolean {
-    const isDraining = this.#cancelDrain !== undefined;
+    const isDraining = this.#cancelDrain !== undefined || (this.#phase === 'rereading' && this.#hasDrained);
     return this.canServe && !isDraining;
   }
 
@@ -132,11 +149,13 @@ export class TurnTaker {
     const { keys, dropsCandidate } = this.deps.describeRestart();
     if (!dropsCandidate) this.#resetDropDelay();
     if (keys.length === 0) return this.#skip();
+    this.#cancelReread?.();
     const { maxUnavailable } = this.options;
     // `#setHealth` calls this method again once the probes show whether the service is serving.
     if (this.#health === 'unknown') this.#phase = 'undecided';
     else if (maxUnavailable === undefined) this.#spread();
     else if (this.#health === 'down') this.#restart();
+    else if (this.#isUnconfirmed && !this.#restartsUnconfirmed) this.#waitForConfirmation();
     else this.#ask(keys, maxUnavailable);
   }
 
@@ -328,14 +347,43 @@ export class TurnTaker {
   #grant({ drains }: { readonly drains: boolean }): void {
     const { drainMs } = this.options;
     // A service that is not serving gets no traffic, so it has nothing to drain.
-    if (!drains || drainMs === 0 || this.#health !== 'serving') return this.#restart();
+    if (!drains || drainMs === 0 || this.#health !== 'serving') return this.#rereadAndRestart({ hasDrained: false });
     this.#phase = 'granted';
     if (this.#cancelDrain) return;
     this.deps.log.info(`Draining for ${formatSeconds(drainMs)}.`);
     this.#cancelDrain = this.deps.clock.after(drainMs, () => {
       this.#cancelDrain = undefined;
       // If the values changed during the drain, the agent is asking again, and the service takes traffic meanwhile.
-      if (this.#phase === 'granted') this.#restart();
+      if (this.#phase === 'granted') this.#rereadAndRestart({ hasDrained: true });
+    });
+  }
+
+  /** A service that is not serving has nothing to lose, and a withdrawn candidate may be harmful. */
+  get #restartsUnconfirmed(): boolean {
+    return this.#health !== 'serving' || this.deps.describeRestart().dropsCandidate;
+  }
+
+  #rereadAndRestart({ hasDrained }: { readonly hasDrained: boolean }): void {
+    const { reread } = this.deps;
+    // A restart without a turn either needs no node, or has found none.
+    if (!reread || !this.#takesTurns || this.#isDropOverdue) return this.#restart();
+    this.#phase = 'rereading';
+    this.#hasDrained = hasDrained;
+    this.#cancelReread = reread((error) => {
+      if (error === undefined || this.#restartsUnconfirmed) return this.#restart();
+      this.deps.log.warnIfNew('turns', [`Gave the turn back, and the service keeps running. ${error}`]);
+      this.#isUnconfirmed = true;
+      this.giveBackTurn();
+      this.#waitForConfirmation();
+    });
+  }
+
+  /** Asking before a reread succeeds would drain the service again and again, and keep others from their turns. */
+  #waitForConfirmation(): void {
+    this.#phase = 'unconfirmed';
+    this.#cancelReread = this.deps.reread?.((error) => {
+      this.#isUnconfirmed = error !== undefined;
+      this.#cancelReread = this.deps.clock.after(this.#isUnconfirmed ? rereadRetryMs : 0, () => this.requestRestart());
     });
   }
 
@@ -359,6 +407,8 @@ export class TurnTaker {
     this.#cancelDrain?.();
     this.#cancelDrain = undefined;
     this.#cancelSpread?.();
+    this.#cancelReread?.();
+    this.#isUnconfirmed = false;
     this.#resetDropDelay();
     // An empty list clears the last warning, so that it is logged again if it recurs.
     this.deps.log.warnIfNew('turns', []);
