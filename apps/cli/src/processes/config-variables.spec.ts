@@ -9,6 +9,33 @@ it('omits the variables that must keep their values, even empty ones', () => {
   expect(overridden).toEqual(['web#/DB_HOST', 'web#/EMPTY', 'web#/JAVA_OPTS']);
 });
 
+describe.each([
+  ['10.96.0.12', 'tcp://10.96.0.12:6379'],
+  ['fd00::c', 'tcp://[fd00::c]:6379'],
+])('the variables of a Kubernetes Service at %s', (address, url) => {
+  const links = {
+    REDIS_SERVICE_HOST: address,
+    REDIS_SERVICE_PORT: '6379',
+    REDIS_SERVICE_PORT_MAIN: '6379',
+    REDIS_PORT: url,
+    REDIS_PORT_6379_TCP: url,
+    REDIS_PORT_6379_TCP_PROTO: 'tcp',
+    REDIS_PORT_6379_TCP_PORT: '6379',
+    REDIS_PORT_6379_TCP_ADDR: address,
+  };
+
+  it('do not win over a config', () => {
+    const content = Object.fromEntries(Object.keys(links).map((name) => [name, 'config']));
+    expect(toConfigVariables([{ key: 'web', content }], [], links).variables).toEqual(content);
+  });
+
+  it('win if the pod sets them to other values, as do other variables with such values', () => {
+    const own = { REDIS_PORT: '6380', REDIS_SERVICE_HOST: 'redis.internal', REDIS_HOST: address, CACHE_PORT: url };
+    const content = Object.fromEntries(Object.keys(own).map((name) => [name, 'config']));
+    expect(toConfigVariables([{ key: 'web', content }], [], { ...links, ...own }).variables).toEqual({});
+  });
+});
+
 it('passes lists and objects as JSON', () => {
   const configs = [
     { key: 'web', content: { HOSTS: ['a', 'b'], LIMITS: { burst: 5 } } },

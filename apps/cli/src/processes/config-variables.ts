@@ -1,6 +1,7 @@
 import { isJsonObject, setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { toEnvVariables } from '../files/env-variables';
+import { isServiceLink } from './service-links';
 import { isUnsafeVariable } from './unsafe-variables';
 
 /**
@@ -47,7 +48,7 @@ export function toConfigVariables(
     const converted = toEnvVariables(isJsonObject(content) ? content : { [key]: content });
     invalidNames.push(...converted.invalidNames.map((name) => `${key}#/${name}`));
     for (const [name, text] of Object.entries(converted.texts)) {
-      if (Object.hasOwn(keptVariables, name)) {
+      if (Object.hasOwn(keptVariables, name) && !isServiceLink(name, keptVariables)) {
         overridden.push(`${key}#/${name}`);
         continue;
       }

@@ -1,4 +1,5 @@
-import { forwardedSignals } from '../terminal/signals';
+import { forwardedSignals, toShellExitCode } from '../terminal/signals';
+import { handlesSignal } from './process-table';
 import { findInitShell } from './shell';
 
 /**
@@ -13,15 +14,17 @@ const variablesChangedByShell = ['_', 'IFS', 'LINENO', 'OLDPWD', 'OPTIND', 'PPID
  * the shell, including orphans, but returns early after a trap, so it runs in a loop. If the command exits during a
  * trap, only the final `wait` gets its status; otherwise the final `wait` may fail with 127, which is ignored. A
  * background job needs stdin passed explicitly.
+ *
+ * Images link their log files to `/proc/1/fd/2`. While the command runs, the shell must therefore not redirect its own
+ * standard error, even for one built-in, so only subshells do.
  */
 const initScript = `exec 3<&0
 "$@" <&3 3<&- &
 for cg_signal in ${forwardedSignals.map((signal) => signal.slice('SIG'.length)).join(' ')}; do
-  trap "kill -s $cg_signal $! 2>/dev/null" $cg_signal
+  trap "(kill -s $cg_signal $! 2>/dev/null)" $cg_signal
 done
-exec 2>/dev/null
-while wait $!; cg_code=$?; kill -0 $!; do :; done
-wait $!; cg_last=$?
+while wait $!; cg_code=$?; (kill -0 $! 2>/dev/null); do :; done
+wait $! 2>/dev/null; cg_last=$?
 [ $cg_last = 127 ] || cg_code=$cg_last
 exit $cg_code`;
 
@@ -35,10 +38,10 @@ type Execve = (file: string, args: readonly string[], env: NodeJS.ProcessEnv) =>
 export function runUnderInit(): void {
   restoreVariables();
   const { execve } = process as { execve?: Execve };
-  if (process.pid !== 1 || !execve) return;
+  if (process.pid !== 1) return;
   // A failed `execve` would abort the process.
   const shell = findInitShell();
-  if (shell === undefined) return;
+  if (!execve || shell === undefined) return exitOnLostSignal();
   const { execPath, execArgv, argv, env } = process;
   const nonShellNames = Object.keys(env).filter((name) => !/^[A-Za-z_]\w*$/.test(name));
   const saved = Object.fromEntries(
@@ -47,10 +50,19 @@ export function runUnderInit(): void {
   // In the standalone build, argv[1] repeats the executable's path instead of naming a script.
   const isStandalone = process.getBuiltinModule('node:sea').isSea();
   const command = [execPath, ...execArgv, ...argv.slice(isStandalone ? 2 : 1)];
-  execve(shell, ['sh', '-c', initScript, 'cg-init', ...command], {
-    ...env,
-    [savedEnvVariable]: JSON.stringify(saved),
-  });
+  const shellEnv = { ...env, [savedEnvVariable]: JSON.stringify(saved) };
+  exitOnLostSignal();
+  execve(shell, ['sh', '-c', initScript, 'cg-init', ...command], shellEnv);
+}
+
+/**
+ * Exits if a stop signal has arrived while Node was loading. Node handles SIGTERM and SIGINT by removing that handler
+ * and raising the signal again, which the kernel ignores for PID 1. The missing handler is the only trace of it.
+ */
+function exitOnLostSignal(): void {
+  const [lost, ...others] = (['SIGTERM', 'SIGINT'] as const).filter((signal) => !handlesSignal(process.pid, signal));
+  // If both are missing, this build of Node may have installed neither.
+  if (lost !== undefined && others.length === 0) process.exit(toShellExitCode(null, lost));
 }
 
 /** Returns a warning if `cg` is still PID 1 after `runUnderInit`. */

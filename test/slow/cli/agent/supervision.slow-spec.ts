@@ -292,6 +292,25 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       expect(cg.err).not.toMatch(/warning|debugger/i);
     });
 
+    itUnless(
+      withoutExecve,
+      "logs that the command writes to the standard error of PID 1 reach the container's",
+      async () => {
+        // A container runtime provides a pipe or a file. Node provides a socket, which cannot be opened through /proc.
+        const withLogFile = ['sh', '-c', 'exec "$@" 2>>log', 'sh', ...asPid1];
+        const cg = Supervisor.start(shell, [...agentArgs, ...script('echo linked >> /proc/1/fd/2')], withLogFile);
+        expect(await cg.exited).toBe(0);
+        expect(shell.read('log')).toContain('\nlinked\n');
+      },
+    );
+
+    it('a SIGTERM that arrives while Node loads keeps the service from starting', async () => {
+      shell.write('early-signal.cjs', "if (process.pid === 1) process.kill(1, 'SIGTERM');");
+      const launcher = ['env', 'NODE_OPTIONS=--require ./early-signal.cjs', ...asPid1];
+      const cg = Supervisor.start(shell, [...agentArgs, ...script('echo started')], launcher);
+      expect([await cg.exited, cg.out]).toEqual([143, '']);
+    });
+
     it('cg run passes through stdin, the exact environment and the exit code', async () => {
       const print = `process.stdin.pipe(process.stdout); console.log(JSON.stringify(process.env)); process.exitCode = 7`;
       const environmentOf = async (launcher: readonly string[]): Promise<unknown> => {
