@@ -114,8 +114,10 @@ export const dayMutants: readonly DayMutant[] = [
     'stops that outlast an edit',
     { setup: 'agent', firstSeed: 1 },
     'delivery/turns/rule/turn.rules',
-    'changes.some(isWithdrawn) && hasStartedWith(app.round, changes.filter(isPublished))',
-    'changes.some((change) => !current.isCurrent(change))',
+    'const round = withoutReplacedOutage(',
+    `const kept = app.turns.filter(({ stop, changes }) => !stop || changes.every((change) => current.isCurrent(change)));
+     if (kept.length < app.turns.length) return { ...app, turns: kept };
+     const round = withoutReplacedOutage(`,
   ),
   without(
     'a ready instance beside the spare turn',

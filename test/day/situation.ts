@@ -64,12 +64,10 @@ export class Situation {
     return edits.some((edit) => this.isBad(edit)) || this.statements?.restarts?.state === 'stopped';
   }
 
-  /** Whether the restarts wait for an instance that has failed or vanished in its turn, and no longer exists. */
+  /** Whether the restarts have stopped for an instance that has failed or vanished in its turn, and no longer exists. */
   get needsManualStart(): boolean {
-    const { stop, blockers = [] } = this.statements?.restarts ?? {};
-    const failed = blockers.filter(({ reason }) => reason === 'failed');
-    const holders = stop && stop.kind !== 'worse' ? [stop, ...failed] : failed;
-    return holders.some(({ instance }) => !this.fleet.has(instance));
+    const stop = this.statements?.restarts?.stop;
+    return stop !== undefined && stop.kind !== 'worse' && !this.fleet.has(stop.instance);
   }
 
   /** The configs that no rollout locks. */

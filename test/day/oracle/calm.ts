@@ -4,7 +4,7 @@ import { formatTime, takesTurns } from '../history';
 import type { Announcement } from '../world';
 import type { Finding } from './finding';
 import { findBlames, hasAlarm } from './outages';
-import { listRemovals, removalWaitMs, removedInTurn } from './restart-times';
+import { countAwaitedRemoved, listRemovals, removalWaitMs, removedInTurn } from './restart-times';
 import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
@@ -75,7 +75,8 @@ export function checkCounts(day: Timeline): readonly Finding[] {
   const mayCountUntil = (run: Run): number =>
     countingMs + (run.endedBy === 'stop' ? run.to : (run.next?.from ?? run.to + 60_000));
   const removals = listRemovals(day);
-  const describeMiscount = ({ at, instanceCount, restarts }: TimedStatements): string | undefined => {
+  const describeMiscount = (statements: TimedStatements): string | undefined => {
+    const { at, instanceCount, restarts } = statements;
     if (day.isAfterLeaderChange(at)) return undefined;
     const min = day.runs.filter(({ readyAt, to }) => readyAt <= at - countingMs && at < to).length;
     if (instanceCount === min && !restarts) return undefined;
@@ -84,10 +85,9 @@ export function checkCounts(day: Timeline): readonly Finding[] {
     ).size;
     const truth = min === max ? `${min}` : `${min} to ${max}`;
     if (instanceCount < min || instanceCount > max) return `${instanceCount} were connected, of ${truth} instances`;
-    // The restarts still wait for an instance that was removed in its turn.
-    const awaitedCount = removals.filter(
-      (removedAt) => removedAt <= at && at < removedAt + removalWaitMs + countingMs,
-    ).length;
+    // The restarts still wait for an instance that was removed in its turn, and a stop does so indefinitely.
+    const recent = removals.filter((removedAt) => removedAt <= at && at < removedAt + removalWaitMs + countingMs);
+    const awaitedCount = Math.max(recent.length, countAwaitedRemoved(day, statements));
     return restarts && restarts.totalCount > max + awaitedCount
       ? `"${restarts.text}", of ${truth} instances`
       : undefined;

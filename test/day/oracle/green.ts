@@ -3,6 +3,7 @@
 import { formatSeconds, formatTime } from '../history';
 import type { Finding } from './finding';
 import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
+import { countAwaitedRemoved, listBackOffs, removedInTurn } from './restart-times';
 import { areEqual, editsAt, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
 
@@ -56,6 +57,9 @@ function findExemption(day: Timeline, statements: TimedStatements): string | und
   const { at } = statements;
   const breaksStart = day.publishedAt(at).some((edit) => day.effectOf(edit) === 'breaks-start');
   if (breaksStart && statements.restarts?.state === 'stopped') return 'the published values still break the start';
+  if (countAwaitedRemoved(day, statements) > 0) return removedInTurn;
+  const isBackedOff = listBackOffs(day).some(({ from, to }) => from <= at && at < to + day.plan.startMs + reportingMs);
+  if (isBackedOff && statements.restarts?.stop?.kind === 'gone') return 'a back-off keeps a holder down';
   if (mayKeepHaltedCandidate(day, at)) return 'an instance may still run a halted candidate';
   if (areNewestValuesStarting(day, at)) return 'all instances with the newest values are starting';
   const hasRestarted = day.runs.some(({ to }) => at - recoveryMs < to && to < at);

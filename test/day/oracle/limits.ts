@@ -13,6 +13,7 @@ import type { Period, Timeline } from './timeline';
 /** A time in which these edits, which break the start, were published or were a rollout's candidate. */
 interface Episode extends Period {
   readonly edits: Edits;
+  readonly isStaged?: true;
 }
 
 export function checkLimits(day: Timeline): readonly Finding[] {
@@ -60,14 +61,18 @@ function isProvenRecovery(day: Timeline, { run, from: at }: Turn): boolean {
 
 /** Any candidate may be the fix of a failed start, and any change may be the fix of failing requests. */
 function isSpare(day: Timeline, availability: Availability, turn: Turn): boolean {
-  const unavailable = availability.listUnavailable(turn);
-  if (unavailable.length !== 1) return false;
   const at = turn.from;
-  const hasFailed = day.failedStarts.some(
-    ({ instance, from, to }) => instance === unavailable[0] && from <= at && at < to,
+  const unavailable = availability.listUnavailable(turn);
+  const failed = day.failedStarts.filter(({ from, to }) => from <= at && at < to).map(({ instance }) => instance);
+  // The end of a rollout is seen only at the next observation.
+  const hasCandidate = day.rollouts.some(
+    ({ from, to, publish }) =>
+      from <= at && (at + reportMs < to || (at < to && turn.run.next && hasLoaded(turn.run.next, publish.edit))),
   );
-  const hasCandidate = day.rollouts.some(({ from, to }) => from <= at && at < to);
-  return (hasFailed && hasCandidate) || wasFailingRequests(day, at);
+  // A stop outlasts the removal of its holder, and the holder's return with a candidate.
+  if (unavailable.length === 0) return hasCandidate;
+  if (unavailable.length > 1) return false;
+  return (hasCandidate && failed.includes(unavailable[0]!)) || wasFailingRequests(day, at);
 }
 
 function listEpisodes(day: Timeline): readonly Episode[] {
@@ -81,17 +86,24 @@ function listEpisodes(day: Timeline): readonly Episode[] {
     else if (open) published.push({ ...open, to: at });
   }
   const staged = day.rollouts.filter(({ publish }) => breaksStart(publish.edit));
-  return [...published, ...staged.map(({ from, to, publish }) => ({ from, to, edits: [publish.edit] }))];
+  return [
+    ...published,
+    ...staged.map(({ from, to, publish }) => ({ from, to, edits: [publish.edit], isStaged: true as const })),
+  ];
 }
 
-function checkEpisode(day: Timeline, availability: Availability, { from, to, edits }: Episode): Finding | undefined {
+function checkEpisode(
+  day: Timeline,
+  availability: Availability,
+  { from, to, edits, isStaged }: Episode,
+): Finding | undefined {
   const [check, at] = ['B bad values reach one ready instance', from] as const;
   const reached = availability.turns.filter(({ run: { next } }) => {
     if (!next || next.from < from || next.from > to + reportMs) return false;
     return editsAt(next, next.from).some((edit) => edits.includes(edit));
   });
   if (reached.length === 0) return undefined;
-  const counted = reached.filter((turn, position) => position === 0 || !isSpare(day, availability, turn));
+  const counted = reached.filter((turn, position) => position === 0 || isStaged || !isSpare(day, availability, turn));
   if (counted.length === 1) return { check, at };
   if (counted.every(({ run }) => run.to <= from + reportMs))
     return { check, at, exemption: 'several instances were already restarting' };

@@ -73,6 +73,10 @@ export const failsWithoutEdit = (day: Timeline, edit: EditName, { from, to }: Pe
 export const isWorse = ({ changes }: Statements): boolean => changes.some(({ state }) => state === 'worse');
 export const hasAlarm = (statements: Statements): boolean => isWorse(statements) || statements.home.state === 'failing';
 
+/** Returns the instances that the restarts report as failed or gone. */
+export const listFailedInstances = ({ restarts }: Statements): readonly string[] =>
+  (restarts?.blockers ?? []).filter(({ reason }) => reason === 'failed').map(({ instance }) => instance);
+
 /** Returns the indexes of the changes that the product calls likely causes of an ongoing failure. */
 export const likelyChangesOf = ({ changes }: Statements): readonly number[] =>
   changes.flatMap(({ state, index, suspects }) => (state === 'worse' ? [index, ...suspects] : []));

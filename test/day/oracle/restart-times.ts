@@ -1,6 +1,7 @@
 // The time that restarts in turns may take.
 import { supervisorDelayMs } from '../world';
-import type { Period, Timeline } from './timeline';
+import { listFailedInstances } from './outages';
+import type { Period, TimedStatements, Timeline } from './timeline';
 
 /** The default of `--unready-for`. */
 const drainMs = 10_000;
@@ -36,6 +37,10 @@ export function listBackOffs(day: Timeline): readonly Period[] {
 }
 
 export const removedInTurn = 'an instance was removed in its turn, or after a failed start';
+
+/** Counts the failed instances that the product still waits for, although an action has removed them. */
+export const countAwaitedRemoved = (day: Timeline, statements: TimedStatements): number =>
+  listFailedInstances(statements).filter((instance) => !day.isWanted(instance, statements.at)).length;
 
 /** Returns the times at which an action stopped an instance that was in a turn, or had yet to recover from one. */
 export const listRemovals = (day: Timeline): readonly number[] =>

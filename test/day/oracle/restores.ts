@@ -51,9 +51,10 @@ function checkEnd(day: Timeline, { at, outcome }: Step, restore: Change | undefi
 function restartMsOf(day: Timeline, culprits: Edits, at: number): number {
   const { setup, startMs } = day.plan;
   if (!takesTurns(setup)) return 0;
-  const affected = day.runs.filter(
-    (run) => run.to > at - 2 * supervisorDelayMs && culprits.some((edit) => hasLoaded(run, edit)),
-  );
+  const wanted = day.wantedRunsAt(at - 1);
+  const affected = day.runs
+    .filter((run) => run.to > at - 2 * supervisorDelayMs || wanted.includes(run))
+    .filter((run) => culprits.some((edit) => hasLoaded(run, edit)));
   const isStarting = affected.some(({ readyAt, to }) => readyAt > at && to > at);
   return (
     new Set(affected.map(({ instance }) => instance)).size * (startMs + supervisorDelayMs) + (isStarting ? startMs : 0)

@@ -1,6 +1,7 @@
 // Invariant 3: the culprit is always a suspect. A change that did 75 s of good work before the culprit arrived is never
 // likely.
 import { countsRequests, formatTime } from '../history';
+import type { Statements } from '../world';
 import { alarmMs } from './alarms';
 import type { Finding } from './finding';
 import {
@@ -8,15 +9,18 @@ import {
   findBlames,
   findHarm,
   hasAlarm,
+  isWorse,
   likelyChangesOf,
+  listFailedInstances,
   othersFailed,
   wasAlreadyFailing,
 } from './outages';
 import { within } from './timeline';
 import type { Change, Timeline } from './timeline';
 
-/** Home shows a stop immediately, and change health names its suspects within this time. */
-const namingMs = 10_000;
+/** Home shows a failed start immediately. That is no verdict of change health, which names the suspects. */
+const hasVerdict = (statements: Statements): boolean =>
+  isWorse(statements) || (hasAlarm(statements) && listFailedInstances(statements).length === 0);
 
 export function checkCulprits(day: Timeline): readonly Finding[] {
   const check = '3 the culprit is a suspect';
@@ -30,9 +34,9 @@ export function checkCulprits(day: Timeline): readonly Finding[] {
 
     // An alarm that is older than the harm is about something else, until the product has had time to judge the harm.
     const hadAlarm = within(day.statements, harm.from - 5_000, harm.from).some(hasAlarm);
-    const from = Math.max(change.at, hadAlarm ? day.deadline(harm.from, alarmMs) : harm.from + namingMs);
+    const from = Math.max(change.at, hadAlarm ? day.deadline(harm.from, alarmMs) : harm.from);
     const removedAt = day.changes.find(({ removed }) => removed.includes(edit))?.at ?? Infinity;
-    const alarms = within(day.statements, from, Math.min(harm.to, removedAt)).filter(hasAlarm);
+    const alarms = within(day.statements, from, Math.min(harm.to, removedAt)).filter(hasVerdict);
     if (alarms.length === 0) return [];
     const wrong = alarms.find((statements) => !likelyChangesOf(statements).includes(change.index));
     if (wrong && failsWithoutEdit(day, edit, { from: harm.from, to: wrong.at }))

@@ -27,18 +27,24 @@ function checkContainment(day: Timeline, change: Change, turns: readonly Turn[])
   if (day.effectOf(edit) !== 'fails-requests' || !countsRequests(day.plan.setup)) return undefined;
   // A change to a failing app is taken for a fix, which restarts half of the instances together.
   if (wasAlreadyFailing(day, at)) return { check, at, exemption: 'the app was already failing' };
-  const bad = turns.filter(({ run }) => run.next && hasLoaded(run.next, edit));
-  const reached = new Set(bad.map(({ instance }) => instance));
-  const alreadyDown = new Set(bad.filter(({ run }) => run.to <= at + reportMs).map(({ instance }) => instance));
-  if (reached.size > 1 && alreadyDown.size === reached.size)
+  const bad = turns.filter(({ run }) => run.next && hasLoaded(run.next, edit) && !hasLoaded(run, edit));
+  const firstTurns = bad.filter((turn) => turn === bad.find(({ instance }) => instance === turn.instance));
+  if (firstTurns.length <= 1) return { check, at };
+  if (firstTurns.every(({ run }) => run.to <= at + reportMs))
     return { check, at, exemption: 'several instances were already restarting' };
-  const candidates = day.rollouts.map(({ publish }) => publish).filter(({ key }) => key === day.keyOf(edit));
-  const isAttempt = ({ run }: Turn): boolean =>
-    candidates.some((candidate) => isCandidateOf(day, run.next!, candidate.edit));
-  const others = bad.filter(({ instance }) => instance !== bad[0]!.instance);
-  if (others.length > 0 && others.every(isAttempt))
-    return { check, at, exemption: 'a staged attempt at a fix still had the bad value' };
-  return { check, at, violation: reached.size > 1 ? `turns gave ${edit} to ${[...reached].join(', ')}` : undefined };
+  const exemptions = firstTurns.slice(1).map((turn) => findExemption(day, turn, edit));
+  if (exemptions.every(Boolean)) return { check, at, exemption: exemptions[0] };
+  return { check, at, violation: `turns gave ${edit} to ${firstTurns.map(({ instance }) => instance).join(', ')}` };
+}
+
+/** Returns why a further instance may get the bad edit in this turn. */
+function findExemption(day: Timeline, { instance, run, from }: Turn, edit: EditName): string | undefined {
+  const lastRequest = within(day.requests, run.readyAt, from + 1).findLast((request) => request.instance === instance);
+  if (lastRequest?.failure === 'sick' || lastRequest?.failure === 'incident') return 'the app was already failing';
+  const isAttempt = day.rollouts.some(
+    ({ publish }) => publish.key === day.keyOf(edit) && isCandidateOf(day, run.next!, publish.edit),
+  );
+  return isAttempt ? 'a staged attempt at a fix still had the bad value' : undefined;
 }
 
 const isCandidateOf = (day: Timeline, run: Run, edit: EditName): boolean =>

@@ -39,7 +39,13 @@ type Cleanup = () => unknown;
 /** The instances serve for this long before the day, so that the product knows their usual work. */
 const warmUpMs = 60_000;
 const startTimeoutMs = 600_000;
-const announcedEvents = ['health.worsened', 'health.recovered', 'restarts.stopped', 'rollout.halted'];
+const announcedEvents = [
+  'health.worsened',
+  'health.recovered',
+  'restarts.stopped',
+  'restarts.blocked',
+  'rollout.halted',
+];
 
 export const ruleCallsDirectoryOf = ({ directory }: RealOptions): string => join(directory, 'rule-calls');
 

@@ -129,11 +129,13 @@ export class StarterService extends SdkService {
   }
 
   async #step(): Promise<void> {
-    if (!this.#hasReportedHealthy && this.#isUnready) return;
-    if (!this.#hasReportedHealthy) await this.#report({ result: 'healthy' });
-    this.#hasReportedHealthy = true;
+    if (!this.#hasReportedHealthy && !this.#isUnready) {
+      await this.#report({ result: 'healthy' });
+      this.#hasReportedHealthy = true;
+    }
     const restart = this.#findRestart();
-    if (!restart) return this.#skipTurn();
+    // Before the service is healthy, a skip would end the turn in which this process was started.
+    if (!restart) return this.#hasReportedHealthy ? this.#skipTurn() : undefined;
     const response = await this.#ask(restart, askTimeoutMs);
     if (response.status === 'granted' && (await this.#isStillNeeded(restart))) await this.#useTurn(response.drain);
   }
