@@ -4,7 +4,6 @@ import { maxTurnsPerProject, recordTurns } from '../log/record-turns.command';
 import { currentValuesOf, loadTurns, toPayload } from '../log/stored-turns.rules';
 import type { AppName } from '../log/stored-turns.rules';
 import { restartTurns } from '../log/turns.table';
-import { findUnavailable } from '../rule/availability.rules';
 import type { Survey } from '../rule/availability.rules';
 import { findTroubledInstances } from '../rule/gate.rules';
 import type { AppWork } from '../rule/gate.rules';
@@ -15,7 +14,7 @@ import type { AppTurns, CurrentValues } from '../rule/turn.rules';
 /** An instance that waits for a turn on this node. */
 export interface Waiter {
   readonly instance: string;
-  /** Equal for waiters that get the same decision, unless one of them is unavailable or failing. */
+  /** Equal for waiters that get the same decision, unless one of them holds a turn or is failing. */
   readonly kind: string;
   /** Returns its ask, given the current values. */
   toAsk(work: AppWork, app: AppTurns): Ask;
@@ -139,12 +138,11 @@ export class TurnQueue {
     const maxTurns = app.turns.length + maxTurnsPerProject - projectTurnCount;
     const decisions: { waiter: Waiter; status: Decision['status']; ask: Ask }[] = [];
     const refusals = new Map<string, { status: Decision['status']; ask: Ask }>();
-    const unavailable = findUnavailable(app, conditions.survey.connected, conditions.now);
     const troubled = new Set(findTroubledInstances(conditions.work));
     let next = app;
     for (const waiter of this.#waiters) {
       const isHolder = holders.has(waiter.instance);
-      const kind = `${troubled.has(waiter.instance)} ${unavailable.has(waiter.instance)} ${waiter.kind}`;
+      const kind = `${troubled.has(waiter.instance)} ${waiter.kind}`;
       const refusal = refusals.get(kind);
       if (!isHolder && next.turns.length >= maxTurns) continue;
       if (!isHolder && refusal) {

@@ -118,6 +118,16 @@ it('stops the restarts if the holder of unproven values shuts down, and stays aw
   expect(app.holders).toEqual(['a gone']);
 });
 
+it('limits and drains agents that share their instance name', () => {
+  const ask = (client: string): string => app.ask('a', { client, maxUnavailable: '3' });
+  app.prove();
+  app.now += 3_000;
+  app.connected = [listed('a'), listed('a'), listed('a'), { ...listed('a'), unready: true }];
+  expect([ask('1'), app.drains]).toEqual(['granted', true]);
+  app.connected = [listed('a'), ...Array.from('123', () => ({ ...listed('a'), unready: true }))];
+  expect(ask('2')).toBe('waiting');
+});
+
 describe('the spare turn', () => {
   const alone = { maxUnavailable: '1' };
 

@@ -1,9 +1,10 @@
 // Finds the instances of an app that are unavailable, which the limit on restarts counts. The log knows the holders of
 // turns and the failed starts, and a survey of the nodes knows the connected instances. turn.rules.ts defines the terms.
 // Times are in milliseconds since the epoch.
+import { groupBy } from '../../../common/group-by';
 import type { RestartBlockerDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
-import type { AppTurns, InstanceTime, Round, Turn } from './turn.rules';
+import type { AppTurns, InstanceTime, Turn } from './turn.rules';
 
 /** The connected instances of one app that take turns. */
 export interface Survey {
@@ -13,7 +14,10 @@ export interface Survey {
   readonly isComplete: boolean;
 }
 
-export type Reason = 'restarting' | RestartBlockerDto['reason'];
+export interface Unavailable {
+  readonly instance: string;
+  readonly reason: 'restarting' | RestartBlockerDto['reason'];
+}
 
 /** A kubelet waits up to five minutes before it starts a container again. */
 export const maxAbsenceMs = 360_000;
@@ -29,25 +33,34 @@ export const namesOf = (items: readonly { readonly instance: string }[]): readon
 export const selectRecent = (times: readonly InstanceTime[] = [], maxAgeMs: number, now: number) =>
   times.filter(({ at }) => now - at < maxAgeMs);
 
-function findUnready({ recentFinishes }: Round, connected: Survey['connected'], now: number): readonly string[] {
-  const finished = namesOf(selectRecent(recentFinishes, surveyLagMs, now));
-  return namesOf(connected.filter(({ instance, unready }) => unready && !finished.includes(instance)));
-}
-
-function reasonOf({ stop, leftAt = Infinity }: Turn, now: number): Reason {
+function reasonOf({ stop, leftAt = Infinity }: Turn, now: number): Unavailable['reason'] {
   if (stop) return 'failed';
   return now - leftAt >= usualAbsenceMs ? 'left' : 'restarting';
 }
 
-/** Returns each unavailable instance with the most specific reason. */
+/**
+ * Returns each unavailable instance with its most specific reason. Agents on one host share their default name, so
+ * each turn and each unready process counts, unless a more specific entry with that name can stand for it.
+ */
 export function findUnavailable(
   { turns, round }: AppTurns,
   connected: Survey['connected'],
   now: number,
-): Map<string, Reason> {
-  const reasons = new Map<string, Reason>();
-  for (const instance of findUnready(round, connected, now)) reasons.set(instance, 'unready');
-  for (const { instance } of selectRecent(round.failedStarts, maxAbsenceMs, now)) reasons.set(instance, 'failed');
-  for (const turn of turns) reasons.set(turn.instance, reasonOf(turn, now));
-  return reasons;
+): readonly Unavailable[] {
+  const holders = turns.map((turn) => ({ instance: turn.instance, reason: reasonOf(turn, now) }));
+  const failed = selectRecent(round.failedStarts, maxAbsenceMs, now)
+    .filter(({ instance }) => turns.every((turn) => turn.instance !== instance))
+    .map(({ instance }) => ({ instance, reason: 'failed' as const }));
+  const explained = groupBy(
+    [...holders, ...failed, ...selectRecent(round.recentFinishes, surveyLagMs, now)],
+    ({ instance }) => instance,
+  );
+  const unreadyByName = groupBy(
+    connected.filter(({ unready }) => unready),
+    ({ instance }) => instance,
+  );
+  const unready = [...unreadyByName].flatMap(([instance, processes]) =>
+    processes.slice(explained.get(instance)?.length ?? 0).map(() => ({ instance, reason: 'unready' as const })),
+  );
+  return [...holders, ...failed, ...unready];
 }

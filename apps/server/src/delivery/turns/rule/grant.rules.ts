@@ -5,7 +5,7 @@
 // Here, a holder is the instance that has a turn, and a client is one of its processes. A turn is stopped if its
 // restart has failed. A round is the restarts for one change. turn.rules.ts defines these terms and the types.
 import { findUnavailable, namesOf } from './availability.rules';
-import type { Reason, Survey } from './availability.rules';
+import type { Survey, Unavailable } from './availability.rules';
 import { findHold, isAfterCause, isFailing, recordOutage, withoutEndedOutage } from './gate.rules';
 import type { AppWork, GateAsk } from './gate.rules';
 import {
@@ -116,11 +116,10 @@ function limitOf(app: AppTurns, ask: Ask, { connected }: Survey): number {
   return ask.isRecovery && isProven(app, ask) ? Math.max(limit, toInstanceCount('50%', instanceCount)) : limit;
 }
 
-/** `others` are the unavailable instances other than the asker. */
-function fitsLimit(app: AppTurns, ask: Ask, others: ReadonlyMap<string, Reason>, survey: Survey): boolean {
+function fitsLimit(app: AppTurns, ask: Ask, unavailable: readonly Unavailable[], survey: Survey): boolean {
   // An instance that is down starts with the latest values, so unproven ones wait until no turn is left.
   if (app.turns.length > 0 && !isProven(app, ask)) return false;
-  return ask.isUnready || others.size < limitOf(app, ask, survey);
+  return ask.isUnready || unavailable.length < limitOf(app, ask, survey);
 }
 
 /** Returns whether the ask may end a failure: it is for the fix of an outage, or for a candidate that replaces a stop's value. */
@@ -138,10 +137,10 @@ function isFix({ turns, round }: AppTurns, ask: Ask, work: AppWork): boolean {
 }
 
 /** A fix gets one turn beyond the limit, or despite a stop, so that a single failed instance cannot block it. */
-function hasSpareTurn(ask: Ask, others: ReadonlyMap<string, Reason>, { connected }: Survey): boolean {
-  const [reason] = others.values();
-  const hasOtherReady = connected.some(({ instance }) => instance !== ask.instance && !others.has(instance));
-  return others.size === 1 && reason !== 'restarting' && (hasOtherReady || ask.isUnready);
+function hasSpareTurn(ask: Ask, unavailable: readonly Unavailable[], { connected }: Survey): boolean {
+  const [failed] = unavailable;
+  if (!failed || unavailable.length > 1 || failed.reason === 'restarting') return false;
+  return connected.some(({ instance }) => instance !== ask.instance && instance !== failed.instance);
 }
 
 /**
@@ -149,7 +148,8 @@ function hasSpareTurn(ask: Ask, others: ReadonlyMap<string, Reason>, { connected
  * instance, because no other could take its requests.
  */
 export function needsDrain(ask: Ask, { survey, work }: Conditions): boolean {
-  const isOnlyInstance = survey.isComplete && survey.connected.every(({ instance }) => instance === ask.instance);
+  const isOnlyInstance =
+    survey.isComplete && survey.connected.length === 1 && survey.connected[0]?.instance === ask.instance;
   const isUrgent = ask.isUndo || (ask.isRecovery && isFailing(work, ask.instance));
   return !isUrgent && !isOnlyInstance;
 }
@@ -159,14 +159,15 @@ export function needsDrain(ask: Ask, { survey, work }: Conditions): boolean {
  * turn's values (`returnedClient`). If its instance name differs, it must also ask for the same values.
  */
 function hasReplacedHolder(turn: Turn, ask: Ask): boolean {
-  if (turn.returnedClient !== ask.client) return false;
+  if (turn.returnedClient !== ask.client || hasReportedFailure(turn)) return false;
   return turn.instance === ask.instance || haveSameChanges(turn.changes, ask.changes);
 }
 
 /** Returns whether a holder that asks again continues with its turn. If not, it asks like any other instance. */
 function keepsTurn(turn: Turn, ask: Ask): boolean {
   // A holder that has failed may try again, also in a new process. Its stop stays until it is healthy.
-  if (hasReportedFailure(turn)) return turn.instance === ask.instance && turn.command === ask.command;
+  const hasReturned = turn.instance === ask.instance && turn.returnedClient === ask.client;
+  if (hasReportedFailure(turn)) return isSameClient(turn, ask) || hasReturned;
   return !turn.stop && isSameClient(turn, ask) && haveSameChanges(turn.changes, ask.changes);
 }
 
@@ -187,15 +188,14 @@ function openRound(previous: Round, changes: readonly Change[]): Round {
 }
 
 /** Notes that the restarts cannot continue by themselves, so that users learn which instances they wait for. */
-function recordBlock(app: AppTurns, others: ReadonlyMap<string, Reason>, now: number): AppTurns {
-  if (app.round.block || [...others.values()].includes('restarting')) return app;
+function recordBlock(app: AppTurns, unavailable: readonly Unavailable[], now: number): AppTurns {
+  if (app.round.block || unavailable.some(({ reason }) => reason === 'restarting')) return app;
   return { ...app, round: { ...app.round, block: { since: now } } };
 }
 
 /** Returns undefined if the instance may have a turn. `app` has no turn of that instance. */
 function findRefusal(app: AppTurns, ask: Ask, { survey, work, now }: Conditions): Decision | undefined {
-  const others = findUnavailable(app, survey.connected, now);
-  others.delete(ask.instance);
+  const unavailable = findUnavailable(app, survey.connected, now);
   const mayFix = isFix(app, ask, work);
   const isStopped = app.turns.some(({ stop }) => stop !== undefined);
   if (isStopped && !mayFix) return { status: 'stopped', app };
@@ -203,9 +203,11 @@ function findRefusal(app: AppTurns, ask: Ask, { survey, work, now }: Conditions)
   const hold = findHold(app, ask, work, now);
   if (hold) return { status: hold, app: hold === 'stopped' ? recordOutage(app, ask, work, now) : app };
 
-  if (mayFix && hasSpareTurn(ask, others, survey)) return undefined;
+  if (mayFix && hasSpareTurn(ask, unavailable, survey)) return undefined;
   if (isStopped) return { status: 'waiting', app };
-  return fitsLimit(app, ask, others, survey) ? undefined : { status: 'waiting', app: recordBlock(app, others, now) };
+  return fitsLimit(app, ask, unavailable, survey)
+    ? undefined
+    : { status: 'waiting', app: recordBlock(app, unavailable, now) };
 }
 
 function grant(app: AppTurns, ask: Ask, isRetry: boolean, { work, now }: Conditions): AppTurns {

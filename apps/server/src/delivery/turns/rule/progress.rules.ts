@@ -40,7 +40,7 @@ function countFinished({ finishedCount, finishedIndexes = [] }: Round, published
 
 /** Lists the instances that have failed or left. Those that are only not ready matter once they block a restart. */
 function findBlockers(app: AppTurns, connected: readonly ListedInstance[], now: number): readonly RestartBlockerDto[] {
-  return [...findUnavailable(app, connected, now)].flatMap(([instance, reason]) =>
+  return findUnavailable(app, connected, now).flatMap(({ instance, reason }) =>
     reason === 'restarting' || (reason === 'unready' && !app.round.block) ? [] : { instance, reason },
   );
 }

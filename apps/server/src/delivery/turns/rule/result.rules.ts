@@ -182,7 +182,7 @@ const findTrialIndex = (changes: readonly Change[]): Trial['index'] =>
 
 /** Notes a process that may have replaced the holder, but lacks its values. It gets the turn if it asks for one. */
 function noteReturnWithoutValues(app: AppTurns, turn: Turn, { client }: Start): AppTurns {
-  if (hasReportedFailure(turn) || turn.returnedClient === client) return app;
+  if (turn.returnedClient === client) return app;
   return replaceTurn(app, turn, { ...turn, returnedClient: client });
 }
 

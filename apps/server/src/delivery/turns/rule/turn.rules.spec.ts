@@ -96,7 +96,13 @@ describe('a failed restart', () => {
 
   it.each(['edit', 'undo', 'known-good'] as const)('is not released by a change of its config (%s)', (kind) => {
     app.publish('env');
-    expect([app.askAll('bcd', { kind }), app.ask('a', { kind, client: 'a2' })]).toEqual([[], 'granted']);
+    expect([app.askAll('bcd', { kind }), app.ask('a', { kind })]).toEqual([[], 'granted']);
+    expect(app.holders).toEqual(['a exit']);
+  });
+
+  it('lets a new process of the holder try again, but no other agent that shares its name', () => {
+    app.report('a', 'healthy', { ...oldValues, client: 'a2' });
+    expect([app.ask('a', { client: 'other' }), app.ask('a', { client: 'a2' })]).toEqual(['stopped', 'granted']);
     expect(app.holders).toEqual(['a exit']);
   });
 
