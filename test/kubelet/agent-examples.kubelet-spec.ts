@@ -89,6 +89,8 @@ describe('agent-restart.yaml with three pods', () => {
       await shop.waitUntilAllServe('edit-2', 3);
       expect(await shop.countStarts(failedPod, 'edit-2')).toBe(1);
       await shop.load.expectNoFailure(1_000);
+      // A restart without a drain can be so short that no request hits it.
+      expect(shop.pods.everUnready).toHaveLength(3);
     }));
 
   it('fails no request during kubectl rollout restart', () =>

@@ -35,7 +35,7 @@ describe('the chart', () => {
         const { code, out } = seen(await guardian.attempt('cluster', 'status'));
         return code === 0 && out.includes(lastNode);
       });
-      const load = await Load.start(namespace, `http://${release}:8080/v1/read/env`, apiKey);
+      const load = await Load.start(namespace, { service: release, path: '/v1/read/env', apiKey });
       await load.continueFor(5);
 
       await guardian.cg('cluster', 'remove', lastNode, '--yes');

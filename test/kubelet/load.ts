@@ -2,6 +2,12 @@ import { eventually } from '../support/common/eventually';
 import type { Namespace, ReadLines } from './namespace';
 import { settings, timeoutSeconds } from './settings';
 
+interface Target {
+  readonly service: string;
+  readonly path: string;
+  readonly apiKey?: string;
+}
+
 interface Outcome {
   readonly index: number;
   readonly sentAt: string;
@@ -22,8 +28,11 @@ export class Load {
   private constructor(private readonly readLines: ReadLines) {}
 
   /** Resolves once a request has succeeded, because kube-proxy needs a moment to route a new Service. */
-  static async start(namespace: Namespace, url: string, apiKey = ''): Promise<Load> {
-    await namespace.create(describePod(url, apiKey));
+  static async start(namespace: Namespace, { service, path, apiKey = '' }: Target): Promise<Load> {
+    // The Service's name would cost a DNS lookup for each request.
+    const output = '--output=jsonpath={.spec.clusterIP}:{.spec.ports[0].port}';
+    const address = await namespace.kubectl('get', 'service', service, output);
+    await namespace.create(describePod(`http://${address}${path}`, apiKey));
     await namespace.waitFor('pod/load', 'condition=Ready');
     const load = new Load(namespace.follow('logs', 'load', '--follow'));
     const first = await eventually((seen) => seen(load.outcomes).find(({ status }) => status === 200));

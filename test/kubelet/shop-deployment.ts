@@ -53,7 +53,8 @@ export class ShopDeployment {
     const objects = readExample(example, guardian.agentUrls, replicas);
     await namespace.create(describeApiKeySecret('shop', apiKey), service, ...objects);
     await namespace.waitFor('deployment/shop', `jsonpath={.status.readyReplicas}=${replicas}`);
-    const shop = new ShopDeployment(guardian, namespace, key, await Load.start(namespace, 'http://shop/'));
+    const load = await Load.start(namespace, { service: 'shop', path: '/' });
+    const shop = new ShopDeployment(guardian, namespace, key, load);
     await shop.waitUntilAllServe(initialSettings.GREETING, replicas);
     return shop;
   }
