@@ -23,6 +23,7 @@ import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withoutHaproxy } from './restarts/balanced-traffic';
 import { withRestartedProject } from './restarts/restarted-project';
 import type { RestartedProject } from './restarts/restarted-project';
+import { upgradeWithStops } from './restarts/upgraded-stops';
 import { engines } from './rollouts/engines';
 import { upgrade, waitForVersion } from './rollouts/mixed-builds';
 import { hangTimeoutMs } from './timeout';
@@ -214,6 +215,15 @@ describeUnless(withoutRelease(previousRelease), `a rolling upgrade from ${previo
           }
         },
         { entryOf: () => releasedServer, variables: { SECRETS_KEYS: secretsKeys } },
+      ),
+    3 * hangTimeoutMs,
+  );
+
+  it(
+    'keeps a stop of restarts, drops one that an edit had released, and gives turns to its agents and starters',
+    () =>
+      withCluster({ size: 1, entryOf: () => releasedServer }, (cluster) =>
+        upgradeWithStops(cluster, releasedFile('apps/cli/cg.js')),
       ),
     3 * hangTimeoutMs,
   );

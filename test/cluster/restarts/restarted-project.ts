@@ -84,12 +84,13 @@ export class RestartedProject {
     return (await this.cluster.admin.do('GET', `${this.path}/instances`)) as unknown as InstancesDto;
   }
 
-  /** Waits until the restarts have stopped, and the seven other instances wait for these configs. */
+  /** Waits until the restarts have stopped, and all other instances wait for these configs. */
   waitUntilStopped(keys = ['env']): Promise<Restarts> {
+    const count = this.app.instances.length - 1;
     return eventually(`the restarts for ${keys.join()} have stopped`, async (seen) => {
       const { items, restarts: [restarts] = [] } = seen(await this.listInstances());
       const waiting = items.filter(({ lost, unreadKeys }) => !lost && unreadKeys?.join() === keys.join());
-      return restarts?.state === 'stopped' && restarts.waitingCount === 7 && waiting.length >= 7 && restarts;
+      return restarts?.state === 'stopped' && restarts.waitingCount === count && waiting.length >= count && restarts;
     });
   }
 
@@ -102,8 +103,14 @@ export class RestartedProject {
       const settled = agents.filter(
         ({ lost, appliedIndex, problem }) => !lost && appliedIndex >= Number(modIndex) && problem === undefined,
       );
-      return restarts.length === 0 && settled.length === this.app.instances.length;
+      return restarts.every((entry) => this.#awaitsOnlyRemoved(entry)) && settled.length === this.app.instances.length;
     });
+  }
+
+  /** An instance whose start has failed is listed for six minutes, even if it has been replaced under a new name. */
+  #awaitsOnlyRemoved({ state, waitingCount, instances, blockers = [] }: Restarts): boolean {
+    const isIdle = state === 'restarting' && waitingCount === 0 && instances.length === 0;
+    return isIdle && blockers.every(({ instance }) => this.app.instances.every(({ name }) => name !== instance));
   }
 
   async #toUpdate(greeting: string, otherFields: object = {}): Promise<object> {

@@ -1,14 +1,12 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import type { AppInstance } from '../../support/cli/restarting-app';
 import { withCluster } from '../processes/cluster-of-processes';
 import { engines } from '../rollouts/engines';
 import { type RestartedProject, withRestartedProject } from './restarted-project';
 
-const drainMs = 10_000;
 const hasDrained = ({ agent }: AppInstance): boolean => agent.err.includes('Draining');
 
 describe.each(Object.entries(engines))('with %s', (_engine, withEngine) => {
-  it('a change that breaks the start stays at one instance until it is undone', () =>
+  it('a change that breaks the start stays at one instance, despite later edits, until it is undone', () =>
     withEngine(
       (cluster) =>
         withRestartedProject(cluster, 'shop', async (project) => {
@@ -17,15 +15,20 @@ describe.each(Object.entries(engines))('with %s', (_engine, withEngine) => {
           await project.waitUntilStopped();
           let failed = app.instance(app.listStarts()[0]);
 
+          /** The agent of the failed instance stays up, and starts its service again. */
           const expectOneInstanceDown = async (keys: string[]): Promise<void> => {
-            await project.waitUntilStopped(keys);
-            // No event shows that a second turn is not given, but its instance would have stopped after this time.
-            await wait(2 * drainMs);
-            expect(await project.waitUntilStopped(keys)).toMatchObject({ stop: { kind: 'exit', exitCode: 1 } });
+            const startCount = app.listStarts().length;
+            await app.waitUntil('the service has started again', () => app.listStarts().length > startCount);
+            const stop = { kind: 'exit', exitCode: 1 };
+            expect(await project.waitUntilStopped(keys)).toMatchObject({ stop, changes: [index] });
             const others = app.instances.filter((instance) => instance !== failed);
+            expect(others.filter(hasDrained)).toEqual([]);
             expect(await Promise.all(others.map((other) => app.readinessOf(other)))).toEqual(Array(7).fill(200));
             expect([app.fewestServing, app.greetings]).toEqual([7, Array(7).fill('hello')]);
           };
+          await expectOneInstanceDown(['env']);
+
+          await project.publish('broken', { HARMLESS: 'edit' });
           await expectOneInstanceDown(['env']);
 
           await project.createConfig('mail', { MAIL_HOST: 'mail.example.com' });
@@ -40,7 +43,7 @@ describe.each(Object.entries(engines))('with %s', (_engine, withEngine) => {
           failed = await app.replace(failed);
           await expectOneInstanceDown(['env', 'mail']);
 
-          // The unrelated change still needs its restarts, which continue after the undo.
+          // The later changes still need their restarts, which continue after the undo.
           await project.undo(index);
           await project.waitUntilSettled();
           expect(app.greetings).toEqual(Array(8).fill('hello'));
