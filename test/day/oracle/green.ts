@@ -56,7 +56,7 @@ function split({ from, to }: Period, times: readonly number[]): readonly Period[
 function findExemption(day: Timeline, statements: TimedStatements): string | undefined {
   const { at } = statements;
   const breaksStart = day.publishedAt(at).some((edit) => day.effectOf(edit) === 'breaks-start');
-  if (breaksStart && statements.restarts?.state === 'stopped') return 'the published values still break the start';
+  if (breaksStart && hasAlarm(statements)) return 'the published values still break the start';
   if (countAwaitedRemoved(day, statements) > 0) return removedInTurn;
   const isBackedOff = listBackOffs(day).some(({ from, to }) => from <= at && at < to + day.plan.startMs + reportingMs);
   if (isBackedOff && statements.restarts?.stop?.kind === 'gone') return 'a back-off keeps a holder down';
