@@ -34,7 +34,10 @@ function checkBlame(day: Timeline, { instance, from, to, firstRun }: FailedStart
     (other) => other.instance === instance && other.from < from && firstRun.from - other.to < reportMs,
   );
   if (!culprit || stops.length === 0 || continuesStop) return undefined;
-  const wrong = stops.find(({ restarts }) => !restarts!.changes.includes(culprit.index));
+  // The stop can begin later than the failure, as after a halt. Its advice matters only until the culprit is undone.
+  const wrong = within(stops, stops[0]!.at + reportMs, to)
+    .filter(({ at }) => day.publishedAt(at).some((edit) => culprit.added.includes(edit)))
+    .find(({ restarts }) => !restarts!.changes.includes(culprit.index));
   if (!wrong) return { check, at: from };
   if (wasSuperseded(day, culprit, firstRun.from))
     return { check, at: from, exemption: 'its config changed again before the first start' };

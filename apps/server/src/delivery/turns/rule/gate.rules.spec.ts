@@ -259,6 +259,21 @@ describe('an app that is worse after its first restart', () => {
     expect([app.ask('b'), app.ask('c', { candidates })]).toEqual(['stopped', 'granted']);
   });
 
+  it('continues after a recovery if a candidate of that config is older than the failing value', () => {
+    app = new App();
+    const candidates = app.startRollout();
+    app.ask('a', { candidates });
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    app.attempts.clear();
+    app.now += 60_000;
+    app.publish('env');
+    app.work = { provenIndex: 0, trouble: { state: 'worse', since: ++app.now }, failingInstances: ['a'] };
+    expect(app.ask('b')).toBe('stopped');
+    app.now += 60_000;
+    app.work = { provenIndex: 0, recoveredAt: app.now };
+    expect(app.ask('b')).toBe('granted');
+  });
+
   it('tries the values on one more instance after a recovery', () => {
     app.work = { provenIndex: 0, recoveredAt: ++app.now };
     expect(describeApp()?.state).toBe('restarting');

@@ -162,12 +162,13 @@ export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: nu
 
 /**
  * Ends the stop once the app has recovered. The failing instance may only have been removed, so the values need a new
- * trial on one instance. A recovery with a candidate in their place says nothing about them.
+ * trial on one instance. A recovery with a later candidate in their place says nothing about them.
  */
 export function withoutEndedOutage(app: AppTurns, { trouble, recoveredAt = 0 }: AppWork): AppTurns {
   const { outage, proven } = app.round;
   if (!outage || trouble || recoveredAt < outage.onsetAt) return app;
-  const isHidden = ({ key }: Change): boolean => proven.some((change) => change.key === key && !isPublished(change));
+  const isHidden = ({ key, index }: Change): boolean =>
+    proven.some((change) => change.key === key && !isPublished(change) && change.index > index);
   if (outage.changes.some(isHidden)) return app;
   const stillProven = proven.filter((change) => !outage.changes.some((other) => isSameChange(other, change)));
   return { ...app, round: { ...app.round, outage: undefined, proven: stillProven } };

@@ -6,8 +6,8 @@ import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from '../../instances/connections.rules';
 import { maxAbsenceMs } from './availability.rules';
 import type { Survey } from './availability.rules';
-import { hasStartedWith, replaceTurn, withoutTurn } from './turn.rules';
-import type { AppTurns, CurrentValues, Turn } from './turn.rules';
+import { hasStartedWith, isPublished, latestChangesOf, replaceTurn, withoutTurn } from './turn.rules';
+import type { AppTurns, Change, CurrentValues, Round, Turn } from './turn.rules';
 
 /**
  * - absent: no process of the holder's instance is connected.
@@ -17,7 +17,7 @@ import type { AppTurns, CurrentValues, Turn } from './turn.rules';
 type HolderState = 'absent' | 'restarting' | 'settled';
 
 /** A stop is `pointless` if its values have been replaced or its holder is gone, and it holds back no ready instance. */
-type StopState = 'needed' | 'pointless';
+type StopState = 'needed' | 'pointless' | 'settled';
 
 /** How long a holder may be absent or settled. A client needs 15 s to leave a dead node, and a few more to report. */
 const graceMs = 30_000;
@@ -39,13 +39,22 @@ function stateOf({ exits, changes }: Turn, processes: readonly ListedInstance[] 
 const hasAppliedAllValues = ({ appliedIndex, unreadKeys, problem }: ListedInstance): boolean =>
   appliedIndex > 0 && unreadKeys === undefined && problem === undefined;
 
-function stateOfStop(turn: Turn, { connected, isComplete }: Survey, current: CurrentValues): StopState {
-  const isReplaced = turn.changes.some((change) => !current.isCurrent(change));
-  const isGone = connected.every(({ instance }) => instance !== turn.instance);
+function stateOfStop(turn: Turn, round: Round, { connected, isComplete }: Survey, current: CurrentValues): StopState {
+  const isReplaced = (change: Change): boolean => !current.isCurrent(change);
+  const own = connected.filter(({ instance }) => instance === turn.instance);
+  // A holder that runs with a staged fix does not start again when that fix is published, and so reports no result.
+  const isBack = own.length > 0 && own.every((process) => !process.unready && hasAppliedAllValues(process));
+  if (isBack && latestChangesOf(turn).some(isReplaced)) return 'settled';
+
+  // The instances with a staged fix do not wait, but a halt would return them to the value that failed.
+  const hasStagedFix = round.proven.some(
+    (change) => !isPublished(change) && current.isCurrent(change) && turn.changes.some(({ key }) => key === change.key),
+  );
   const holdsBack = connected.some(
     ({ instance, unreadKeys, unready }) => unreadKeys && !unready && instance !== turn.instance,
   );
-  return (isReplaced || isGone) && isComplete && !holdsBack ? 'pointless' : 'needed';
+  if (hasStagedFix || holdsBack || !isComplete) return 'needed';
+  return turn.changes.some(isReplaced) || own.length === 0 ? 'pointless' : 'needed';
 }
 
 /**
@@ -61,7 +70,9 @@ export class HolderWatch {
     const byInstance = groupBy(survey.connected, ({ instance }) => instance);
     let next = app;
     for (const turn of app.turns) {
-      const state = turn.stop ? stateOfStop(turn, survey, current) : stateOf(turn, byInstance.get(turn.instance));
+      const state = turn.stop
+        ? stateOfStop(turn, app.round, survey, current)
+        : stateOf(turn, byInstance.get(turn.instance));
       const durationMs = this.#trackTimeInState(turn, state, now);
       next =
         state === 'needed'

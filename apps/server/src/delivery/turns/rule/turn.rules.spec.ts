@@ -106,6 +106,16 @@ describe('a failed restart', () => {
     expect(app.holders).toEqual(['a exit']);
   });
 
+  it('also names a change of another config that the holder picked up after its ask', () => {
+    app = new App();
+    app.ask('a');
+    app.publish('other');
+    app.report('a', 'failed');
+    const connected = [listed('b', ['env', 'other'])];
+    app.watch(2, connected);
+    expect(app.describe(connected)).toMatchObject({ state: 'stopped', changes: [11, 10] });
+  });
+
   it('waits for the holder to try a later edit, and keeps naming the first change if that fails too', () => {
     const connected = [listed('b', ['env'])];
     app.publish('env');
@@ -150,8 +160,28 @@ describe('a failed restart', () => {
     expect(app.ask('b')).toBe('stopped');
   });
 
+  it('ends when the staged fix that its holder runs with is published, although another instance waits', () => {
+    const candidates = app.startRollout();
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    const connected = [listed('a'), listed('b', ['env'])];
+    app.watch(30, connected);
+    expect(app.holders).toEqual(['a exit']);
+    app.attempts.clear();
+    app.publish('env');
+    app.watch(30, connected);
+    expect(app.holders).toEqual([]);
+  });
+
+  it('stays while a staged fix keeps the other instances from waiting', () => {
+    const candidates = app.startRollout();
+    app.ask('b', { candidates });
+    app.report('b', 'healthy', { values: { index: app.index, candidates } });
+    app.watch(30, [listed('b')]);
+    expect(app.holders).toEqual(['a exit']);
+  });
+
   it.each([
-    ['ends if its values are replaced', true, [listed('a'), listed('b')], true, []],
+    ['ends if its values are replaced', true, [{ ...listed('a'), unready: true }, listed('b')], true, []],
     ['ends if its holder is gone', false, [listed('b')], true, []],
     ['ends if only an unready instance waits', true, [{ ...listed('b', ['env']), unready: true }], true, []],
     ['stays while its holder fails with the current values', false, [listed('a'), listed('b')], true, ['a exit']],
