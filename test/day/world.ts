@@ -205,8 +205,11 @@ export interface ChangeStatement {
 export interface RestartsStatement {
   readonly state: 'restarting' | 'stopped';
   readonly changes: readonly number[];
+  readonly laterChanges?: readonly number[];
   readonly doneCount: number;
   readonly totalCount: number;
+  /** The instances that are in a turn. */
+  readonly instances?: readonly string[];
   readonly stop?: { readonly instance: string; readonly kind: string };
   readonly blockers?: readonly { readonly instance: string; readonly reason: 'unready' | 'failed' | 'left' }[];
   readonly text: string;

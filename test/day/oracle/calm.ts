@@ -4,7 +4,14 @@ import { formatTime, takesTurns } from '../history';
 import type { Announcement } from '../world';
 import type { Finding } from './finding';
 import { findBlames, hasAlarm } from './outages';
-import { countAwaitedRemoved, listRemovals, removalWaitMs, removedInTurn } from './restart-times';
+import {
+  countAwaitedRemoved,
+  followsStopWhileStarting,
+  listRemovals,
+  removalWaitMs,
+  removedInTurn,
+  stoppedWhileStarting,
+} from './restart-times';
 import { findArrival } from './suspects';
 import { hasLoaded, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
@@ -30,6 +37,7 @@ export function checkOperations(day: Timeline): readonly Finding[] {
     const alarm = alarms.find((it) => alarmTypes.includes(it.type) && !announcesOverwrite(day, it));
     if (hasReason(day, alarm?.at ?? at)) return [];
     if (alarm && followsRemoval(day, alarm)) return { check, at, exemption: removedInTurn };
+    if (alarm && followsStopWhileStarting(day, alarm.at)) return { check, at, exemption: stoppedWhileStarting };
     if (alarm && hadColdOutage(day, alarm.at)) return { check, at, exemption: coldOutage };
     if (alarm && wasStoppedAfterChange(day, alarm.at)) return { check, at, exemption: stopAfterChange };
     return { check, at, violation: alarm && `${alarm.type} at ${formatTime(alarm.at)} followed ${action.kind}` };
@@ -138,6 +146,7 @@ function judgeBlame(day: Timeline, blame: string, untested: Period, blamedAt: nu
   if (blamedAt === undefined) return { check, at: untested.from };
   if (day.hasTrouble(untested.from, Math.min(untested.to, blamedAt)))
     return { check, at: blamedAt, exemption: 'something else failed before the change was proven' };
+  if (followsStopWhileStarting(day, blamedAt)) return { check, at: blamedAt, exemption: stoppedWhileStarting };
   if (hadColdOutage(day, blamedAt)) return { check, at: blamedAt, exemption: coldOutage };
   return { check, at: blamedAt, violation: blame };
 }

@@ -3,7 +3,13 @@
 import { formatSeconds, formatTime } from '../history';
 import type { Finding } from './finding';
 import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
-import { countAwaitedRemoved, listBackOffs, removedInTurn } from './restart-times';
+import {
+  countAwaitedRemoved,
+  followsStopWhileStarting,
+  listBackOffs,
+  removedInTurn,
+  stoppedWhileStarting,
+} from './restart-times';
 import { areEqual, editsAt, within } from './timeline';
 import type { Period, Rollout, Run, TimedStatements, Timeline } from './timeline';
 
@@ -58,6 +64,7 @@ function findExemption(day: Timeline, statements: TimedStatements): string | und
   const breaksStart = day.publishedAt(at).some((edit) => day.effectOf(edit) === 'breaks-start');
   if (breaksStart && hasAlarm(statements)) return 'the published values still break the start';
   if (countAwaitedRemoved(day, statements) > 0) return removedInTurn;
+  if (followsStopWhileStarting(day, at)) return stoppedWhileStarting;
   const isBackedOff = listBackOffs(day).some(({ from, to }) => from <= at && at < to + day.plan.startMs + reportingMs);
   if (isBackedOff && statements.restarts?.stop?.kind === 'gone') return 'a back-off keeps a holder down';
   if (mayKeepHaltedCandidate(day, at)) return 'an instance may still run a halted candidate';

@@ -103,7 +103,9 @@ function checkEpisode(
     return editsAt(next, next.from).some((edit) => edits.includes(edit));
   });
   if (reached.length === 0) return undefined;
-  const counted = reached.filter((turn, position) => position === 0 || isStaged || !isSpare(day, availability, turn));
+  const counted = reached
+    .filter((turn) => turn === reached.find(({ instance }) => instance === turn.instance))
+    .filter((turn, position) => position === 0 || isStaged || !isSpare(day, availability, turn));
   if (counted.length === 1) return { check, at };
   if (counted.every(({ run }) => run.to <= from + reportMs))
     return { check, at, exemption: 'several instances were already restarting' };

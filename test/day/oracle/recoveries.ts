@@ -3,7 +3,7 @@ import { formatSeconds, formatTime } from '../history';
 import type { Edits } from '../world';
 import type { Finding } from './finding';
 import { findInstanceOutages, hasAlarm, recoveryMs } from './outages';
-import { countAwaitedRemoved, removedInTurn } from './restart-times';
+import { countAwaitedRemoved, followsStopWhileStarting, removedInTurn, stoppedWhileStarting } from './restart-times';
 import { editsAt, hasLoaded, maxPauseMs, within } from './timeline';
 import type { Rollout, Timeline } from './timeline';
 
@@ -111,6 +111,8 @@ function checkAlarmsEnd(day: Timeline): readonly Finding[] {
     const isLate = endedAt === undefined || endedAt > atDeadline.at;
     if (isLate && countAwaitedRemoved(day, atDeadline) > 0)
       return { check: '6 an app is called recovered', at: from, exemption: removedInTurn };
+    if (isLate && followsStopWhileStarting(day, deadline))
+      return { check: '6 an app is called recovered', at: from, exemption: stoppedWhileStarting };
     if (isLate && day.runs.some(({ to }) => from < to && to < deadline))
       return { check: '6 an app is called recovered', at: from, exemption: 'an instance restarted or left meanwhile' };
     const violation = isLate ? `the alarm stayed for ${duration} of good work` : undefined;

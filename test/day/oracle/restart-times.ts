@@ -1,10 +1,11 @@
 // The time that restarts in turns may take.
 import { supervisorDelayMs } from '../world';
 import { listFailedInstances } from './outages';
-import type { Period, TimedStatements, Timeline } from './timeline';
+import { within } from './timeline';
+import type { Period, Run, TimedStatements, Timeline } from './timeline';
 
 /** The default of `--unready-for`. */
-const drainMs = 10_000;
+export const drainMs = 10_000;
 /** The time to end one turn and grant the next. */
 const handoverMs = 5_000;
 const maxTrialMs = 35_000;
@@ -44,8 +45,21 @@ export const countAwaitedRemoved = (day: Timeline, statements: TimedStatements):
 
 /** Returns the times at which an action stopped an instance that was in a turn, or had yet to recover from one. */
 export const listRemovals = (day: Timeline): readonly number[] =>
-  day.runs
-    .filter(
-      ({ stoppedAt, readyAt, to }) => stoppedAt < Infinity && (to < stoppedAt || stoppedAt < readyAt + handoverMs),
-    )
-    .map(({ stoppedAt }) => stoppedAt);
+  day.runs.filter((run) => run.stoppedAt < Infinity && wasInTurn(day, run)).map(({ stoppedAt }) => stoppedAt);
+
+function wasInTurn(day: Timeline, { instance, stoppedAt, readyAt, to }: Run): boolean {
+  if (to < stoppedAt || stoppedAt < readyAt + handoverMs) return true;
+  // The truth does not show a drain that has only just begun, or the turn of an instance that is out of the balancer.
+  return within(day.statements, stoppedAt - handoverMs, stoppedAt + handoverMs).some(({ restarts }) =>
+    restarts?.instances?.includes(instance),
+  );
+}
+
+export const stoppedWhileStarting = 'a starter was stopped before it was ready';
+
+/** It then sends no goodbye, which looks like a crash for six minutes. */
+export const followsStopWhileStarting = (day: Timeline, at: number): boolean =>
+  day.plan.setup === 'starter' &&
+  day.runs.some(
+    ({ endedBy, readyAt, to }) => endedBy === 'stop' && to < readyAt && to <= at && at < to + removalWaitMs,
+  );

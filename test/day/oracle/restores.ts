@@ -6,7 +6,7 @@ import { supervisorDelayMs } from '../world';
 import type { Edits } from '../world';
 import type { Finding } from './finding';
 import { findHarm, wasAlreadyFailing } from './outages';
-import { findRestartDeadline } from './restart-times';
+import { findRestartDeadline, listRemovals, removalWaitMs, removedInTurn } from './restart-times';
 import { findArrival } from './suspects';
 import { editsAt, hasLoaded, within } from './timeline';
 import type { Change, Timeline } from './timeline';
@@ -43,6 +43,10 @@ function checkEnd(day: Timeline, { at, outcome }: Step, restore: Change | undefi
   const deadline = findRestartDeadline(day, at, restartMsOf(day, culprits, at) + marginMs);
   if (deadline > day.endsAt) return [];
   const endedAt = findEnd(day, culprits, at);
+  // An instance that is starting begins again with each new change.
+  if (endedAt > deadline && day.stepsOf(['publish', 'undo'], at + 1, deadline).length > 0) return [];
+  const awaitsRemoved = listRemovals(day).some((removedAt) => at - removalWaitMs < removedAt && removedAt < deadline);
+  if (endedAt > deadline && awaitsRemoved) return [{ check, at, exemption: removedInTurn }];
   const violation = endedAt > deadline ? `the outage lasted ${formatSeconds(endedAt - at)} after Restore` : undefined;
   return [{ check, at, violation, measurement: { name: 'Restore to the end of the outage', ms: endedAt - at } }];
 }

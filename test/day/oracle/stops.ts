@@ -37,10 +37,11 @@ function checkBlame(day: Timeline, { instance, from, to, firstRun }: FailedStart
   // The stop can begin later than the failure, as after a halt. Its advice matters only until the culprit is undone.
   const wrong = within(stops, stops[0]!.at + reportMs, to)
     .filter(({ at }) => day.publishedAt(at).some((edit) => culprit.added.includes(edit)))
-    .find(({ restarts }) => !restarts!.changes.includes(culprit.index));
+    .find(({ restarts }) => ![...restarts!.changes, ...(restarts!.laterChanges ?? [])].includes(culprit.index));
   if (!wrong) return { check, at: from };
   if (wasSuperseded(day, culprit, firstRun.from))
     return { check, at: from, exemption: 'its config changed again before the first start' };
+  if (day.wantedRunsAt(wrong.at).length === 1) return { check, at: from, exemption: 'no other instance waits' };
   return {
     check,
     at: wrong.at,

@@ -6,7 +6,15 @@ import { Availability, reportMs } from './availability';
 import type { Turn } from './availability';
 import type { Finding } from './finding';
 import { recoveryMs, wasAlreadyFailing } from './outages';
-import { allowForTurns, findRestartDeadline, listRemovals, removalWaitMs, removedInTurn } from './restart-times';
+import {
+  allowForTurns,
+  drainMs,
+  findRestartDeadline,
+  listBackOffs,
+  listRemovals,
+  removalWaitMs,
+  removedInTurn,
+} from './restart-times';
 import { areEqual, containsChange, editsAt, hasLoaded, within } from './timeline';
 import type { Change, Run, Timeline } from './timeline';
 
@@ -41,6 +49,10 @@ function checkContainment(day: Timeline, change: Change, turns: readonly Turn[])
 function findExemption(day: Timeline, { instance, run, from }: Turn, edit: EditName): string | undefined {
   const lastRequest = within(day.requests, run.readyAt, from + 1).findLast((request) => request.instance === instance);
   if (lastRequest?.failure === 'sick' || lastRequest?.failure === 'incident') return 'the app was already failing';
+  const others = day.runs.filter((other) => other.instance !== instance && other.from < from && hasLoaded(other, edit));
+  if (others.every((other) => !day.isWanted(other.instance, from))) return 'the failing instance was removed';
+  if (listBackOffs(day).some((wait) => wait.from < from - drainMs && from - drainMs < wait.to))
+    return 'a back-off keeps a holder down';
   const isAttempt = day.rollouts.some(
     ({ publish }) => publish.key === day.keyOf(edit) && isCandidateOf(day, run.next!, publish.edit),
   );
@@ -91,7 +103,9 @@ function checkDrains(day: Timeline, { at, index }: Change, turns: readonly Turn[
     within(day.failures, run.to, to).some((request) => request.instance === instance && request.failure === 'down'),
   );
   if (!isEdit || undrained.length === 0) return undefined;
-  const wrong = undrained.find(({ from }) => day.wantedRunsAt(from - reportMs).length > 1);
+  const wrong = undrained.find(({ from }) =>
+    [from - reportMs, from].every((time) => day.wantedRunsAt(time).length > 1),
+  );
   if (!wrong) return { check, at, exemption: 'an only instance does not drain' };
   return { check, at, violation: `${wrong.instance} got a request during its turn for #${index}` };
 }

@@ -1,4 +1,5 @@
 import type {
+  AwaitedInstance,
   FailedRestart,
   WatchedProcess,
 } from '../../../apps/server/src/delivery/change-health/rule/evidence.rules';
@@ -46,6 +47,7 @@ export class WatchedProject {
   rolloutStartedAt: number | undefined;
   hasGap = false;
   failedRestarts: readonly FailedRestart[] = [];
+  awaitedInstances: readonly AwaitedInstance[] = [];
   ledger: WindowLedger | undefined;
   writeCount = 0;
   readonly processes: ScriptedProcess[] = [];
@@ -177,10 +179,10 @@ export class WatchedProject {
   }
 
   #step(): void {
-    const { now, window, ledger, hasGap, failedRestarts, rolloutStartedAt } = this;
+    const { now, window, ledger, hasGap, failedRestarts, awaitedInstances, rolloutStartedAt } = this;
     const processes = this.processes.filter(({ lastSeenAt }) => now - lastSeenAt < watchMs);
     const candidateKeys = this.hasCandidate ? ['checkout'] : [];
-    const evidence = { now, processes, hasGap, failedRestarts, rolloutStartedAt, candidateKeys };
+    const evidence = { now, processes, hasGap, failedRestarts, awaitedInstances, rolloutStartedAt, candidateKeys };
     const changes = this.noted.list(now);
     const step = stepWindow({ window, ledger, changes, appliedIndex: this.#appliedIndex, evidence });
     this.#appliedIndex += step.writes.length;

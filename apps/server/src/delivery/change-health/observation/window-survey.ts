@@ -17,7 +17,7 @@ import { newLeaderMs, RolloutSurvey } from '../../rollouts/conductor/rollout-sur
 import { loadProjectTurns } from '../../turns/log/stored-turns.rules';
 import { LoggedWindows } from '../log/logged-windows';
 import type { WindowEvidence } from '../rule/evidence.rules';
-import { findFailedRestarts } from '../rule/turns.rules';
+import { findAwaitedInstances, findFailedRestarts } from '../rule/turns.rules';
 import {
   countAgents,
   findInstancesWithoutAgent,
@@ -121,12 +121,14 @@ export class WindowSurvey implements OnModuleInit {
 
   #loadLoggedEvidence(
     projectId: string,
-  ): Pick<WindowEvidence, 'failedRestarts' | 'rolloutStartedAt' | 'candidateKeys'> {
-    const { state } = this.consensus;
+  ): Pick<WindowEvidence, 'failedRestarts' | 'awaitedInstances' | 'rolloutStartedAt' | 'candidateKeys'> {
+    const { state, now } = this.consensus;
+    const turns = loadProjectTurns(state, projectId);
     const parts = listParts(state, projectId);
     const startTimes = parts.map(({ rollout }) => Date.parse(rollout.startedAt));
     return {
-      failedRestarts: findFailedRestarts(loadProjectTurns(state, projectId)),
+      failedRestarts: findFailedRestarts(turns),
+      awaitedInstances: findAwaitedInstances(turns, now),
       rolloutStartedAt: startTimes.length > 0 ? Math.max(...startTimes) : undefined,
       candidateKeys: parts.filter(({ rollout }) => isActive(rollout)).flatMap(({ keys }) => keys),
     };

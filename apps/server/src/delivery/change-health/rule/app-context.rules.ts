@@ -19,6 +19,8 @@ export interface AppContext {
   /** The app's restarts that are being watched. */
   readonly restarts: readonly Restart[];
   readonly failedRestarts: readonly FailedRestart[];
+  /** The names of the instances that are in a turn, or have failed to start and are not back. */
+  readonly awaitedInstances: readonly string[];
   /** The configs that running rollouts give a candidate. */
   readonly candidateKeys?: readonly string[] | undefined;
   /** When this leader began to watch the project. */

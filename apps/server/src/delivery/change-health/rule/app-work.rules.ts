@@ -10,14 +10,18 @@ import type { Failure, WatchedApp } from './window.rules';
  */
 const isFailedWork = (failure: Failure): boolean => failure.key === undefined && !hasEndedProcesses(failure);
 
-function findTrouble({ failures, gate, suspectedSince = Infinity }: WatchedApp): Trouble | undefined {
+const findOnset = (failures: readonly Failure[]): number => Math.min(...failures.map(({ onsetAt }) => onsetAt));
+
+function findTrouble({ failures, gate, suspectedSince }: WatchedApp): Trouble | undefined {
   const affectedInstances = gate?.affectedInstances;
   const ongoing = failures.filter(isFailedWork).filter(isOngoing);
-  if (ongoing.length === 0)
-    return gate?.isSuspected ? { state: 'suspected', since: suspectedSince, affectedInstances } : undefined;
+  if (ongoing.length === 0) {
+    // Failed work that counts as a part of ongoing crashes has no onset of its own, but a fix must still get turns.
+    const since = suspectedSince ?? findOnset(failures.filter(isOngoing));
+    return gate?.isSuspected ? { state: 'suspected', since, affectedInstances } : undefined;
+  }
   const isRecovering = ongoing.every(({ recoveringSince }) => recoveringSince !== undefined);
-  const since = Math.min(...ongoing.map(({ onsetAt }) => onsetAt));
-  return { state: isRecovering ? 'recovering' : 'worse', since, affectedInstances };
+  return { state: isRecovering ? 'recovering' : 'worse', since: findOnset(ongoing), affectedInstances };
 }
 
 export function toAppWork(app: WatchedApp | undefined): AppWork {

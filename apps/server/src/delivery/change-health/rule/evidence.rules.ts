@@ -40,6 +40,9 @@ export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'i
   readonly index: number;
 }
 
+/** An instance that is in its turn or has recently failed to start, so that its supervisor will start it again. */
+export type AwaitedInstance = Pick<Process, 'app' | 'instance'>;
+
 export interface WatchedProcess extends Process {
   /** The configs that it follows and may read, or null for all. Those that have not changed may be left out. */
   readonly keys: readonly string[] | null;
@@ -68,6 +71,7 @@ export interface WindowEvidence {
   /** The connected processes that can report, and those that ended in the last ten minutes, even before the window. */
   readonly processes: readonly WatchedProcess[];
   readonly failedRestarts?: readonly FailedRestart[];
+  readonly awaitedInstances?: readonly AwaitedInstance[];
   /** When the project's newest rollout began, which may have been halted since. */
   readonly rolloutStartedAt?: number | undefined;
   /** The configs that running rollouts give a candidate. */

@@ -119,6 +119,23 @@ describe('reported failures', () => {
     expect(statesOf(bad)).toEqual(['recovered']);
   });
 
+  it('sees no recovery while a supervisor keeps a failed instance down, although a new one works', () => {
+    const bad = publishWithErrors(0, 5);
+    project.end(project.processes[0]!, { hasLeft: true });
+    project.failedRestarts = [
+      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
+    ];
+    project.awaitedInstances = [{ app: 'web', instance: 'a' }];
+    project.run(20);
+    project.failedRestarts = [];
+    project.start('new');
+    publishWithErrors(0, 200);
+    expect(statesOf(bad)).toEqual(['worse']);
+    project.awaitedInstances = [];
+    project.run(15);
+    expect(statesOf(bad)).toEqual(['recovered']);
+  });
+
   it('lets a new leader see no recovery from a failed start in its first minute', () => {
     const bad = publishWithErrors(0, 5);
     project.failedRestarts = [

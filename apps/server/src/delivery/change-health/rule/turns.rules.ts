@@ -1,9 +1,10 @@
 // Derives failed restarts from turns. A turn is the permission for one instance to restart its service: see
 // ../../turns/rule/turn.rules.ts. An instance that fails to start is soon gone, but its turn stays in the log.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
+import { findUnavailable } from '../../turns/rule/availability.rules';
 import { hasReportedFailure, isPublished } from '../../turns/rule/turn.rules';
 import type { AppTurns } from '../../turns/rule/turn.rules';
-import type { FailedRestart } from './evidence.rules';
+import type { AwaitedInstance, FailedRestart } from './evidence.rules';
 
 /** A failure with a candidate halts its rollout, and is no evidence against the published values. */
 export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonly FailedRestart[] {
@@ -25,4 +26,12 @@ export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonl
       }));
     }),
   );
+}
+
+/** A stop is left out, because its holder may be gone permanently. That of a failed start is a `FailedRestart`. */
+export function findAwaitedInstances(apps: ReadonlyMap<string, AppTurns>, now: number): readonly AwaitedInstance[] {
+  return [...apps].flatMap(([app, { turns, round }]) => {
+    const running = turns.filter(({ stop }) => !stop);
+    return findUnavailable({ turns: running, round }, [], now).map(({ instance }) => ({ app, instance }));
+  });
 }

@@ -259,6 +259,18 @@ describe('an app that is worse after its first restart', () => {
     expect([app.ask('b'), app.ask('c', { candidates })]).toEqual(['stopped', 'granted']);
   });
 
+  it('stays stopped if a staged fix follows an edit that has not helped', () => {
+    app.publish('env');
+    app.prove();
+    const candidates = app.startRollout();
+    app.ask('a', { candidates });
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    expect(app.ask('b')).toBe('stopped');
+    app.now += 60_000;
+    app.work = { provenIndex: 0, recoveredAt: app.now };
+    expect(app.ask('b')).toBe('stopped');
+  });
+
   it('continues after a recovery if a candidate of that config is older than the failing value', () => {
     app = new App();
     const candidates = app.startRollout();

@@ -113,6 +113,10 @@ function isJudgedByRollout({ changes }: GateAsk, { provenIndex = 0 }: AppWork): 
   return published.length < changes.length && published.every(({ index }) => index <= provenIndex);
 }
 
+/** Returns whether a running rollout has replaced this published value in some instance. */
+const isHidden = ({ proven }: Round, change: Change): boolean =>
+  isPublished(change) && proven.some((other) => other.key === change.key && !isPublished(other));
+
 /** Returns the status of an ask that must not get a turn now. */
 export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number): 'waiting' | 'stopped' | undefined {
   const { round } = app;
@@ -130,6 +134,8 @@ export function findHold(app: AppTurns, ask: GateAsk, work: AppWork, now: number
   if (!trouble) return hasFailed ? 'stopped' : trialHold;
 
   const troubleHold = trouble.state === 'worse' ? 'stopped' : 'waiting';
+  // The recovery that a staged fix brings must not let the value that it replaces continue.
+  if (ask.changes.some((change) => isHidden(round, change))) return troubleHold;
   const troubled = findTroubledInstances(work);
   const wasTried = !awaitsTrial && hasStartedWith(round, ask.changes);
   const failsWhereTried = troubled.some((instance) => instance === round.trial?.instance);
@@ -162,14 +168,12 @@ export function recordOutage(app: AppTurns, ask: GateAsk, work: AppWork, now: nu
 
 /**
  * Ends the stop once the app has recovered. The failing instance may only have been removed, so the values need a new
- * trial on one instance. A recovery with a later candidate in their place says nothing about them.
+ * trial on one instance. A recovery with a candidate in their place says nothing about them.
  */
 export function withoutEndedOutage(app: AppTurns, { trouble, recoveredAt = 0 }: AppWork): AppTurns {
   const { outage, proven } = app.round;
   if (!outage || trouble || recoveredAt < outage.onsetAt) return app;
-  const isHidden = ({ key, index }: Change): boolean =>
-    proven.some((change) => change.key === key && !isPublished(change) && change.index > index);
-  if (outage.changes.some(isHidden)) return app;
+  if (outage.changes.some((change) => isHidden(app.round, change))) return app;
   const stillProven = proven.filter((change) => !outage.changes.some((other) => isSameChange(other, change)));
   return { ...app, round: { ...app.round, outage: undefined, proven: stillProven } };
 }

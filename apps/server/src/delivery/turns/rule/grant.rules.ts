@@ -227,10 +227,24 @@ function grant(app: AppTurns, ask: Ask, isRetry: boolean, { work, now }: Conditi
   return { turns: [...app.turns, turn], round: { ...round, block: undefined } };
 }
 
+/** The holder of a stop can be serving again, as with a staged fix. Its next restart must then fit the limit too. */
+function continueTurn(app: AppTurns, turn: Turn, ask: Ask, { survey, now }: Conditions): Decision {
+  const isServing = hasReportedFailure(turn) && turn.returnedClient === ask.client && !ask.isUnready;
+  if (!isServing) return { status: 'granted', app };
+  // Several such holders would wait for each other, so the oldest goes first.
+  const turns = app.turns.filter((other) => !other.returnedClient || other.grantedAt < turn.grantedAt);
+  const others = findUnavailable({ ...app, turns }, survey.connected, now).filter(
+    ({ instance }) => instance !== ask.instance,
+  );
+  if (others.length < limitOf(app, ask, survey)) return { status: 'granted', app };
+  return { status: 'waiting', app: recordBlock(app, others, now) };
+}
+
 export function decide(stored: AppTurns, ask: Ask, conditions: Conditions): Decision {
   // A turn could reach the instance before its stream does, and it would restart with values that have been replaced.
   if (ask.isOutdated) return { status: 'waiting', app: stored };
-  if (stored.turns.some((turn) => keepsTurn(turn, ask))) return { status: 'granted', app: stored };
+  const keptTurn = stored.turns.find((turn) => keepsTurn(turn, ask));
+  if (keptTurn) return continueTurn(stored, keptTurn, ask, conditions);
 
   // If the holder's new process still lacks the values, the turn passes to it once. A second time would be a loop.
   const ownTurn = stored.turns.find((turn) => isSameClient(turn, ask) || hasReplacedHolder(turn, ask));

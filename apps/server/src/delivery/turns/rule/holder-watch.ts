@@ -48,7 +48,7 @@ function stateOfStop(turn: Turn, round: Round, { connected, isComplete }: Survey
 
   // The instances with a staged fix do not wait, but a halt would return them to the value that failed.
   const hasStagedFix = round.proven.some(
-    (change) => !isPublished(change) && current.isCurrent(change) && turn.changes.some(({ key }) => key === change.key),
+    (change) => !isPublished(change) && turn.changes.some(({ key }) => key === change.key),
   );
   const holdsBack = connected.some(
     ({ instance, unreadKeys, unready }) => unreadKeys && !unready && instance !== turn.instance,

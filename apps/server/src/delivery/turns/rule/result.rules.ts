@@ -45,6 +45,8 @@ export type Result = Start &
 const maxProven = 100;
 const maxFinishers = 50;
 const maxFailedStarts = 100;
+/** A goodbye can be recorded this long after its process has exited. */
+const goodbyeDelayMs = 2_000;
 /** An instance in a crash loop must not write to the log at each failure. */
 const minFailureIntervalMs = 30_000;
 
@@ -94,11 +96,25 @@ const hasValuesOf = (start: Start, turn: Turn, current: CurrentValues): boolean 
       (!current.isCurrent(change) && findLoaded(start, change, current) !== undefined),
   );
 
+/**
+ * A candidate may hide a value that the holder restarts for, so that it has nothing left to restart for. A stop must
+ * outlast such a start, because the value that failed is still published.
+ */
+function completesTurn(start: Start, turn: Turn, current: CurrentValues): boolean {
+  const hasCandidateFor = (change: Change): boolean => findLoaded(start, change, current)?.rollout !== undefined;
+  const changes = turn.changes.filter((change) => !hasCandidateFor(change));
+  return hasValuesOf(start, hasReportedFailure(turn) ? turn : { ...turn, changes }, current);
+}
+
 /** `command` identifies the program. The start of another program in the same app is no evidence about the turn. */
 const hasStartedSinceGrant = (start: Start, turn: Turn): boolean =>
   start.command === turn.command && start.startedAt >= turn.grantedAt;
 
 const hasLeft = ({ leftAt }: Turn): boolean => leftAt !== undefined;
+
+/** A process that started before the holder's goodbye is an additional one, as in a deployment. */
+const mayReplaceHolder = (start: Start, turn: Turn): boolean =>
+  hasStartedSinceGrant(start, turn) && start.startedAt >= (turn.leftAt ?? Infinity) - goodbyeDelayMs;
 
 /** Finds the turn of the same client, or else that of an earlier process of the same instance. */
 function findOwnTurn({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined {
@@ -113,9 +129,7 @@ function findOwnTurn({ turns }: AppTurns, start: Start, current: CurrentValues):
  * because a process that started earlier can end only the older ones.
  */
 const findInheritedTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined =>
-  turns.findLast(
-    (turn) => hasLeft(turn) && !turn.stop && hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current),
-  );
+  turns.findLast((turn) => mayReplaceHolder(start, turn) && !turn.stop && completesTurn(start, turn, current));
 
 /** Finds a stopped turn whose values this process has tried too, as the holder's replacement does. */
 const findStoppedTurn = ({ turns }: AppTurns, start: Start, current: CurrentValues): Turn | undefined =>
@@ -134,9 +148,8 @@ export function recordGoodbye(app: AppTurns, client: ClientName, now: number): A
 function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   const own = findOwnTurn(app, start, current);
   if (own) {
-    // The holder itself restarts with the latest values. A successor may have older ones, as from its cache. And
-    // a stop must outlast a start in which a candidate hides the value that failed.
-    const isDone = hasValuesOf(start, own, current) || (isSameClient(own, start) && !hasReportedFailure(own));
+    // The holder itself restarts with the latest values. A successor may have older ones, as from its cache.
+    const isDone = completesTurn(start, own, current) || (isSameClient(own, start) && !hasReportedFailure(own));
     return isDone ? finish(app, own, start, current, now) : noteReturnWithoutValues(app, own, start);
   }
   // `finishers` are the clients whose starts have already ended a turn. One start must not end a second one.

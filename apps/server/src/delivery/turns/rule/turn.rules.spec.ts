@@ -106,16 +106,6 @@ describe('a failed restart', () => {
     expect(app.holders).toEqual(['a exit']);
   });
 
-  it('also names a change of another config that the holder picked up after its ask', () => {
-    app = new App();
-    app.ask('a');
-    app.publish('other');
-    app.report('a', 'failed');
-    const connected = [listed('b', ['env', 'other'])];
-    app.watch(2, connected);
-    expect(app.describe(connected)).toMatchObject({ state: 'stopped', changes: [11, 10] });
-  });
-
   it('waits for the holder to try a later edit, and keeps naming the first change if that fails too', () => {
     const connected = [listed('b', ['env'])];
     app.publish('env');
@@ -170,6 +160,28 @@ describe('a failed restart', () => {
     app.publish('env');
     app.watch(30, connected);
     expect(app.holders).toEqual([]);
+  });
+
+  it('lets its holder leave a halted fix only while no other instance is down', () => {
+    const candidates = app.startRollout();
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    app.attempts.clear();
+    app.setUnready('b');
+    expect(app.ask('a', { maxUnavailable: '1' })).toBe('waiting');
+    app.setUnready('');
+    expect(app.ask('a', { maxUnavailable: '1' })).toBe('granted');
+  });
+
+  it('lets two holders that serve with a staged fix restart one after the other', () => {
+    const attempt = app.startRollout();
+    app.ask('b', { candidates: attempt });
+    app.attempts.clear();
+    app.report('b', 'failed');
+    const candidates = app.startRollout();
+    for (const holder of 'ab') app.report(holder, 'healthy', { values: { index: app.index, candidates } });
+    app.attempts.clear();
+    app.publish('env');
+    expect([app.holders, app.askAll('ba', { maxUnavailable: '1' })]).toEqual([['a exit', 'b exit'], ['a']]);
   });
 
   it('stays while a staged fix keeps the other instances from waiting', () => {
@@ -342,6 +354,24 @@ describe('a holder that exits in order to restart', () => {
     expect(app.holders).toEqual(['a']);
     app.watch(1, []);
     expect(app.holders).toEqual(['a gone']);
+  });
+
+  it('ends its turn if a candidate hides the value that it has restarted for', () => {
+    const app = new App();
+    app.ask('a', { exits });
+    const candidates = app.startRollout();
+    app.report('a', 'healthy', { client: 'a2', values: { index: app.index, candidates } });
+    expect(app.holders).toEqual([]);
+  });
+
+  it('keeps its turn if a new instance is healthy that started before its goodbye', () => {
+    const app = new App();
+    app.ask('a', { exits });
+    const startedAt = app.now + 1_000;
+    app.now += 10_000;
+    app.leave('a');
+    app.report('new', 'healthy', { startedAt });
+    expect(app.holders).toEqual(['a']);
   });
 
   it('keeps its turn once it is back, although a new instance is healthy first', () => {

@@ -206,8 +206,8 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
 });
 
 /**
- * Ends the stops of withdrawn candidates, and the outage whose values have been replaced. The holder of such a stop keeps
- * its turn, to return with the published values, which may be untested too.
+ * Forgets withdrawn candidates, and ends their stops and the outage whose values have been replaced. The holder of such
+ * a stop keeps its turn, to return with the published values, which may be untested too.
  */
 export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns {
   const isWithdrawn = (change: Change): boolean => !isPublished(change) && !current.isCurrent(change);
@@ -218,7 +218,9 @@ export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns
     );
     return { ...turn, changes, stop: undefined };
   };
-  const round = withoutReplacedOutage(app.round, current);
+  const proven = app.round.proven.filter((change) => !isWithdrawn(change));
+  const hasSameProofs = proven.length === app.round.proven.length;
+  const round = withoutReplacedOutage(hasSameProofs ? app.round : { ...app.round, proven }, current);
   if (round === app.round && !app.turns.some(isReleased)) return app;
   return { turns: app.turns.map((turn) => (isReleased(turn) ? resume(turn) : turn)), round };
 }
