@@ -15685,6 +15685,12 @@ components:
           pattern: ^(?:[1-9][0-9]{0,5}|(?:[1-9][0-9]?|100)%)$
           example: 25%
           description: How many of the app's instances may restart at a time. A percentage is rounded down, to at least one.
+        runningIndex:
+          type: integer
+          minimum: 0
+          example: 40
+          description: The log index up to which the running service has all changes.
+          format: int64
         dropsCandidate:
           type: boolean
           description: True if the service runs with a candidate that has been withdrawn.

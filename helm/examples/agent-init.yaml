@@ -23,6 +23,7 @@ spec:
       template:
         spec:
           restartPolicy: OnFailure
+          enableServiceLinks: false
           securityContext:
             runAsNonRoot: true
             runAsUser: 1000

@@ -14,6 +14,7 @@ spec:
       labels:
         app: shop
     spec:
+      enableServiceLinks: false
       # Needed for `--signal`. Both containers must also run as the same user.
       shareProcessNamespace: true
       securityContext:

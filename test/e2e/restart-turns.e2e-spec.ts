@@ -41,6 +41,16 @@ it('restarts one instance until it has worked, then a quarter at a time, and hal
   expect(await readRestarts()).toMatchObject([{ waitingCount: 3, text: 'Restarting: 1 of 8 done' }]);
 });
 
+it('treats an undo as an edit for an instance that has never had the undone version', async () => {
+  const kept = await suite.publish('kept');
+  const undone = await suite.publish('undone');
+  const index = await suite.undo(undone);
+  const [first, second] = app.instances;
+  expect(await first!.askForTurn({ index, runningIndex: kept - 1 })).toEqual({ status: 'granted', drain: true });
+  await first!.reportRestart('skipped', { index });
+  expect(await second!.askForTurn({ index, runningIndex: undone })).toEqual({ status: 'granted', drain: false });
+});
+
 it('stops at the first failure, which no edit releases, and continues once that instance is back', async () => {
   const bad = await suite.publish('bad');
   await app.ask(bad);

@@ -119,6 +119,15 @@ describe("the agent in the service's container", () => {
     expect(periodSeconds * failureThreshold * 1_000).toBeLessThanOrEqual(turns!.drainMs / 2);
   });
 
+  it('serves for a moment after its deletion, gets no variables for Services, and can be evicted', () => {
+    expect(deployment!.spec).toMatchObject({
+      template: {
+        metadata: { annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes': 'cg' } },
+        spec: { enableServiceLinks: false, containers: [{ lifecycle: { preStop: { sleep: { seconds: 5 } } } }] },
+      },
+    });
+  });
+
   it("is killed only if the agent's /live fails, which passes during a restart", () => {
     const live = { path: '/live', port: readinessProbe.httpGet.port };
     expect([startupProbe.httpGet, livenessProbe.httpGet]).toEqual([live, live]);

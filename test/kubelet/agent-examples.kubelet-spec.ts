@@ -108,6 +108,8 @@ describe('agent-restart.yaml with three pods', () => {
       // The slow start keeps the holder unready, so that Kubernetes picks it. By the second turn the values are proven.
       await shop.change({ GREETING: 'scale-in', READY_AFTER: '15s' });
       const holder = await eventually('a second pod is in its turn', () => shop.pods.everUnready[1]);
+      // During its drain, the holder would simply give its turn back.
+      await eventually('the holder has restarted', async () => (await shop.countStarts(holder, 'scale-in')) > 0);
       await shop.scale(2);
       await eventually('a pod is gone', () => shop.pods.names.length === 2);
       expect(shop.pods.names).not.toContain(holder);

@@ -34,6 +34,8 @@ function checkBlame(day: Timeline, { instance, from, to, firstRun }: FailedStart
     (other) => other.instance === instance && other.from < from && firstRun.from - other.to < reportMs,
   );
   if (!culprit || stops.length === 0 || continuesStop) return undefined;
+  // A sickness can have stopped the restarts for an earlier change.
+  if (within(day.statements, 0, culprit.at).at(-1)?.restarts?.stop?.instance === instance) return undefined;
   // The stop can begin later than the failure, as after a halt. Its advice matters only until the culprit is undone.
   const wrong = within(stops, stops[0]!.at + reportMs, to)
     .filter(({ at }) => day.publishedAt(at).some((edit) => culprit.added.includes(edit)))

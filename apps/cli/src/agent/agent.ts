@@ -140,6 +140,7 @@ class Agent {
         health: this.#health,
         service: this.#service,
         log,
+        reports: this.#reports,
         hadFiles,
         isServiceUp,
       };
@@ -309,7 +310,10 @@ class Agent {
   /** A write may be running, whose files the service must not read before they are complete and valid. */
   #startAgain(): Promise<void> {
     return this.#mutex.runExclusive(async () => {
-      if (this.#service?.isHeldDown) this.#start(this.#service);
+      if (!this.#service?.isHeldDown) return;
+      const problem = this.#service.findProblemWithNewValues();
+      if (problem === undefined) this.#start(this.#service);
+      else this.#log.warn(`The service stays down. ${problem}`);
     });
   }
 

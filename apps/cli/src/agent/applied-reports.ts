@@ -38,6 +38,11 @@ export class AppliedReports {
     return this.#rejection !== undefined;
   }
 
+  /** The applied log index of the first project, which gives the turns. */
+  get appliedIndex(): number | undefined {
+    return this.#appliedPositions?.[0];
+  }
+
   setRejection(rejection: string | undefined): void {
     this.#rejection = rejection;
     this.#reportRejection();

@@ -121,11 +121,14 @@ export class Service implements ReloadAction {
     return this.hasOutdatedVariables() || this.#instance.hasStaleValues || this.#instance.isReplaced;
   }
 
-  /** Whether a new start would get other values than the last one. Unlike `isOutdated`, it is false after a start. */
+  /** Whether a new start would get other, valid values. Unlike `isOutdated`, it is false after a start. */
   hasNewValues(): boolean {
-    const instance = this.#instance;
-    if (!instance) return false;
-    return instance.hasStaleValues || !isDeepStrictEqual(this.getVariables().variables, instance.variables);
+    return this.#hasOtherValues() && this.findProblemWithNewValues() === undefined;
+  }
+
+  /** Returns why a restart would reject the values that have changed since the last start. */
+  findProblemWithNewValues(): string | undefined {
+    return this.#hasOtherValues() ? this.#validate(this.getVariables()) : undefined;
   }
 
   hasOutdatedVariables(): boolean {
@@ -210,6 +213,12 @@ export class Service implements ReloadAction {
     const latestVariables = this.getVariables();
     this.start(this.#validate(latestVariables) === undefined ? latestVariables : validatedVariables);
     return `Restarted ${this.#name}.`;
+  }
+
+  #hasOtherValues(): boolean {
+    const instance = this.#instance;
+    if (!instance) return false;
+    return instance.hasStaleValues || !isDeepStrictEqual(this.getVariables().variables, instance.variables);
   }
 
   #validate({ variables, fieldsWithNul, clashes }: ServiceVariables): string | undefined {

@@ -48,6 +48,7 @@ export class StarterService extends SdkService {
   #client: ServiceClient;
   #startedWith: Snapshot;
   #connectedAtMs = 0;
+  #runningIndex = 0;
   /** The candidates that the process has started with, until they are published. */
   #unpublishedCandidates: readonly Candidate[] = [];
   #pendingSince = new Map<string, number>();
@@ -86,6 +87,7 @@ export class StarterService extends SdkService {
 
   protected override onRead(configs: Configs): void {
     this.#startedWith = this.#takeSnapshot();
+    this.#runningIndex = this.#startedWith.index;
     this.#unpublishedCandidates = this.#startedWith.candidates;
     configs.on(() => this.#notePendingKeys(), { passive: true });
   }
@@ -155,6 +157,7 @@ export class StarterService extends SdkService {
   #notePendingKeys(): void {
     const { pendingKeys } = this.#client.values.startupReads;
     const { uptimeMs } = this.process;
+    if (pendingKeys.length === 0) this.#runningIndex = this.#client.values.index;
     this.#pendingSince = new Map(pendingKeys.map((key) => [key, this.#pendingSince.get(key) ?? uptimeMs]));
   }
 
@@ -187,6 +190,7 @@ export class StarterService extends SdkService {
       ...describe(values),
       keys,
       maxUnavailable: this.host.plan.maxUnavailable,
+      runningIndex: this.#runningIndex,
       exits: true,
       ...(dropsCandidate && { dropsCandidate }),
       ...(this.#isUnready && { unready: true }),

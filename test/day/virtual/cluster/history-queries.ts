@@ -51,7 +51,7 @@ const healthQueries: readonly KnownQuery[] = [
   },
   {
     marker: 'AS "isUndo"',
-    answer: (tables, [index, , restoreCommand]: [number, unknown, string]) => {
+    answer: (tables, [index, , restoreCommand, key]: [number, unknown, string, string]) => {
       const changeset = tables.of(ChangesetEntity).find((row) => row.index === index);
       const isRestore = tables
         .of(AuditRecordEntity)
@@ -59,7 +59,9 @@ const healthQueries: readonly KnownQuery[] = [
       const isRollback = tables
         .of(ConfigRevisionEntity)
         .some(({ modIndex, targetVersion, version }) => modIndex === index && targetVersion === version - 2);
-      return [{ isUndo: Boolean(changeset?.reverts ?? changeset?.undoesIndex) || isRestore || isRollback }];
+      const replaced = tables.of(ConfigRevisionEntity).findLast((row) => row.key === key && row.modIndex < index);
+      const isUndo = Boolean(changeset?.reverts ?? changeset?.undoesIndex) || isRollback;
+      return [{ isUndo, isRestore, replacedIndex: replaced?.modIndex }];
     },
   },
   { marker: `content LIKE '%"$secret"%'`, answer: () => [] },

@@ -103,6 +103,17 @@ it('starts a service that reads a file again, although it has no --restart', asy
   expect(await agent.stop()).toBe(0);
 });
 
+it('does not start again with values that a restart would reject', async () => {
+  await fixture.create('env', { GREETING: 'broken', NAME: 'shop' });
+  const agent = startAgent(restart);
+  await agent.waitForOutput('The start has failed');
+  await fixture.update('env', { GREETING: 'incomplete', NAME: 'sh\0p' });
+  await agent.waitForOutput('The service stays down. A variable cannot contain a NUL character');
+  await fixture.update('env', { GREETING: 'fixed', NAME: 'shop' });
+  await waitUntilReady();
+  expect(agent.out).not.toContain('starting with incomplete');
+});
+
 it('exits with 0 on SIGTERM while it holds the service down', async () => {
   await fixture.create('env', { GREETING: 'broken' });
   const agent = startAgent(restart);

@@ -12,6 +12,7 @@
 // A candidate is a value that a rollout is trying, and withdraws if it halts. Everything runs on the agent's event
 // loop.
 import { systemRuntime } from '../../../../../libs/client/src/connect';
+import type { AppliedReports } from '../applied-reports';
 import type { AgentLog } from '../agent-log';
 import { type HealthCheck, showsEffectOf } from '../health-check';
 import type { Service } from '../service';
@@ -36,6 +37,7 @@ export interface AgentParts {
   /** Undefined unless the agent runs the service as its child process. */
   readonly service: Service | undefined;
   readonly log: AgentLog;
+  readonly reports: Pick<AppliedReports, 'appliedIndex'>;
   /** Whether files from an earlier run exist, without which the service cannot have been serving. */
   readonly hadFiles: boolean;
   /** Whether the service has finished starting. Until then, a failed reload says nothing about the values. */
@@ -88,6 +90,7 @@ export class ServiceTurns {
         describeRestart: () => ({
           ...this.#latestValues,
           keys: this.running.outdatedKeys,
+          runningIndex: agent.reports.appliedIndex,
           dropsCandidate: this.running.runsWithdrawnCandidate,
         }),
         reread: (onDone) => this.#reread(onDone),

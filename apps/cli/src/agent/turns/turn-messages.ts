@@ -23,6 +23,8 @@ export const unknownValues: TurnValues = { index: 0, candidates: [] };
 export interface NeededRestart extends TurnValues {
   /** The configs whose values differ. */
   readonly keys: readonly string[];
+  /** The log index up to which the running service has all changes, if it has ever been healthy. */
+  readonly runningIndex?: number | undefined;
   /** Whether the service runs with a candidate that its rollout no longer offers, as after a halt. */
   readonly dropsCandidate: boolean;
 }

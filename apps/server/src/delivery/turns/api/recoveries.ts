@@ -13,9 +13,21 @@ import type { Change } from '../rule/turn.rules';
 
 type ChangeKind = ChangeOrigin['kind'];
 
+interface StoredKind {
+  readonly kind: ChangeKind;
+  /** The log index of the version that the change has replaced, or 0 if that is unknown. */
+  readonly replacedIndex: number;
+}
+
+interface KindRow {
+  readonly isUndo: boolean;
+  readonly isRestore: boolean;
+  readonly replacedIndex: string | null;
+}
+
 const restoreCommand = commandName(restoreLastGood.type, restoreLastGood.version);
 const historyTimeoutMs = 2_000;
-const maxCachedIndexes = 1_000;
+const maxCachedChanges = 1_000;
 
 /**
  * The log index is the same in the owner of a shared config and in its consumers. A rollback is an undo only if it
@@ -33,23 +45,37 @@ const kindSql = `SELECT
       ON source.project_id = coalesce(own.source_project_id, own.project_id) AND source.mod_index = own.mod_index
     WHERE own.project_id = $2 AND own.mod_index = $1 AND source.target_version = source.version - 2
   ) AS "isUndo",
-  EXISTS (SELECT FROM audit_records WHERE index = $1 AND command = $3) AS "isRestore"`;
+  EXISTS (SELECT FROM audit_records WHERE index = $1 AND command = $3) AS "isRestore",
+  (
+    SELECT mod_index FROM config_revisions WHERE project_id = $2 AND key = $4 AND mod_index < $1
+    ORDER BY version DESC LIMIT 1
+  ) AS "replacedIndex"`;
 
 /** Recognizes the changes that are meant to end a failure, and so must not take as long as ordinary restarts. */
 @Injectable()
 export class Recoveries {
-  readonly #kinds = new Map<string, Promise<ChangeKind>>();
+  readonly #kinds = new Map<string, Promise<StoredKind>>();
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
   ) {}
 
-  /** Returns the kinds of the published changes, by log index. */
-  async findKinds(projectId: string, changes: readonly Change[]): Promise<ReadonlyMap<number, ChangeKind>> {
-    const kinds = new Map<number, ChangeKind>();
-    for (const { index } of changes.filter(isPublished)) kinds.set(index, await this.#findKind(projectId, index));
-    return kinds;
+  /**
+   * Returns the published changes with their kinds. An undo is no recovery for a service that has never had the
+   * undone version: it restarts only for other edits.
+   */
+  async findKinds(
+    projectId: string,
+    changes: readonly Change[],
+    runningIndex = Infinity,
+  ): Promise<readonly (Change & Pick<ChangeOrigin, 'kind'>)[]> {
+    const classified = [];
+    for (const change of changes.filter(isPublished)) {
+      const { kind, replacedIndex } = await this.#findKind(projectId, change);
+      classified.push({ ...change, kind: kind === 'undo' && runningIndex < replacedIndex ? 'edit' : kind });
+    }
+    return classified;
   }
 
   /** Returns whether this is the published value that a rollout's candidate has replaced for a while. */
@@ -71,24 +97,25 @@ export class Recoveries {
   }
 
   /** All instances of an app ask about the same change. Without the history, it counts as an ordinary one. */
-  #findKind(projectId: string, index: number): Promise<ChangeKind> {
-    const cacheKey = `${projectId} ${index}`;
+  #findKind(projectId: string, change: Change): Promise<StoredKind> {
+    const cacheKey = `${projectId} ${change.index} ${change.key}`;
     const cached = this.#kinds.get(cacheKey);
     if (cached) return cached;
-    if (this.#kinds.size >= maxCachedIndexes) this.#kinds.clear();
-    const kind = this.#loadKind(projectId, index).catch((): ChangeKind => {
+    if (this.#kinds.size >= maxCachedChanges) this.#kinds.clear();
+    const kind = this.#loadKind(projectId, change).catch((): StoredKind => {
       this.#kinds.delete(cacheKey);
-      return 'edit';
+      return { kind: 'edit', replacedIndex: 0 };
     });
     this.#kinds.set(cacheKey, kind);
     return kind;
   }
 
-  async #loadKind(projectId: string, index: number): Promise<ChangeKind> {
+  async #loadKind(projectId: string, { index, key }: Change): Promise<StoredKind> {
     const [row] = await this.history.at(index, Deadline.after(historyTimeoutMs), (transaction) =>
-      transaction.query<{ isUndo: boolean; isRestore: boolean }[]>(kindSql, [index, projectId, restoreCommand]),
+      transaction.query<KindRow[]>(kindSql, [index, projectId, restoreCommand, key]),
     );
-    if (row?.isRestore) return 'known-good';
-    return row?.isUndo ? 'undo' : 'edit';
+    const replacedIndex = Number(row?.replacedIndex ?? 0);
+    if (row?.isRestore) return { kind: 'known-good', replacedIndex };
+    return { kind: row?.isUndo ? 'undo' : 'edit', replacedIndex };
   }
 }

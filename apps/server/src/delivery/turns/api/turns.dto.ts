@@ -77,6 +77,16 @@ export class TurnAskDto extends TurnClientDto {
   @Matches(maxUnavailablePattern, { message: 'must be a string with a count or a percentage, such as "2" or "25%"' })
   readonly maxUnavailable: string;
 
+  @ApiPropertyOptional({
+    type: 'integer',
+    minimum: 0,
+    example: 40,
+    description: 'The log index up to which the running service has all changes.',
+  })
+  @IsOptional()
+  @IsIntBetween(0, Number.MAX_SAFE_INTEGER)
+  readonly runningIndex?: number;
+
   @ApiPropertyOptional({ description: 'True if the service runs with a candidate that has been withdrawn.' })
   @IsOptional()
   @IsBoolean()

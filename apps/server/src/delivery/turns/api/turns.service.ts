@@ -16,6 +16,7 @@ import { classifyChanges, findChanges, needsDrain } from '../rule/grant.rules';
 import type { AskedChanges, ChangeOrigin } from '../rule/grant.rules';
 import { recordGoodbye, recordResult } from '../rule/result.rules';
 import type { Result } from '../rule/result.rules';
+import { isSameChange } from '../rule/turn.rules';
 import type { Change } from '../rule/turn.rules';
 import { AppWorks } from './app-works';
 import { Recoveries } from './recoveries';
@@ -59,10 +60,8 @@ export class TurnsService implements OnModuleInit {
   /** Resolves when the instance has a turn, its values are outdated or it has disconnected, or after `maxWaitMs`. */
   async ask(dto: TurnAskDto, grant: ApiKeyGrant, disconnected: AbortSignal): Promise<TurnDto> {
     const name = { projectId: grant.projectId, app: dto.app };
-    const toAsk = await this.#prepareAsk(dto, grant);
+    const waiter = await this.#prepareAsk(dto, grant);
     if (disconnected.aborted) return { status: 'waiting' };
-    const { instance, keys, index, candidates, maxUnavailable, dropsCandidate, unready } = dto;
-    const kind = JSON.stringify([keys, index, candidates, maxUnavailable, dropsCandidate, unready, grant.name]);
     const cleanups: (() => void)[] = [];
     return new Promise<TurnDto>((resolve, fail) => {
       let response: TurnDto = { status: 'waiting' };
@@ -75,7 +74,7 @@ export class TurnsService implements OnModuleInit {
       // A halt releases a stopped turn without a command, and the heartbeat retries a step that has failed.
       const wake = (): void => this.#queues.get(queueKeyOf(name))?.wake();
       cleanups.push(this.watchers.add({ kind: 'poll', credential: grant, wake, sendHeartbeat: wake, end: fail }));
-      cleanups.push(this.#queueOf(name).addWaiter({ instance, kind, toAsk, onDecision }));
+      cleanups.push(this.#queueOf(name).addWaiter({ ...waiter, onDecision }));
       const timer = setTimeout(() => resolve(response), maxWaitMs);
       cleanups.push(() => clearTimeout(timer));
       disconnected.addEventListener('abort', () => resolve(response));
@@ -98,7 +97,8 @@ export class TurnsService implements OnModuleInit {
     queue.addResult((app, _values, now) => recordGoodbye(app, report, now)).catch(() => undefined);
   }
 
-  async #prepareAsk(dto: TurnAskDto, { projectId, permitted }: ApiKeyGrant): Promise<Waiter['toAsk']> {
+  async #prepareAsk(dto: TurnAskDto, grant: ApiKeyGrant): Promise<Omit<Waiter, 'onDecision'>> {
+    const { projectId, permitted } = grant;
     const { instance, client = '', command, maxUnavailable, exits = false, dropsCandidate = false } = dto;
     const keys = dto.keys.filter((key) => permitted?.has(key) ?? true);
     const values = { index: dto.index, candidates: dto.candidates ?? [] };
@@ -106,13 +106,14 @@ export class TurnsService implements OnModuleInit {
       const found = findChanges(keys, values, currentValuesOf(this.consensus.state, projectId));
       return keys.length < dto.keys.length ? { ...found, hasForeignChanges: true } : found;
     };
-    const kinds = await this.recoveries.findKinds(projectId, findCurrentChanges().changes);
+    const kinds = await this.recoveries.findKinds(projectId, findCurrentChanges().changes, dto.runningIndex);
     const originOf = (change: Change): ChangeOrigin => {
       const replacesCandidate = dropsCandidate && this.recoveries.precedesCandidate(projectId, change);
-      const kind = replacesCandidate ? 'known-good' : (kinds.get(change.index) ?? 'edit');
+      const storedKind = kinds.find((other) => isSameChange(other, change))?.kind ?? 'edit';
+      const kind = replacesCandidate ? 'known-good' : storedKind;
       return { kind, madeAt: this.recoveries.findMadeAt(projectId, change) };
     };
-    return (work, app) => {
+    const toAsk: Waiter['toAsk'] = (work, app) => {
       const asked = findCurrentChanges();
       const classes = classifyChanges(asked, originOf, work, app);
       return {
@@ -126,6 +127,8 @@ export class TurnsService implements OnModuleInit {
         maxUnavailable,
       };
     };
+    const kind = JSON.stringify([dto.keys, values, kinds, maxUnavailable, dropsCandidate, dto.unready, grant.name]);
+    return { instance, kind, toAsk };
   }
 
   #queueOf(name: AppName): TurnQueue {

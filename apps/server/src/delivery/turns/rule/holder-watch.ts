@@ -4,9 +4,17 @@
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from '../../instances/connections.rules';
-import { maxAbsenceMs } from './availability.rules';
+import { maxAbsenceMs, namesOf } from './availability.rules';
 import type { Survey } from './availability.rules';
-import { hasStartedWith, isPublished, latestChangesOf, replaceTurn, withoutTurn } from './turn.rules';
+import { withFailedStart } from './result.rules';
+import {
+  hasReportedFailure,
+  hasStartedWith,
+  isPublished,
+  latestChangesOf,
+  replaceTurn,
+  withoutTurn,
+} from './turn.rules';
 import type { AppTurns, Change, CurrentValues, Round, Turn } from './turn.rules';
 
 /**
@@ -26,13 +34,22 @@ const graceAfterExitMs = 180_000;
 /** Limits every turn, because the holder on a lost machine can look connected for a long time. */
 const maxTurnMs = 900_000;
 
-function stateOf({ exits, changes }: Turn, processes: readonly ListedInstance[] | undefined): HolderState {
+function stateOf(turn: Turn, round: Round, processes: readonly ListedInstance[] | undefined): HolderState {
   if (!processes) return 'absent';
   // An application that exits to restart reports its values as applied before it is ready.
-  if (exits) return 'restarting';
+  if (turn.exits) return isBack(turn, round, processes) ? 'settled' : 'restarting';
   // A turn without changes is a restart for the configs of another project. `processes` shows only this project's.
-  if (changes.length === 0) return 'restarting';
+  if (turn.changes.length === 0) return 'restarting';
   return processes.every(hasAppliedAllValues) ? 'settled' : 'restarting';
+}
+
+/**
+ * Returns whether the holder is healthy without the turn's values, and needs no other restart. It may run with a staged
+ * fix, or its rollout may have picked another instance meanwhile.
+ */
+function isBack(turn: Turn, { failedStarts = [] }: Round, processes: readonly ListedInstance[]): boolean {
+  const wasHealthy = turn.returnedClient !== undefined && !namesOf(failedStarts).includes(turn.instance);
+  return wasHealthy && processes.length > 0 && processes.every((it) => !it.unready && hasAppliedAllValues(it));
 }
 
 /** An `appliedIndex` of 0 means that no values are applied yet, and `unreadKeys` are those that need a restart. */
@@ -43,8 +60,8 @@ function stateOfStop(turn: Turn, round: Round, { connected, isComplete }: Survey
   const isReplaced = (change: Change): boolean => !current.isCurrent(change);
   const own = connected.filter(({ instance }) => instance === turn.instance);
   // A holder that runs with a staged fix does not start again when that fix is published, and so reports no result.
-  const isBack = own.length > 0 && own.every((process) => !process.unready && hasAppliedAllValues(process));
-  if (isBack && latestChangesOf(turn).some(isReplaced)) return 'settled';
+  const hasFailingValues = hasReportedFailure(turn) && !latestChangesOf(turn).some(isReplaced);
+  if (!hasFailingValues && isBack(turn, round, own)) return 'settled';
 
   // The instances with a staged fix do not wait, but a halt would return them to the value that failed.
   const hasStagedFix = round.proven.some(
@@ -72,7 +89,7 @@ export class HolderWatch {
     for (const turn of app.turns) {
       const state = turn.stop
         ? stateOfStop(turn, app.round, survey, current)
-        : stateOf(turn, byInstance.get(turn.instance));
+        : stateOf(turn, app.round, byInstance.get(turn.instance));
       const durationMs = this.#trackTimeInState(turn, state, now);
       next =
         state === 'needed'
@@ -116,6 +133,7 @@ function stepTurn(
 ): AppTurns {
   switch (state) {
     case 'pointless':
+      return durationMs >= graceMs ? endPointlessStop(app, turn) : app;
     case 'settled':
       return durationMs >= graceMs ? withoutTurn(app, turn) : app;
     case 'absent':
@@ -124,6 +142,12 @@ function stepTurn(
       if (now - turn.grantedAt >= maxTurnMs) return recordGone(app, turn, now);
       return turn.leftAt !== undefined && durationMs > 0 ? recordReturn(app, turn) : app;
   }
+}
+
+/** A holder that has died without a report, as when it ran out of memory, must still count as a failed start. */
+function endPointlessStop(app: AppTurns, turn: Turn): AppTurns {
+  const next = withoutTurn(app, turn);
+  return turn.stop?.kind === 'gone' ? withFailedStart(next, turn, turn.stop.at) : next;
 }
 
 function stepAbsent(app: AppTurns, turn: Turn, durationMs: number, now: number): AppTurns {

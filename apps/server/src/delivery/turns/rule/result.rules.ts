@@ -68,7 +68,7 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
   }
 }
 
-function withFailedStart(app: AppTurns, { instance }: Start, now: number): AppTurns {
+export function withFailedStart(app: AppTurns, { instance }: ClientName, now: number): AppTurns {
   const recent = selectRecent(app.round.failedStarts, maxAbsenceMs, now);
   const others = recent.filter((failed) => failed.instance !== instance);
   const isKnown = selectRecent(recent, minFailureIntervalMs, now).some((failed) => failed.instance === instance);

@@ -162,6 +162,12 @@ describe('a failed restart', () => {
     expect(app.holders).toEqual([]);
   });
 
+  it('stays while its holder starts with a later edit, and has yet to report that it is not ready', () => {
+    app.publish('env');
+    app.watch(60, [listed('a'), listed('b', ['env'])]);
+    expect(app.holders).toEqual(['a exit']);
+  });
+
   it('lets its holder leave a halted fix only while no other instance is down', () => {
     const candidates = app.startRollout();
     app.report('a', 'healthy', { values: { index: app.index, candidates } });
@@ -334,6 +340,16 @@ describe('a holder without a result', () => {
     expect(app.holders).toEqual(holders);
   });
 
+  it('still counts as failed after the undo has ended its stop', () => {
+    const app = new App();
+    app.ask('a');
+    app.watch(30, [listed('b', ['env'])]);
+    app.publish('env');
+    app.watch(30, [listed('b')]);
+    expect([app.holders, app.describe([listed('b')])?.text]).toEqual([[], 'Waiting for a (failed to start)']);
+    expect(app.ask('b', { maxUnavailable: '1' })).toBe('waiting');
+  });
+
   it('stops nothing if a new pod has become healthy in its place', () => {
     const app = new App();
     app.ask('a');
@@ -361,6 +377,15 @@ describe('a holder that exits in order to restart', () => {
     app.ask('a', { exits });
     const candidates = app.startRollout();
     app.report('a', 'healthy', { client: 'a2', values: { index: app.index, candidates } });
+    expect(app.holders).toEqual([]);
+  });
+
+  it.each([0, 180])('ends its turn if it is back after %i s, and its rollout no longer picks it', (seconds) => {
+    const app = new App();
+    app.ask('a', { exits, candidates: app.startRollout() });
+    app.watch(seconds, []);
+    app.report('a', 'healthy', { client: 'a2' });
+    app.watch(30, [listed('a'), listed('b', ['env'])]);
     expect(app.holders).toEqual([]);
   });
 

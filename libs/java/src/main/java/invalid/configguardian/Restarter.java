@@ -42,6 +42,9 @@ final class Restarter {
   /** The candidates that the process has started with, until they are published. */
   private final Map<String, Values.Candidate> unpublishedCandidates;
 
+  /** It advances without a restart when a rollout publishes this process's candidate. */
+  private long runningIndex;
+
   private boolean hasReportedHealthy;
   private boolean hasUnansweredAsk;
   private long repeatSkipAtMs = NEVER;
@@ -57,6 +60,7 @@ final class Restarter {
     this.service = service;
     requests = new TurnRequests(session, settings, service.program(), startedWith);
     unpublishedCandidates = new HashMap<>(startedWith.candidates());
+    runningIndex = startedWith.published().index();
   }
 
   void run() throws InterruptedException {
@@ -118,12 +122,15 @@ final class Restarter {
     unpublishedCandidates
         .entrySet()
         .removeIf(entry -> entry.getValue().text().equals(values.publishedText(entry.getKey())));
+    if (session.unreadKeys(store.usages.usedKeys(), /* minAgeMs= */ 0).isEmpty()) {
+      runningIndex = values.published().index();
+    }
     List<String> keys = session.settledUnreadKeys();
     if (keys.isEmpty() || !store.applied.describeFailures().isEmpty()) {
       return Optional.empty();
     }
     boolean dropsCandidate = keys.stream().anyMatch(key -> runsWithWithdrawnCandidate(key, values));
-    return Optional.of(new Restart(keys, values, dropsCandidate));
+    return Optional.of(new Restart(keys, values, runningIndex, dropsCandidate));
   }
 
   private boolean runsWithWithdrawnCandidate(String key, Values values) {

@@ -27,8 +27,9 @@ final class TurnRequests {
    *
    * @param keys the configs that wait for it
    * @param values the values that the next process would start with
+   * @param runningIndex the log index up to which this process has all changes
    */
-  record Restart(List<String> keys, Values values, boolean dropsCandidate) {
+  record Restart(List<String> keys, Values values, long runningIndex, boolean dropsCandidate) {
     boolean hasSameEffectAs(Restart other) {
       return keys.equals(other.keys)
           && keys.stream()
@@ -73,6 +74,7 @@ final class TurnRequests {
     Map<String, Object> request = describe(restart.values());
     request.put("keys", restart.keys());
     request.put("maxUnavailable", settings.maxUnavailable());
+    request.put("runningIndex", restart.runningIndex());
     request.put("exits", true);
     if (session.isUnready()) {
       request.put("unready", true);

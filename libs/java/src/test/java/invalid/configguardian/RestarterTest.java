@@ -126,6 +126,7 @@ class RestarterTest extends ConnectedTest {
     assertThat(node.lastReport("turns").toString())
         .contains("\"exits\":true", "\"maxUnavailable\":\"25%\"")
         .doesNotContain("dropsCandidate", "unready");
+    assertThat(node.lastReport("turns").toString()).contains("\"runningIndex\":1,");
 
     node.respondToTurns(GRANTED);
     advanceUntil(() -> assertThat(service.calls).endsWith("refuse", "exit"));
