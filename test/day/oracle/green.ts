@@ -61,12 +61,12 @@ function split({ from, to }: Period, times: readonly number[]): readonly Period[
 
 function findExemption(day: Timeline, statements: TimedStatements): string | undefined {
   const { at } = statements;
-  const breaksStart = day.publishedAt(at).some((edit) => day.effectOf(edit) === 'breaks-start');
-  if (breaksStart && hasAlarm(statements)) return 'the published values still break the start';
+  const isBad = day.badEditsIn(day.publishedAt(at)).length > 0;
+  if (isBad && hasAlarm(statements)) return 'the published values are still bad';
   if (countAwaitedRemoved(day, statements) > 0) return removedInTurn;
   if (followsStopWhileStarting(day, at)) return stoppedWhileStarting;
   const isBackedOff = listBackOffs(day).some(({ from, to }) => from <= at && at < to + day.plan.startMs + reportingMs);
-  if (isBackedOff && statements.restarts?.stop?.kind === 'gone') return 'a back-off keeps a holder down';
+  if (isBackedOff && hasAlarm(statements)) return 'a back-off keeps a holder down';
   if (mayKeepHaltedCandidate(day, at)) return 'an instance may still run a halted candidate';
   if (areNewestValuesStarting(day, at)) return 'all instances with the newest values are starting';
   const hasRestarted = day.runs.some(({ to }) => at - recoveryMs < to && to < at);

@@ -38,13 +38,25 @@ function checkTurn(day: Timeline, availability: Availability, turn: Turn): reado
   const fits = unavailable.length < limit;
   const violation = `${instance} got a turn without ${unavailable.join(', ')}, at a limit of ${limit} in ${count}`;
   const isAllowed = fits || isSpare(day, availability, turn);
-  const forLimit: Finding = { check: 'A no turn exceeds the limit', at, violation: isAllowed ? undefined : violation };
+  const check = 'A no turn exceeds the limit';
+  if (!isAllowed && unavailable.filter((name) => !seemsReplaced(day, name, at)).length < limit)
+    return [{ check, at, exemption: 'a new instance looks like the replacement of a holder' }];
+  const forLimit: Finding = { check, at, violation: isAllowed ? undefined : violation };
   if (unavailable.length === 0) return [forLimit];
   const takesLast = unavailable.length === count - 1 && !fits;
   return [
     forLimit,
     { check: 'C no turn takes the last ready instance', at, violation: takesLast ? violation : undefined },
   ];
+}
+
+/** Whether an instance under a new name has started and become ready since this starter exited in its turn. */
+function seemsReplaced(day: Timeline, instance: string, at: number): boolean {
+  const exit = day.runs.findLast((run) => run.instance === instance && run.to <= at);
+  if (day.plan.setup !== 'starter' || exit?.endedBy !== 'turn') return false;
+  return day.runs.some(
+    ({ previous, from, readyAt }) => !previous && from >= exit.to - reportMs && readyAt <= at + reportMs,
+  );
 }
 
 /** Whether the turn brings an undo, a restore, the end of a candidate or a fix, with which a service has been ready. */
@@ -55,7 +67,9 @@ function isProvenRecovery(day: Timeline, { run, from: at }: Turn): boolean {
   const halts = day.rollouts
     .filter(({ result, publish }) => result.state === 'halted' && hasLoaded(run, publish.edit))
     .map(({ to }) => to - reportMs);
-  const since = Math.min(...steps.map((step) => step.at), ...halts);
+  // A new instance starts without the candidate of a rollout that has not picked it yet.
+  const fixes = day.rollouts.filter(({ from, to }) => mayBeFix && from <= at && at < to).map(({ from }) => from);
+  const since = Math.min(...steps.map((step) => step.at), ...halts, ...fixes);
   return day.runs.some(({ from, readyAt }) => since <= from && readyAt <= at);
 }
 
