@@ -124,9 +124,10 @@ export class Operator {
     ])!();
   }
 
-  /** Follows the advice for a stop whose holder is gone, once the values are good. It does so once until its next action. */
+  /** Follows the advice for a stop whose holder is gone or sick, once the values are good. It does so once until its next action. */
   private startManually(): Action | undefined {
-    const { needsManualStart, publishedCulprit, instances } = this.situation;
+    const { publishedCulprit, instances } = this.situation;
+    const needsManualStart = this.situation.needsManualStart(this.now);
     if (!needsManualStart || publishedCulprit || this.hasStartedManually || !this.canStopInstances) {
       this.manualStartAt = undefined;
       return undefined;

@@ -64,12 +64,6 @@ export class Situation {
     return edits.some((edit) => this.isBad(edit)) || this.statements?.restarts?.state === 'stopped';
   }
 
-  /** Whether the restarts have stopped for an instance that has failed or vanished in its turn, and no longer exists. */
-  get needsManualStart(): boolean {
-    const stop = this.statements?.restarts?.stop;
-    return stop !== undefined && stop.kind !== 'worse' && !this.fleet.has(stop.instance);
-  }
-
   /** The configs that no rollout locks. */
   get freeKeys(): readonly ConfigKey[] {
     const publishes = [...this.rollouts.values()];
@@ -95,6 +89,13 @@ export class Situation {
 
   hasIncident(now: number): boolean {
     return now < this.incidentEndsAt;
+  }
+
+  /** Whether the restarts have stopped for an instance that cannot end its turn, because it is sick or no longer exists. */
+  needsManualStart(now: number): boolean {
+    const stop = this.statements?.restarts?.stop;
+    if (stop === undefined || stop.kind === 'worse') return false;
+    return !this.fleet.has(stop.instance) || this.listSickInstances(now).includes(stop.instance);
   }
 
   listSickInstances(now: number): readonly string[] {

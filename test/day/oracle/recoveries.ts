@@ -141,7 +141,9 @@ function findFailing(day: Timeline, at: number): string | undefined {
 
 /** Returns an instance that a published value has crashed, and whose supervisor has yet to get it ready. */
 function findDown(day: Timeline, at: number): string | undefined {
-  const crashes = day.crashesWithin(0, at).filter((run) => hasPublishedCulprit(day, editsAt(run, run.from)));
+  const crashes = day
+    .crashesWithin(0, at - reportingMs)
+    .filter((run) => hasPublishedCulprit(day, editsAt(run, run.from)));
   return crashes.find((crash) => at < day.returnOf(crash))?.instance;
 }
 

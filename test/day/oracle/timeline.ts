@@ -238,7 +238,8 @@ export class Timeline {
     for (const { from, to } of this.goodPeriods) {
       let [provenAt, lastAt] = [Infinity, -Infinity];
       for (const { at, edits } of within(this.requests, Math.max(from, usedAt), to)) {
-        if (!containsChange(edits, change)) continue;
+        // The alarm of a bad published value lasts until its staged fix is published.
+        if (!containsChange(edits, change) || this.badEditsIn(this.publishedAt(at)).length > 0) continue;
         if (at - lastAt > maxPauseMs) provenAt = this.deadline(at, provingMs);
         if (at >= provenAt) return at;
         lastAt = at;

@@ -1,7 +1,7 @@
 // Defines what the rules that judge one app take and return. window.rules.ts defines window, step, failure and suspect.
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { newLeaderWatchMs } from '../../judging/failures.rules';
-import type { FailedRestart } from './evidence.rules';
+import type { AwaitedInstance, FailedRestart } from './evidence.rules';
 import type { AppProcess } from './running-values.rules';
 import type { Failure, HealthWindow, NotedChange, Restart, UntestedChange, WatchedApp } from './window.rules';
 
@@ -19,8 +19,7 @@ export interface AppContext {
   /** The app's restarts that are being watched. */
   readonly restarts: readonly Restart[];
   readonly failedRestarts: readonly FailedRestart[];
-  /** The names of the instances that are in a turn, or have failed to start and are not back. */
-  readonly awaitedInstances: readonly string[];
+  readonly awaitedInstances: readonly AwaitedInstance[];
   /** The configs that running rollouts give a candidate. */
   readonly candidateKeys?: readonly string[] | undefined;
   /** When this leader began to watch the project. */

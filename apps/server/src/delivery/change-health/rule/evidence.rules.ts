@@ -41,7 +41,9 @@ export interface FailedRestart extends ReportedFailure, Pick<Process, 'app' | 'i
 }
 
 /** An instance that is in its turn or has recently failed to start, so that its supervisor will start it again. */
-export type AwaitedInstance = Pick<Process, 'app' | 'instance'>;
+export interface AwaitedInstance extends Pick<Process, 'app' | 'instance'> {
+  readonly hasFailed: boolean;
+}
 
 export interface WatchedProcess extends Process {
   /** The configs that it follows and may read, or null for all. Those that have not changed may be left out. */

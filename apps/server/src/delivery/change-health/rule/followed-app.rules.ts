@@ -1,6 +1,5 @@
 // Prepares one app's evidence for a step: the values that each process runs, the restarts that have first used a change,
 // and which of a rollout's holders are judged here too. window.rules.ts defines the terms.
-import { instancesOf } from '../../judging/process.rules';
 import { sumCountedWork } from './counted-work.rules';
 import { clockToleranceMs } from './evidence.rules';
 import type { WindowEvidence } from './evidence.rules';
@@ -51,6 +50,6 @@ export function followApp(
       unproven.some((change) => change.at <= values.at + clockToleranceMs && mayHaveChange(values, change));
     return isJudged ? withoutCandidate(process, evidence.rolloutStartedAt) : process;
   });
-  const awaitedInstances = instancesOf(evidence.awaitedInstances?.filter((awaited) => awaited.app === app) ?? []);
+  const awaitedInstances = evidence.awaitedInstances?.filter((awaited) => awaited.app === app) ?? [];
   return { ...followed, processes: judged, failedRestarts, awaitedInstances, poolStarts };
 }

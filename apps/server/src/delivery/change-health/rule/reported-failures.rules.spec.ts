@@ -125,7 +125,7 @@ describe('reported failures', () => {
     project.failedRestarts = [
       { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
     ];
-    project.awaitedInstances = [{ app: 'web', instance: 'a' }];
+    project.awaitedInstances = [{ app: 'web', instance: 'a', hasFailed: true }];
     project.run(20);
     project.failedRestarts = [];
     project.start('new');
@@ -134,6 +134,19 @@ describe('reported failures', () => {
     project.awaitedInstances = [];
     project.run(15);
     expect(statesOf(bad)).toEqual(['recovered']);
+  });
+
+  it('sees no recovery while a connected instance has failed to start without a turn', () => {
+    const bad = publishWithErrors(0, 5);
+    project.failedRestarts = [
+      { app: 'web', instance: 'a', key: 'checkout', index: bad, kind: 'crash', at: project.now },
+    ];
+    project.run(20);
+    project.failedRestarts = [];
+    project.awaitedInstances = [{ app: 'web', instance: 'idle', hasFailed: true }];
+    project.start('idle', { isIdle: true });
+    publishWithErrors(0, 90);
+    expect(statesOf(bad)).toEqual(['worse']);
   });
 
   it('lets a new leader see no recovery from a failed start in its first minute', () => {

@@ -32,6 +32,10 @@ export function findFailedRestarts(apps: ReadonlyMap<string, AppTurns>): readonl
 export function findAwaitedInstances(apps: ReadonlyMap<string, AppTurns>, now: number): readonly AwaitedInstance[] {
   return [...apps].flatMap(([app, { turns, round }]) => {
     const running = turns.filter(({ stop }) => !stop);
-    return findUnavailable({ turns: running, round }, [], now).map(({ instance }) => ({ app, instance }));
+    return findUnavailable({ turns: running, round }, [], now).map(({ instance, reason }) => ({
+      app,
+      instance,
+      hasFailed: reason === 'failed',
+    }));
   });
 }

@@ -51,13 +51,16 @@ export function stepLatestWork(previous: LatestWork, newWork: readonly NewWork[]
 }
 
 /** Returns the instances that have failed to start, or have crashed. */
-function findDownInstances({ app, processes, failedRestarts, now }: AppContext): readonly string[] {
+function findDownInstances({ app, processes, failedRestarts, awaitedInstances, now }: AppContext): readonly string[] {
   const isFailing = app.failures.some(isOngoing);
   const hasJustCrashed = (process: AppProcess): boolean =>
     !process.isConnected && !hasLeftCleanly(process) && now - process.lastSeenAt < recentWorkMs;
   // Only a process that takes turns is sure to say goodbye when it is stopped.
   const crashed = processes.filter((process) => (isFailing || process.takesTurns) && hasJustCrashed(process));
-  return instancesOf([...failedRestarts, ...crashed]);
+  // An agent stays connected after a failed start, also if it had no turn.
+  const connected = instancesOf(processes.filter(({ isConnected }) => isConnected));
+  const heldDown = awaitedInstances.filter(({ instance, hasFailed }) => hasFailed && connected.includes(instance));
+  return instancesOf([...failedRestarts, ...crashed, ...heldDown]);
 }
 
 /** Without good work, an instance is forgotten once it has been idle, gone or replaced for long enough. */
@@ -74,7 +77,7 @@ function isRemembered(
     connected.length === 0 &&
     own.some(({ isAgent, wasStopped, lastSeenAt }) => isAgent && wasStopped && lastSeenAt > at - recentWorkMs);
   // A supervisor's back-off can last minutes, in which the good work of the others is no recovery.
-  if (awaitedInstances.includes(instance) && !wasRemoved) return true;
+  if (instancesOf(awaitedInstances).includes(instance) && !wasRemoved) return true;
   if (connected.length > 0) return now - at < (countsRequests(context) ? maxPauseMs : reportMs);
   if (!isDown || wasRemoved) return now - at < silentAfterMs;
   // A supervisor waits before it starts a failed instance again, or starts another one in its place.

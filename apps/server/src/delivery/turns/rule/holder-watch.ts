@@ -21,14 +21,17 @@ import type { AppTurns, Change, CurrentValues, Round, Turn } from './turn.rules'
  * - absent: no process of the holder's instance is connected.
  * - restarting: it is connected, and is not yet healthy with the values.
  * - settled: its service runs with the latest values. It never learned of its turn, or its result was lost.
+ * - back: it has reported a healthy start with other values, and needs no further restart.
  */
-type HolderState = 'absent' | 'restarting' | 'settled';
+type HolderState = 'absent' | 'restarting' | 'settled' | 'back';
 
 /** A stop is `pointless` if its values have been replaced or its holder is gone, and it holds back no ready instance. */
-type StopState = 'needed' | 'pointless' | 'settled';
+type StopState = 'needed' | 'pointless' | 'back';
 
 /** How long a holder may be absent or settled. A client needs 15 s to leave a dead node, and a few more to report. */
 const graceMs = 30_000;
+/** A holder that needs another restart reports that within this time. */
+const pendingReportMs = 8_000;
 /** Applies if the holder exits in order to restart. An orchestrator replaces it in this time, even on a new machine. */
 const graceAfterExitMs = 180_000;
 /** Limits every turn, because the holder on a lost machine can look connected for a long time. */
@@ -37,7 +40,7 @@ const maxTurnMs = 900_000;
 function stateOf(turn: Turn, round: Round, processes: readonly ListedInstance[] | undefined): HolderState {
   if (!processes) return 'absent';
   // An application that exits to restart reports its values as applied before it is ready.
-  if (turn.exits) return isBack(turn, round, processes) ? 'settled' : 'restarting';
+  if (turn.exits) return isBack(turn, round, processes) ? 'back' : 'restarting';
   // A turn without changes is a restart for the configs of another project. `processes` shows only this project's.
   if (turn.changes.length === 0) return 'restarting';
   return processes.every(hasAppliedAllValues) ? 'settled' : 'restarting';
@@ -61,7 +64,7 @@ function stateOfStop(turn: Turn, round: Round, { connected, isComplete }: Survey
   const own = connected.filter(({ instance }) => instance === turn.instance);
   // A holder that runs with a staged fix does not start again when that fix is published, and so reports no result.
   const hasFailingValues = hasReportedFailure(turn) && !latestChangesOf(turn).some(isReplaced);
-  if (!hasFailingValues && isBack(turn, round, own)) return 'settled';
+  if (!hasFailingValues && isBack(turn, round, own)) return 'back';
 
   // The instances with a staged fix do not wait, but a halt would return them to the value that failed.
   const hasStagedFix = round.proven.some(
@@ -134,6 +137,8 @@ function stepTurn(
   switch (state) {
     case 'pointless':
       return durationMs >= graceMs ? endPointlessStop(app, turn) : app;
+    case 'back':
+      return durationMs >= pendingReportMs ? withoutTurn(app, turn) : app;
     case 'settled':
       return durationMs >= graceMs ? withoutTurn(app, turn) : app;
     case 'absent':
