@@ -214,7 +214,10 @@ function stopShown(laterChanges: readonly number[] | undefined): Script {
     totalCount: 2,
     text: '',
   });
-  const says = (second: number) => ({ restarts: second < 60 ? stopFor([1]) : laterChanges && stopFor(laterChanges) });
+  const says = (second: number): Partial<Statements> => {
+    if (second < 22) return {};
+    return { restarts: second < 60 ? stopFor([1]) : laterChanges && stopFor(laterChanges) };
+  };
   return brokenStart(['web-1'], { says });
 }
 
