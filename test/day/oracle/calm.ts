@@ -81,7 +81,7 @@ export function checkCounts(day: Timeline): readonly Finding[] {
   const check = '8 instance counts are exact';
   /** An instance that the product or its supervisor restarts may be counted in between. */
   const mayCountUntil = (run: Run): number =>
-    countingMs + (run.endedBy === 'stop' ? run.to : (run.next?.from ?? run.to + 60_000));
+    countingMs + (run.endedBy === 'stop' ? run.to : (run.next?.from ?? Math.max(run.to + 60_000, run.stoppedAt)));
   const removals = listRemovals(day);
   const describeMiscount = (statements: TimedStatements): string | undefined => {
     const { at, instanceCount, restarts } = statements;

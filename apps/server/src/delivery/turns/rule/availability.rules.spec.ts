@@ -105,6 +105,14 @@ describe('a holder of proven values that shuts down', () => {
     expect(app.holders).toEqual([]);
   });
 
+  it('stops nothing either once a later version has been proven', () => {
+    app.ask('b');
+    app.publish('env');
+    app.report('b', 'healthy');
+    app.watch(60, [waiting]);
+    expect(app.holders).toEqual(['h']);
+  });
+
   it('passes its turn to the process that replaces it', () => {
     app.report('new', 'healthy');
     expect(app.holders).toEqual([]);

@@ -7,14 +7,7 @@ import type { ListedInstance } from '../../instances/connections.rules';
 import { maxAbsenceMs, namesOf } from './availability.rules';
 import type { Survey } from './availability.rules';
 import { withFailedStart } from './result.rules';
-import {
-  hasReportedFailure,
-  hasStartedWith,
-  isPublished,
-  latestChangesOf,
-  replaceTurn,
-  withoutTurn,
-} from './turn.rules';
+import { hasReportedFailure, isPublished, latestChangesOf, replaceTurn, withoutTurn } from './turn.rules';
 import type { AppTurns, Change, CurrentValues, Round, Turn } from './turn.rules';
 
 /**
@@ -152,12 +145,15 @@ function stepTurn(
 /** A holder that has died without a report, as when it ran out of memory, must still count as a failed start. */
 function endPointlessStop(app: AppTurns, turn: Turn): AppTurns {
   const next = withoutTurn(app, turn);
-  return turn.stop?.kind === 'gone' ? withFailedStart(next, turn, turn.stop.at) : next;
+  return turn.stop?.kind === 'gone' ? withFailedStart(next, turn, turn.leftAt ?? turn.stop.at) : next;
 }
 
 function stepAbsent(app: AppTurns, turn: Turn, durationMs: number, now: number): AppTurns {
   const { leftAt, changes, hasSuccessor } = turn;
-  const isProven = changes.length > 0 && hasStartedWith(app.round, changes);
+  // The holder would return with the latest values, so the proof of a later one counts too.
+  const hasProof = ({ key, index }: Change): boolean =>
+    app.round.proven.some((proven) => proven.key === key && proven.index >= index);
+  const isProven = changes.length > 0 && changes.every(hasProof);
   // A scale-in has probably removed the holder. A failed liveness probe looks the same, so it gets the time to return.
   if (leftAt !== undefined && isProven && !hasSuccessor)
     return now - leftAt >= maxAbsenceMs ? withoutTurn(app, turn) : app;
