@@ -2,12 +2,13 @@
 // Invariant B: between good published values, turns give values that break the start to one ready instance, and to one
 // more for each spare turn.
 // Invariant C: no turn takes the last ready instance, unless the limit allows it.
+import { countsRequests } from '../history';
 import type { Edits, Plan } from '../world';
 import { Availability, reportMs } from './availability';
 import type { Turn } from './availability';
 import type { Finding } from './finding';
 import { wasFailingRequests } from './outages';
-import { editsAt, hasLoaded } from './timeline';
+import { editsAt, hasLoaded, within } from './timeline';
 import type { Period, Timeline } from './timeline';
 
 /** A time in which these edits, which break the start, were published or were a rollout's candidate. */
@@ -86,7 +87,12 @@ function isSpare(day: Timeline, availability: Availability, turn: Turn): boolean
   // A stop outlasts the removal of its holder, and the holder's return with a candidate.
   if (unavailable.length === 0) return hasCandidate;
   if (unavailable.length > 1) return false;
-  return (hasCandidate && failed.includes(unavailable[0]!)) || wasFailingRequests(day, at);
+  // An outage has not ended while an instance that failed its requests is away.
+  const lastFailure = within(day.requests, 0, at).findLast(
+    ({ instance, failure }) => instance === unavailable[0] && failure !== 'down',
+  )?.failure;
+  const hasOutage = wasFailingRequests(day, at) || (countsRequests(day.plan.setup) && lastFailure === 'value');
+  return (hasCandidate && failed.includes(unavailable[0]!)) || hasOutage;
 }
 
 function listEpisodes(day: Timeline): readonly Episode[] {
@@ -113,6 +119,8 @@ function checkEpisode(
 ): Finding | undefined {
   const [check, at] = ['B bad values reach one ready instance', from] as const;
   const reached = availability.turns.filter(({ run: { next } }) => {
+    // A start that an action has ended showed nothing about its values.
+    if (next?.endedBy === 'stop') return false;
     if (!next || next.from < from || next.from > to + reportMs) return false;
     return editsAt(next, next.from).some((edit) => edits.includes(edit));
   });

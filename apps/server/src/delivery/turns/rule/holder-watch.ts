@@ -6,8 +6,14 @@ import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from '../../instances/connections.rules';
 import { maxAbsenceMs, namesOf } from './availability.rules';
 import type { Survey } from './availability.rules';
-import { withFailedStart } from './result.rules';
-import { hasReportedFailure, isPublished, latestChangesOf, replaceTurn, withoutTurn } from './turn.rules';
+import {
+  hasReportedFailure,
+  isPublished,
+  latestChangesOf,
+  replaceTurn,
+  withoutLostHolder,
+  withoutTurn,
+} from './turn.rules';
 import type { AppTurns, Change, CurrentValues, Round, Turn } from './turn.rules';
 
 /**
@@ -129,7 +135,8 @@ function stepTurn(
 ): AppTurns {
   switch (state) {
     case 'pointless':
-      return durationMs >= graceMs ? endPointlessStop(app, turn) : app;
+      if (durationMs < graceMs) return app;
+      return turn.stop?.kind === 'gone' ? withoutLostHolder(app, turn) : withoutTurn(app, turn);
     case 'back':
       return durationMs >= pendingReportMs ? withoutTurn(app, turn) : app;
     case 'settled':
@@ -140,12 +147,6 @@ function stepTurn(
       if (now - turn.grantedAt >= maxTurnMs) return recordGone(app, turn, now);
       return turn.leftAt !== undefined && durationMs > 0 ? recordReturn(app, turn) : app;
   }
-}
-
-/** A holder that has died without a report, as when it ran out of memory, must still count as a failed start. */
-function endPointlessStop(app: AppTurns, turn: Turn): AppTurns {
-  const next = withoutTurn(app, turn);
-  return turn.stop?.kind === 'gone' ? withFailedStart(next, turn, turn.leftAt ?? turn.stop.at) : next;
 }
 
 function stepAbsent(app: AppTurns, turn: Turn, durationMs: number, now: number): AppTurns {

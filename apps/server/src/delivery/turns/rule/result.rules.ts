@@ -68,7 +68,7 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
   }
 }
 
-export function withFailedStart(app: AppTurns, { instance }: ClientName, now: number): AppTurns {
+function withFailedStart(app: AppTurns, { instance }: Start, now: number): AppTurns {
   const recent = selectRecent(app.round.failedStarts, maxAbsenceMs, now);
   const others = recent.filter((failed) => failed.instance !== instance);
   const isKnown = selectRecent(recent, minFailureIntervalMs, now).some((failed) => failed.instance === instance);
@@ -160,7 +160,7 @@ function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now:
   if (inherited) return finish(app, inherited, start, current, now);
 
   const turnWithOtherValues = app.turns.find(
-    (turn) => hasLeft(turn) && hasStartedSinceGrant(start, turn) && !hasValuesOf(start, turn, current),
+    (turn) => mayReplaceHolder(start, turn) && !hasValuesOf(start, turn, current),
   );
   if (turnWithOtherValues) return noteReturnWithoutValues(app, turnWithOtherValues, start);
   return recordStartWithoutTurn(app, start, current, now);

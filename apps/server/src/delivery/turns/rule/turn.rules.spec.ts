@@ -350,6 +350,14 @@ describe('a holder without a result', () => {
     expect(app.ask('b', { maxUnavailable: '1' })).toBe('waiting');
   });
 
+  it('loses its turn, but still counts as failed, when its candidate is withdrawn', () => {
+    const app = new App();
+    app.ask('a', { candidates: app.startRollout() });
+    app.watch(30, []);
+    app.attempts.clear();
+    expect([app.holders, app.ask('b', { maxUnavailable: '1' }), app.ask('b')]).toEqual([[], 'waiting', 'granted']);
+  });
+
   it('stops nothing if a new pod has become healthy in its place', () => {
     const app = new App();
     app.ask('a');
@@ -396,7 +404,8 @@ describe('a holder that exits in order to restart', () => {
     app.now += 10_000;
     app.leave('a');
     app.report('new', 'healthy', { startedAt });
-    expect(app.holders).toEqual(['a']);
+    app.report('stale', 'healthy', { startedAt, ...oldValues });
+    expect([app.ask('stale'), app.holders]).toEqual(['waiting', ['a']]);
   });
 
   it('keeps its turn once it is back, although a new instance is healthy first', () => {

@@ -205,24 +205,32 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
   turns: app.turns.map((other) => (other === turn ? next : other)),
 });
 
+/** Ends a stop whose holder has died without a report, as when it ran out of memory. It still counts as a failed start. */
+export function withoutLostHolder(app: AppTurns, turn: Turn): AppTurns {
+  const { instance, leftAt, stop } = turn;
+  const others = app.round.failedStarts?.filter((failed) => failed.instance !== instance) ?? [];
+  const failedStarts = [...others, { instance, at: leftAt ?? stop?.at ?? turn.grantedAt }];
+  return { ...withoutTurn(app, turn), round: { ...app.round, failedStarts } };
+}
+
 /**
- * Forgets withdrawn candidates, and ends their stops and the outage whose values have been replaced. The holder of such
- * a stop keeps its turn, to return with the published values, which may be untested too.
+ * Forgets withdrawn candidates, and ends their stops and the outage whose values have been replaced. Unless it is gone,
+ * the holder of such a stop keeps its turn, to return with the published values, which may be untested too.
  */
 export function withoutReleased(app: AppTurns, current: CurrentValues): AppTurns {
   const isWithdrawn = (change: Change): boolean => !isPublished(change) && !current.isCurrent(change);
-  const isReleased = ({ stop, changes }: Turn): boolean => stop !== undefined && changes.some(isWithdrawn);
-  const resume = (turn: Turn): Turn => {
+  const release = (next: AppTurns, turn: Turn): AppTurns => {
+    if (turn.stop?.kind === 'gone') return withoutLostHolder(next, turn);
     const changes = turn.changes.flatMap((change) =>
       isWithdrawn(change) ? (current.changeOf(change.key, []) ?? []) : change,
     );
-    return { ...turn, changes, stop: undefined };
+    return replaceTurn(next, turn, { ...turn, changes, stop: undefined });
   };
   const proven = app.round.proven.filter((change) => !isWithdrawn(change));
   const hasSameProofs = proven.length === app.round.proven.length;
   const round = withoutReplacedOutage(hasSameProofs ? app.round : { ...app.round, proven }, current);
-  if (round === app.round && !app.turns.some(isReleased)) return app;
-  return { turns: app.turns.map((turn) => (isReleased(turn) ? resume(turn) : turn)), round };
+  const released = app.turns.filter(({ stop, changes }) => stop !== undefined && changes.some(isWithdrawn));
+  return released.reduce(release, round === app.round ? app : { ...app, round });
 }
 
 function withoutReplacedOutage(round: Round, current: CurrentValues): Round {
