@@ -73,6 +73,7 @@ const lastGoodCheckpointMs = 15_000;
 const minGapMs = checkpointMs + maxOpeningDelayMs;
 const maxGaps = 10;
 const maxKeys = 500;
+const showRecoveryMs = 15_000;
 
 export const isStepDue = ({ window }: WindowLedger, now: number): boolean => now - window.observedUntil >= reportMs;
 
@@ -359,8 +360,10 @@ function decideEnd({ window, watchedSince }: WindowLedger): 'continue' | 'roll-o
   const stopsTurns = apps.some(({ gate, failures }) => gate !== undefined && failures.some(isOngoing));
   const awaitsRecovery = (worseAppsOf(window).length > 0 || stopsTurns) && now - startedAt < maxOpenMs;
   const isLeaderNew = now - watchedSince < newLeaderWatchMs;
+  // The turns read a recovery from the open window, and need a moment to end their stop.
+  const showsRecovery = apps.some(({ gate, clearedAt = -Infinity }) => gate && now - clearedAt < showRecoveryMs);
   // The window must stay open to see a recovery, and until a new leader has had the time to find failures again.
-  if (awaitsRecovery || isLeaderNew) return 'continue';
+  if (awaitsRecovery || showsRecovery || isLeaderNew) return 'continue';
 
   const suspectedSince = earliestOf(apps.map((app) => app.suspectedSince));
   const closesAt = Math.max(lastChange.at, ...restarts.map(({ lastAt }) => lastAt)) + watchMs;

@@ -10,6 +10,8 @@ import type { AppName } from '../log/stored-turns.rules';
 import { restartRounds } from '../log/turns.table';
 import { announceBlock, announceStops, findUnannouncedOutage } from '../rule/announcement.rules';
 import type { Survey } from '../rule/availability.rules';
+import { withoutEndedOutage } from '../rule/gate.rules';
+import type { AppWork } from '../rule/gate.rules';
 import { HolderWatch } from '../rule/holder-watch';
 import { describeRestarts, isBlocked } from '../rule/progress.rules';
 import type { AppTurns } from '../rule/turn.rules';
@@ -18,8 +20,11 @@ import { TurnTakers } from './turn-takers';
 
 const passIntervalMs = 2_000;
 
-const needsWatching = (app: AppTurns): boolean =>
-  app.turns.length > 0 || app.round.block !== undefined || findUnannouncedOutage(app) !== undefined;
+const needsWatching = (app: AppTurns, work: AppWork): boolean =>
+  app.turns.length > 0 ||
+  app.round.block !== undefined ||
+  findUnannouncedOutage(app) !== undefined ||
+  withoutEndedOutage(app, work) !== app;
 
 /** The leader's task that notices holders that are gone, and announces stopped and blocked restarts. */
 @Injectable()
@@ -65,7 +70,9 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
   }
 
   async #stepProject(projectId: string): Promise<void> {
-    const apps = [...loadProjectTurns(this.consensus.state, projectId)].filter(([, turns]) => needsWatching(turns));
+    const apps = [...loadProjectTurns(this.consensus.state, projectId)].filter(([app, turns]) =>
+      needsWatching(turns, this.works.of({ projectId, app })),
+    );
     if (apps.length === 0) return;
     const surveyOf = await this.takers.survey(projectId);
     for (const [app] of apps) await this.#stepApp({ projectId, app }, surveyOf(app));
@@ -74,8 +81,9 @@ export class TurnConductor implements LeaderTask, OnModuleInit {
   async #stepApp(name: AppName, survey: Survey): Promise<void> {
     const { state, now } = this.consensus;
     const current = currentValuesOf(state, name.projectId);
-    const watched = this.#holders.step(loadTurns(state, name), survey, current, now);
-    const restarts = describeRestarts(name.app, watched, survey.connected, { work: this.works.of(name), now, current });
+    const work = this.works.of(name);
+    const watched = this.#holders.step(withoutEndedOutage(loadTurns(state, name), work), survey, current, now);
+    const restarts = describeRestarts(name.app, watched, survey.connected, { work, now, current });
     const stops = announceStops(watched, now);
     const block = announceBlock(stops.app, isBlocked(restarts), now);
     const payload = toPayload(state, name, block.app);
