@@ -22182,6 +22182,9 @@ components:
           type: integer
           example: 1
           format: int64
+        wasUnready:
+          type: boolean
+          description: True if the instance was not ready before its turn either.
         at:
           type: string
           format: date-time

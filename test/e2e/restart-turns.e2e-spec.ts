@@ -93,7 +93,7 @@ it('warns about a write while the restarts are stopped, but not about an undo or
   await app.ask(bad);
   await app.fail((await app.takeGrants(1))[0], bad);
 
-  const message = expect.stringMatching(new RegExp(`No edit releases the stop.* run: cg undo ${bad}$`));
+  const message = expect.stringMatching(new RegExp(`stopped after change ${bad}: .* cg wait menu$`));
   const menu = fixture.path('configs/menu');
   expect(await write('put', menu, { content: 'edit', expectedVersion: 2 })).toMatchObject([
     { code: 'restarts-stopped', level: 'hint', message },
@@ -119,6 +119,11 @@ it('grants no turn while an instance that is not ready fills the limit', async (
 
 it("does not drain an app's only instance", async () => {
   const only = await suite.connect({ app: 'jobs', instance: 'jobs-1', takesTurns: true });
+  // A node that has just started may not know all instances yet.
+  await eventually(async () => {
+    const { body } = await suite.world.asAdmin('get', suite.fixture.path('instances')).expect(200);
+    return body.startingNodes.length === 0;
+  });
   const index = await suite.publish('harmless');
   expect(await only.askForTurn({ index })).toEqual({ status: 'granted', drain: false });
 });

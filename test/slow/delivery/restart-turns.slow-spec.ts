@@ -219,7 +219,7 @@ describe('cg wait', () => {
       await instance.post('applied', { index, unready: instance === holder.instance });
     const name = holder.instance.identity.instance;
     const timedOut = like(
-      new RegExp(`Timed out .*:\\s+web: .*${name}.*\\s+If an instance that failed does not come back`),
+      new RegExp(`Timed out .*:\\s+web: .*${name}[^]*If an instance that failed does not come back`),
     );
     for (const flags of [[], ['--delivered'], ['--healthy-for', '1s']])
       expect(await shell.cg('wait', 'menu', '--timeout', '1ms', ...flags)).toMatchObject({ code: 1, err: timedOut });

@@ -18,6 +18,8 @@ export async function adviseOnStop(
   project: Project,
   { stop, changes, laterChanges = [] }: AppRestarts,
 ): Promise<readonly string[]> {
+  if (stop?.wasUnready)
+    return ['The change may not be the cause. Repair that instance, or remove it and restart any other instance.'];
   if (stop?.kind === 'gone') return ['If that instance is lost, restart any instance to continue.'];
   // The change may be a harmless edit on top of the failing value, which its undo would return to.
   const waysBack = stop?.kind === 'worse' ? await findWaysBack(context, project) : [];

@@ -25,6 +25,7 @@ const needsAttention = ({ state, blockers = [] }: AppRestarts): boolean => state
 
 function adviseOn(turns: AppRestarts): readonly string[] {
   if (turns.state !== 'stopped') return adviseOnBlockers(turns);
+  if (turns.stop?.wasUnready) return ['The change may not be the cause. Repair that instance.'];
   return turns.stop?.kind === 'gone' ? ['If that instance is lost, restart any instance to continue.'] : [];
 }
 

@@ -35,6 +35,9 @@ class RestartStopDto {
   @ApiPropertyOptional({ type: 'integer', example: 1 })
   readonly exitCode?: number | undefined;
 
+  @ApiPropertyOptional({ description: 'True if the instance was not ready before its turn either.' })
+  readonly wasUnready?: boolean;
+
   @ApiProperty({ format: 'date-time' })
   readonly at: string;
 }

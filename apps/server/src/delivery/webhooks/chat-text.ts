@@ -68,6 +68,7 @@ function describeWayOut({ projectId, restarts }: WebhookEvent): string {
   if (!restarts) return '';
   const { state, stop, changes, laterChanges = [] } = restarts;
   if (state !== 'stopped') return `\n${adviseOnBlockers(restarts).join(' ')}`;
+  if (stop?.wasUnready) return '\nThe change may not be the cause. Repair that instance.';
   if (stop?.kind === 'gone') return '\nIf that instance is lost, restart any instance to continue.';
   if (stop?.kind === 'worse') return adviseRestore(projectId);
   if (changes.length === 0) return '';

@@ -29,18 +29,19 @@ function findStop(app: string, { turns, round: { outage } }: AppTurns): StoppedA
   return { app, changes: turn.changes, cause, kind: turn.stop.kind === 'gone' ? 'gone' : 'failed' };
 }
 
-function describeWayOut(kind: StoppedApp['kind'], indexes: readonly number[]): string {
+/** The way out depends on the kind of the change and on later writes, which `cg wait` checks. */
+function describeWayOut({ kind, changes: [change] }: StoppedApp): string {
   if (kind === 'outage') return 'Unless this write fixes that, run: cg restore --last-good';
-  const rule = 'No edit releases the stop: the other instances keep their old values until one has started healthy.';
+  const rule = 'They continue only once an instance has started healthy with the current values.';
   if (kind === 'gone') return `${rule} If that instance is lost, restart any instance.`;
-  if (indexes.length === 0) return rule;
-  return `${rule} If the cause is not fixed or undone yet, run: ${indexes.map((index) => `cg undo ${index}`).join('; ')}`;
+  return change ? `${rule} Unless this write is the fix, see the advice of: cg wait ${change.key}` : rule;
 }
 
-function describeStop({ app, changes, cause, kind }: StoppedApp): string {
+function describeStop(stopped: StoppedApp): string {
+  const { app, changes, cause } = stopped;
   const indexes = [...new Set(changes.filter(isPublished).map(({ index }) => index))];
   const after = indexes.length === 0 ? '' : ` after ${indexes.map((index) => `change ${index}`).join(' and ')}`;
-  return `The restarts of ${app} have stopped${after}: ${cause}. ${describeWayOut(kind, indexes)}`;
+  return `The restarts of ${app} have stopped${after}: ${cause}. ${describeWayOut(stopped)}`;
 }
 
 /** Warns that a write will not reach the instances of an app whose restarts have stopped. */

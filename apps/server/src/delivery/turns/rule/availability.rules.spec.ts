@@ -136,6 +136,25 @@ it('limits and drains agents that share their instance name', () => {
   expect(ask('2')).toBe('waiting');
 });
 
+describe('a holder that was not ready when it asked', () => {
+  beforeEach(() => {
+    app.setUnready('ab');
+    app.ask('a', { isUnready: true });
+  });
+
+  it('keeps other unready instances from trying the values, but not a ready one', () => {
+    expect([app.ask('b', { isUnready: true }), app.askAll('cd', { maxUnavailable: '5' })]).toEqual(['waiting', ['c']]);
+  });
+
+  it.each([
+    ['unhealthy', true],
+    ['exit', undefined],
+  ] as const)('is described as sick after a failure of the kind %s: %s', (kind, wasUnready) => {
+    app.report('a', 'failed', { failure: { kind } });
+    expect(app.describe([waiting])?.stop?.wasUnready).toBe(wasUnready);
+  });
+});
+
 describe('the spare turn', () => {
   const alone = { maxUnavailable: '1' };
 

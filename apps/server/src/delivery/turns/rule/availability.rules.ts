@@ -4,7 +4,7 @@
 import { groupBy } from '../../../common/group-by';
 import type { RestartBlockerDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
-import type { AppTurns, InstanceTime, Turn } from './turn.rules';
+import type { AppTurns, InstanceTime, Round, Turn } from './turn.rules';
 
 /** The connected instances of one app that take turns. */
 export interface Survey {
@@ -32,6 +32,10 @@ export const namesOf = (items: readonly { readonly instance: string }[]): readon
 
 export const selectRecent = (times: readonly InstanceTime[] = [], maxAgeMs: number, now: number) =>
   times.filter(({ at }) => now - at < maxAgeMs);
+
+/** Returns whether the holder has reported a healthy start without its turn's values, as with a staged fix. */
+export const hasReturned = ({ instance, returnedClient }: Turn, { failedStarts = [] }: Round): boolean =>
+  returnedClient !== undefined && failedStarts.every((failed) => failed.instance !== instance);
 
 function reasonOf({ stop, leftAt = Infinity }: Turn, now: number): Unavailable['reason'] {
   if (stop) return 'failed';

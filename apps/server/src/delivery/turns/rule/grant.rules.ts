@@ -117,8 +117,10 @@ function limitOf(app: AppTurns, ask: Ask, { connected }: Survey): number {
 }
 
 function fitsLimit(app: AppTurns, ask: Ask, unavailable: readonly Unavailable[], survey: Survey): boolean {
-  // An instance that is down starts with the latest values, so unproven ones wait until no turn is left.
-  if (app.turns.length > 0 && !isProven(app, ask)) return false;
+  // An instance that is down starts with the latest values, so unproven ones wait until no turn is left. A holder that was
+  // sick already may never show whether they work, so a ready instance does not wait for it.
+  const awaitedTurns = app.turns.filter(({ wasUnready }) => ask.isUnready || !wasUnready);
+  if (awaitedTurns.length > 0 && !isProven(app, ask)) return false;
   return ask.isUnready || unavailable.length < limitOf(app, ask, survey);
 }
 
@@ -210,8 +212,14 @@ function findRefusal(app: AppTurns, ask: Ask, { survey, work, now }: Conditions)
     : { status: 'waiting', app: recordBlock(app, unavailable, now) };
 }
 
-function grant(app: AppTurns, ask: Ask, isRetry: boolean, { work, now }: Conditions): AppTurns {
+interface TurnOrigin {
+  readonly isRetry: boolean;
+  readonly wasUnready: boolean;
+}
+
+function grant(app: AppTurns, ask: Ask, origin: TurnOrigin, { work, now }: Conditions): AppTurns {
   const { instance, client, command, changes, exits } = ask;
+  const { isRetry, wasUnready } = origin;
   const turn: Turn = {
     instance,
     client,
@@ -220,6 +228,7 @@ function grant(app: AppTurns, ask: Ask, isRetry: boolean, { work, now }: Conditi
     grantedAt: now,
     term: work.term,
     exits: exits || undefined,
+    wasUnready: wasUnready || undefined,
     isRetry: isRetry || undefined,
   };
   // Unproven values get only one turn, which opens a new round.
@@ -236,8 +245,8 @@ function continueTurn(app: AppTurns, turn: Turn, ask: Ask, { survey, now }: Cond
   const others = findUnavailable({ ...app, turns }, survey.connected, now).filter(
     ({ instance }) => instance !== ask.instance,
   );
-  if (others.length < limitOf(app, ask, survey)) return { status: 'granted', app };
-  return { status: 'waiting', app: recordBlock(app, others, now) };
+  if (others.length >= limitOf(app, ask, survey)) return { status: 'waiting', app: recordBlock(app, others, now) };
+  return { status: 'granted', app: replaceTurn(app, turn, { ...turn, client: ask.client, returnedClient: undefined }) };
 }
 
 export function decide(stored: AppTurns, ask: Ask, conditions: Conditions): Decision {
@@ -252,5 +261,8 @@ export function decide(stored: AppTurns, ask: Ask, conditions: Conditions): Deci
   if (isRetry && ownTurn.isRetry) return { status: 'stopped', app: stopAsLoop(stored, ownTurn, conditions.now) };
 
   const app = withoutEndedOutage(withoutTurn(stored, ownTurn), conditions.work);
-  return findRefusal(app, ask, conditions) ?? { status: 'granted', app: grant(app, ask, isRetry, conditions) };
+  // A holder that asks again can be unready because of its own restart.
+  const wasUnready = ownTurn ? ownTurn.wasUnready === true : ask.isUnready;
+  const refusal = findRefusal(app, ask, conditions);
+  return refusal ?? { status: 'granted', app: grant(app, ask, { isRetry, wasUnready }, conditions) };
 }

@@ -4,7 +4,7 @@
 // Times are epoch milliseconds on the leader's clock (`consensus.now`).
 import { groupBy } from '../../../common/group-by';
 import type { ListedInstance } from '../../instances/connections.rules';
-import { maxAbsenceMs, namesOf } from './availability.rules';
+import { hasReturned, maxAbsenceMs } from './availability.rules';
 import type { Survey } from './availability.rules';
 import {
   hasReportedFailure,
@@ -49,9 +49,9 @@ function stateOf(turn: Turn, round: Round, processes: readonly ListedInstance[] 
  * Returns whether the holder is healthy without the turn's values, and needs no other restart. It may run with a staged
  * fix, or its rollout may have picked another instance meanwhile.
  */
-function isBack(turn: Turn, { failedStarts = [] }: Round, processes: readonly ListedInstance[]): boolean {
-  const wasHealthy = turn.returnedClient !== undefined && !namesOf(failedStarts).includes(turn.instance);
-  return wasHealthy && processes.length > 0 && processes.every((it) => !it.unready && hasAppliedAllValues(it));
+function isBack(turn: Turn, round: Round, processes: readonly ListedInstance[]): boolean {
+  const isUpToDate = (process: ListedInstance): boolean => !process.unready && hasAppliedAllValues(process);
+  return hasReturned(turn, round) && processes.length > 0 && processes.every(isUpToDate);
 }
 
 /** An `appliedIndex` of 0 means that no values are applied yet, and `unreadKeys` are those that need a restart. */
@@ -119,6 +119,7 @@ function addTriedChanges(app: AppTurns, turn: Turn, { connected }: Survey, curre
   if (!failure || failure.at !== stop.at) return app;
   const askedIndex = Math.max(...turn.changes.map(({ index }) => index));
   const tried = [...new Set(connected.flatMap(({ unreadKeys = [] }) => unreadKeys))]
+    .filter((key) => turn.changes.every((change) => change.key !== key))
     .flatMap((key) => current.changeOf(key, []) ?? [])
     .filter(({ index }) => askedIndex < index && index <= failure.index);
   if (tried.length === 0) return app;
@@ -144,7 +145,7 @@ function stepTurn(
     case 'absent':
       return stepAbsent(app, turn, durationMs, now);
     case 'restarting':
-      if (now - turn.grantedAt >= maxTurnMs) return recordGone(app, turn, now);
+      if (now - turn.grantedAt >= maxTurnMs) return recordGone(app, turn, now, now);
       return turn.leftAt !== undefined && durationMs > 0 ? recordReturn(app, turn) : app;
   }
 }
@@ -159,7 +160,7 @@ function stepAbsent(app: AppTurns, turn: Turn, durationMs: number, now: number):
   if (leftAt !== undefined && isProven && !hasSuccessor)
     return now - leftAt >= maxAbsenceMs ? withoutTurn(app, turn) : app;
   const isAbsentTooLong = durationMs >= (turn.exits ? graceAfterExitMs : graceMs);
-  return isAbsentTooLong || now - turn.grantedAt >= maxTurnMs ? recordGone(app, turn, now) : app;
+  return isAbsentTooLong || now - turn.grantedAt >= maxTurnMs ? recordGone(app, turn, now - durationMs, now) : app;
 }
 
 /**
@@ -169,5 +170,7 @@ function stepAbsent(app: AppTurns, turn: Turn, durationMs: number, now: number):
 const recordReturn = (app: AppTurns, turn: Turn): AppTurns => replaceTurn(app, turn, { ...turn, leftAt: undefined });
 
 /** Stops the turn, which blocks the other instances. If a healthy instance has replaced the holder, it ends instead. */
-const recordGone = (app: AppTurns, turn: Turn, now: number): AppTurns =>
-  turn.hasSuccessor ? withoutTurn(app, turn) : replaceTurn(app, turn, { ...turn, stop: { kind: 'gone', at: now } });
+function recordGone(app: AppTurns, turn: Turn, lastSeenAt: number, now: number): AppTurns {
+  if (turn.hasSuccessor) return withoutTurn(app, turn);
+  return replaceTurn(app, turn, { ...turn, stop: { kind: 'gone', at: now, lastSeenAt } });
+}

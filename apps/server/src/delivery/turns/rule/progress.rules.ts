@@ -6,7 +6,7 @@ import { formatCount } from '@config-guardian/values';
 import { listNames } from '../../../common/problems/list-names';
 import type { AppRestartsDto, RestartBlockerDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
-import { findUnavailable, maxAbsenceMs, namesOf } from './availability.rules';
+import { findUnavailable, hasReturned, maxAbsenceMs, namesOf } from './availability.rules';
 import { findStoppingOutage, isOnTrial, withoutEndedOutage } from './gate.rules';
 import type { AppWork } from './gate.rules';
 import type { Conditions } from './grant.rules';
@@ -40,7 +40,9 @@ function countFinished({ finishedCount, finishedIndexes = [] }: Round, published
 
 /** Lists the instances that have failed or left. Those that are only not ready matter once they block a restart. */
 function findBlockers(app: AppTurns, connected: readonly ListedInstance[], now: number): readonly RestartBlockerDto[] {
-  return findUnavailable(app, connected, now).flatMap(({ instance, reason }) =>
+  const ready = namesOf(connected.filter(({ unready }) => !unready));
+  const turns = app.turns.filter((turn) => !hasReturned(turn, app.round) || !ready.includes(turn.instance));
+  return findUnavailable({ ...app, turns }, connected, now).flatMap(({ instance, reason }) =>
     reason === 'restarting' || (reason === 'unready' && !app.round.block) ? [] : { instance, reason },
   );
 }
@@ -142,11 +144,17 @@ function describePause(round: Round, published: readonly Change[], work: AppWork
   return work.trouble ? ', paused until the app has recovered' : '';
 }
 
-const describeFailedTurn = ({ instance }: Turn, stop: Stop, counts: Counts): Status => ({
-  state: 'stopped',
-  stop: { instance, kind: stop.kind, exitCode: stop.exitCode, at: new Date(stop.at).toISOString() },
-  text: describeStop(`${instance} ${describeCause(stop)}`, counts),
-});
+function describeFailedTurn({ instance, wasUnready }: Turn, stop: Stop, counts: Counts): Status {
+  const { kind, exitCode, at } = stop;
+  // An exit is new, and so may be due to the values.
+  const wasSick = wasUnready && (kind === 'unhealthy' || kind === 'gone');
+  const cause = `${instance} ${describeCause(stop)}${wasSick ? ', and was not ready before its turn either' : ''}`;
+  return {
+    state: 'stopped',
+    stop: { instance, kind, exitCode, at: new Date(at).toISOString(), ...(wasSick && { wasUnready }) },
+    text: describeStop(cause, counts),
+  };
+}
 
 function describeOutage({ instance, changes, at }: Outage, { trouble }: AppWork, counts: Counts): Status {
   const status = { state: 'stopped', stop: { instance, kind: 'worse', at: new Date(at).toISOString() } } as const;

@@ -61,9 +61,11 @@ export function recordResult(app: AppTurns, result: Result, current: CurrentValu
       return recordFailed(noted, result, result.failure, current, now);
     }
     case 'skipped': {
+      const unused = app.turns.find((turn) => isSameClient(turn, result));
       // A turn with a reported failure stays, so that it keeps blocking the other instances.
-      const unused = app.turns.find((turn) => isSameClient(turn, result) && !hasReportedFailure(turn));
-      return withoutTurn(app, unused);
+      return unused && hasReportedFailure(unused)
+        ? noteReturnWithoutValues(app, unused, result)
+        : withoutTurn(app, unused);
     }
   }
 }

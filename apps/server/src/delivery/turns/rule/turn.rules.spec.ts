@@ -168,6 +168,22 @@ describe('a failed restart', () => {
     expect(app.holders).toEqual(['a exit']);
   });
 
+  it('stays while its holder, which has served with a published fix, drains for the next change', () => {
+    const candidates = app.startRollout();
+    app.report('a', 'healthy', { values: { index: app.index, candidates } });
+    app.attempts.clear();
+    app.publish('env');
+    expect(app.describe([listed('a')])?.blockers).toBeUndefined();
+    app.watch(7, [listed('a')]);
+    app.publish('other');
+    expect(app.ask('a', { keys: ['other'] })).toBe('granted');
+    app.watch(8, [listed('a')]);
+    expect(app.holders).toEqual(['a exit']);
+    app.report('a', 'skipped');
+    app.watch(8, [listed('a'), listed('b', ['env'])]);
+    expect(app.holders).toEqual([]);
+  });
+
   it('lets its holder leave a halted fix only while no other instance is down', () => {
     const candidates = app.startRollout();
     app.report('a', 'healthy', { values: { index: app.index, candidates } });

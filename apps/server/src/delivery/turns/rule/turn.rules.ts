@@ -57,6 +57,8 @@ export interface Stop {
   readonly kind: RestartFailure['kind'] | 'gone' | 'loop';
   readonly exitCode?: number | undefined;
   readonly at: number;
+  /** With `gone`: when the holder was last connected. */
+  readonly lastSeenAt?: number | undefined;
   /** Set if the holder has reported the failure. It tries newer values by itself, and may fail with those too. */
   readonly lastFailure?: FailedValues | undefined;
   /** Whether webhooks have been notified. */
@@ -78,6 +80,8 @@ export interface Turn extends Client {
   readonly term?: number | undefined;
   /** Set if the holder exits in order to restart, so that another process ends the turn. */
   readonly exits?: true | undefined;
+  /** Set if the holder was not ready when it asked, so that its failure says little about the values. */
+  readonly wasUnready?: true | undefined;
   /** When the holder said goodbye. Removed when a process with its instance name connects. */
   readonly leftAt?: number | undefined;
   /**
@@ -207,9 +211,9 @@ export const replaceTurn = (app: AppTurns, turn: Turn, next: Turn): AppTurns => 
 
 /** Ends a stop whose holder has died without a report, as when it ran out of memory. It still counts as a failed start. */
 export function withoutLostHolder(app: AppTurns, turn: Turn): AppTurns {
-  const { instance, leftAt, stop } = turn;
+  const { instance, stop } = turn;
   const others = app.round.failedStarts?.filter((failed) => failed.instance !== instance) ?? [];
-  const failedStarts = [...others, { instance, at: leftAt ?? stop?.at ?? turn.grantedAt }];
+  const failedStarts = [...others, { instance, at: stop?.lastSeenAt ?? turn.grantedAt }];
   return { ...withoutTurn(app, turn), round: { ...app.round, failedStarts } };
 }
 
