@@ -73,12 +73,14 @@ function isRemembered(
   const own = processes.filter((process) => process.instance === instance);
   const connected = own.filter(({ isConnected }) => isConnected);
   if (connected.some(({ hasProblem }) => hasProblem)) return true;
-  const wasRemoved =
-    connected.length === 0 &&
-    own.some(({ isAgent, wasStopped, lastSeenAt }) => isAgent && wasStopped && lastSeenAt > at - recentWorkMs);
+  const isAwaited = instancesOf(awaitedInstances).includes(instance);
+  const idleSince = isAwaited ? Math.max(at, ...connected.map(({ startedAt }) => startedAt)) : at;
+  if (connected.length > 0) return now - idleSince < (countsRequests(context) ? maxPauseMs : reportMs);
+  const wasRemoved = own.some(
+    ({ isAgent, wasStopped, lastSeenAt }) => isAgent && wasStopped && lastSeenAt > at - recentWorkMs,
+  );
   // A supervisor's back-off can last minutes, in which the good work of the others is no recovery.
-  if (instancesOf(awaitedInstances).includes(instance) && !wasRemoved) return true;
-  if (connected.length > 0) return now - at < (countsRequests(context) ? maxPauseMs : reportMs);
+  if (isAwaited && !wasRemoved) return true;
   if (!isDown || wasRemoved) return now - at < silentAfterMs;
   // A supervisor waits before it starts a failed instance again, or starts another one in its place.
   const isReplaced = newWork.some(
