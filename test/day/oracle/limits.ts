@@ -2,13 +2,12 @@
 // Invariant B: between good published values, turns give values that break the start to one ready instance, and to one
 // more for each spare turn.
 // Invariant C: no turn takes the last ready instance, unless the limit allows it.
-import { countsRequests } from '../history';
 import type { Edits, Plan } from '../world';
 import { Availability, reportMs } from './availability';
 import type { Turn } from './availability';
 import type { Finding } from './finding';
 import { wasFailingRequests } from './outages';
-import { editsAt, hasLoaded, within } from './timeline';
+import { editsAt, hasLoaded } from './timeline';
 import type { Period, Timeline } from './timeline';
 
 /** A time in which these edits, which break the start, were published or were a rollout's candidate. */
@@ -41,7 +40,7 @@ function checkTurn(day: Timeline, availability: Availability, turn: Turn): reado
   const isAllowed = fits || isSpare(day, availability, turn);
   const check = 'A no turn exceeds the limit';
   if (!isAllowed && unavailable.filter((name) => !seemsReplaced(day, name, at)).length < limit)
-    return [{ check, at, exemption: 'a new instance looks like the replacement of a holder' }];
+    return [{ check, at, exemption: 'another start looks like the replacement of a holder' }];
   const forLimit: Finding = { check, at, violation: isAllowed ? undefined : violation };
   if (unavailable.length === 0) return [forLimit];
   const takesLast = unavailable.length === count - 1 && !fits;
@@ -51,12 +50,13 @@ function checkTurn(day: Timeline, availability: Availability, turn: Turn): reado
   ];
 }
 
-/** Whether an instance under a new name has started and become ready since this starter exited in its turn. */
+/** Whether another instance has started without a turn, and become ready, since this starter exited in its turn. */
 function seemsReplaced(day: Timeline, instance: string, at: number): boolean {
   const exit = day.runs.findLast((run) => run.instance === instance && run.to <= at);
   if (day.plan.setup !== 'starter' || exit?.endedBy !== 'turn') return false;
   return day.runs.some(
-    ({ previous, from, readyAt }) => !previous && from >= exit.to - reportMs && readyAt <= at + reportMs,
+    ({ previous, from, readyAt }) =>
+      previous?.endedBy !== 'turn' && from >= exit.to - reportMs && readyAt <= at + reportMs,
   );
 }
 
@@ -87,12 +87,7 @@ function isSpare(day: Timeline, availability: Availability, turn: Turn): boolean
   // A stop outlasts the removal of its holder, and the holder's return with a candidate.
   if (unavailable.length === 0) return hasCandidate;
   if (unavailable.length > 1) return false;
-  // An outage has not ended while an instance that failed its requests is away.
-  const lastFailure = within(day.requests, 0, at).findLast(
-    ({ instance, failure }) => instance === unavailable[0] && failure !== 'down',
-  )?.failure;
-  const hasOutage = wasFailingRequests(day, at) || (countsRequests(day.plan.setup) && lastFailure === 'value');
-  return (hasCandidate && failed.includes(unavailable[0]!)) || hasOutage;
+  return (hasCandidate && failed.includes(unavailable[0]!)) || wasFailingRequests(day, at);
 }
 
 function listEpisodes(day: Timeline): readonly Episode[] {

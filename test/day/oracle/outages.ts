@@ -6,6 +6,7 @@ import type { InstancePeriod, Period, Timeline } from './timeline';
 
 /** The product has this long to confirm that a failure has ended. */
 export const recoveryMs = 45_000;
+const maxVerdictMs = 35_000;
 /** The manual calls an app "failing before" a change if it failed within this time. */
 const justBeforeMs = 20_000;
 
@@ -56,10 +57,13 @@ export function wasAlreadyFailing(day: Timeline, at: number): boolean {
 /** Like `wasAlreadyFailing`, but an instance that is down is no outage while the others serve. */
 export function wasFailingRequests(day: Timeline, at: number): boolean {
   if (!countsRequests(day.plan.setup)) return false;
-  const isUnconfirmed = within(day.statements, at - 5_000, at).some(hasAlarm);
-  const from = isUnconfirmed ? day.findStartOfGoodWork(at, day.deadline(at, recoveryMs) - at) : at - recoveryMs;
-  return within(day.failures, from, at).some(
-    ({ failure }) => failure !== 'down' && (isUnconfirmed || failure !== 'cold-start'),
+  if (within(day.failures, at - recoveryMs, at).some(({ failure }) => failure !== 'down' && failure !== 'cold-start'))
+    return true;
+  // An outage lasts until the product has seen its end. Invariant 6 limits that time.
+  const lastFailure = within(day.failures, 0, at).findLast(({ failure }) => failure !== 'down');
+  const statements = lastFailure ? within(day.statements, lastFailure.at + maxVerdictMs, at - 5_000) : [];
+  return (
+    lastFailure !== undefined && within(day.statements, at - 5_000, at).some(hasAlarm) && statements.every(hasAlarm)
   );
 }
 

@@ -157,18 +157,22 @@ export function needsDrain(ask: Ask, { survey, work }: Conditions): boolean {
 }
 
 /**
- * Returns whether the asking process has replaced the holder. It must be the one that has started since, without the
- * turn's values (`returnedClient`). If its instance name differs, it must also ask for the same values.
+ * Returns whether the asking process has started since the holder got its turn. One that is healthy has reported that
+ * (`returnedClient`). One that is not ready has only its name to show for it.
  */
+const isSuccessor = (turn: Turn, ask: Ask): boolean =>
+  turn.returnedClient === ask.client || (turn.exits === true && turn.instance === ask.instance && ask.isUnready);
+
+/** A successor under another instance name must also ask for the same values. */
 function hasReplacedHolder(turn: Turn, ask: Ask): boolean {
-  if (turn.returnedClient !== ask.client || hasReportedFailure(turn)) return false;
+  if (!isSuccessor(turn, ask) || hasReportedFailure(turn)) return false;
   return turn.instance === ask.instance || haveSameChanges(turn.changes, ask.changes);
 }
 
 /** Returns whether a holder that asks again continues with its turn. If not, it asks like any other instance. */
 function keepsTurn(turn: Turn, ask: Ask): boolean {
   // A holder that has failed may try again, also in a new process. Its stop stays until it is healthy.
-  const hasReturned = turn.instance === ask.instance && turn.returnedClient === ask.client;
+  const hasReturned = turn.instance === ask.instance && isSuccessor(turn, ask);
   if (hasReportedFailure(turn)) return isSameClient(turn, ask) || hasReturned;
   return !turn.stop && isSameClient(turn, ask) && haveSameChanges(turn.changes, ask.changes);
 }

@@ -413,6 +413,15 @@ describe('a holder that exits in order to restart', () => {
     expect(app.holders).toEqual([]);
   });
 
+  it('gets no second turn if its new process asks before it is ready', () => {
+    const app = new App();
+    app.ask('b', { exits });
+    app.publish('other');
+    expect(app.ask('b', { exits, client: 'b2', keys: ['other'], isUnready: true })).toBe('granted');
+    app.report('b', 'healthy', { client: 'b3' });
+    expect(app.holders).toEqual([]);
+  });
+
   it('keeps its turn if a new instance is healthy that started before its goodbye', () => {
     const app = new App();
     app.ask('a', { exits });
