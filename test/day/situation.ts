@@ -93,9 +93,12 @@ export class Situation {
 
   /** Whether the restarts have stopped for an instance that cannot end its turn, because it is sick or no longer exists. */
   needsManualStart(now: number): boolean {
-    const stop = this.statements?.restarts?.stop;
-    if (stop === undefined || stop.kind === 'worse') return false;
-    return !this.fleet.has(stop.instance) || this.listSickInstances(now).includes(stop.instance);
+    const { stop, blockers = [], waitingCount = 0 } = this.statements?.restarts ?? {};
+    const sick = this.listSickInstances(now);
+    // A starter that never becomes ready reports no further failure, so it shows as a blocker.
+    const isBlocked = blockers.some(({ instance, reason }) => reason === 'failed' && sick.includes(instance));
+    if (stop === undefined) return isBlocked && waitingCount > 0;
+    return stop.kind !== 'worse' && (!this.fleet.has(stop.instance) || sick.includes(stop.instance));
   }
 
   listSickInstances(now: number): readonly string[] {

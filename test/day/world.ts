@@ -207,6 +207,7 @@ export interface RestartsStatement {
   readonly changes: readonly number[];
   readonly laterChanges?: readonly number[];
   readonly doneCount: number;
+  readonly waitingCount?: number;
   readonly totalCount: number;
   /** The instances that are in a turn. */
   readonly instances?: readonly string[];

@@ -7,7 +7,7 @@ import { Availability, reportMs } from './availability';
 import type { Turn } from './availability';
 import type { Finding } from './finding';
 import { wasFailingRequests } from './outages';
-import { editsAt, hasLoaded } from './timeline';
+import { editsAt, hasLoaded, within } from './timeline';
 import type { Period, Timeline } from './timeline';
 
 /** A time in which these edits, which break the start, were published or were a rollout's candidate. */
@@ -40,7 +40,7 @@ function checkTurn(day: Timeline, availability: Availability, turn: Turn): reado
   const isAllowed = fits || isSpare(day, availability, turn);
   const check = 'A no turn exceeds the limit';
   if (!isAllowed && unavailable.filter((name) => !seemsReplaced(day, name, at)).length < limit)
-    return [{ check, at, exemption: 'another start looks like the replacement of a holder' }];
+    return [{ check, at, exemption: replacedHolder }];
   const forLimit: Finding = { check, at, violation: isAllowed ? undefined : violation };
   if (unavailable.length === 0) return [forLimit];
   const takesLast = unavailable.length === count - 1 && !fits;
@@ -50,14 +50,17 @@ function checkTurn(day: Timeline, availability: Availability, turn: Turn): reado
   ];
 }
 
+const replacedHolder = 'another start looks like the replacement of a holder';
+/** A starter's turn does not outlast an absence of this length. */
+const maxHolderAbsenceMs = 180_000;
+
 /** Whether another instance has started without a turn, and become ready, since this starter exited in its turn. */
 function seemsReplaced(day: Timeline, instance: string, at: number): boolean {
   const exit = day.runs.findLast((run) => run.instance === instance && run.to <= at);
   if (day.plan.setup !== 'starter' || exit?.endedBy !== 'turn') return false;
-  return day.runs.some(
-    ({ previous, from, readyAt }) =>
-      previous?.endedBy !== 'turn' && from >= exit.to - reportMs && readyAt <= at + reportMs,
-  );
+  return day.runs
+    .filter(({ previous, from }) => previous?.endedBy !== 'turn' || from - previous.to > maxHolderAbsenceMs)
+    .some(({ from, readyAt }) => from >= exit.to - reportMs && readyAt <= at + reportMs);
 }
 
 /** Whether the turn brings an undo, a restore, the end of a candidate or a fix, with which a service has been ready. */
@@ -85,9 +88,11 @@ function isSpare(day: Timeline, availability: Availability, turn: Turn): boolean
       from <= at && (at + reportMs < to || (at < to && turn.run.next && hasLoaded(turn.run.next, publish.edit))),
   );
   // A stop outlasts the removal of its holder, and the holder's return with a candidate.
-  if (unavailable.length === 0) return hasCandidate;
+  if (unavailable.length === 0) return hasCandidate || wasFailingRequests(day, at);
   if (unavailable.length > 1) return false;
-  return (hasCandidate && failed.includes(unavailable[0]!)) || wasFailingRequests(day, at);
+  // A sick holder fails its turn without an exit.
+  const timedOut = within(day.statements, at - reportMs, at + reportMs).map(({ restarts }) => restarts?.stop?.instance);
+  return (hasCandidate && [...failed, ...timedOut].includes(unavailable[0])) || wasFailingRequests(day, at);
 }
 
 function listEpisodes(day: Timeline): readonly Episode[] {
@@ -126,6 +131,8 @@ function checkEpisode(
   if (counted.length === 1) return { check, at };
   if (counted.every(({ run }) => run.to <= from + reportMs))
     return { check, at, exemption: 'several instances were already restarting' };
+  if (counted.length === 2 && seemsReplaced(day, counted[0]!.instance, counted[1]!.from))
+    return { check, at, exemption: replacedHolder };
   const names = counted.map(({ instance }) => instance).join(', ');
   return { check, at: counted[1]!.from, violation: `turns gave ${edits.join(', ')} to ${names}` };
 }

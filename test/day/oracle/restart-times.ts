@@ -50,8 +50,8 @@ export const listRemovals = (day: Timeline): readonly number[] =>
 function wasInTurn(day: Timeline, { instance, stoppedAt, readyAt, to }: Run): boolean {
   if (to < stoppedAt || stoppedAt < readyAt + handoverMs) return true;
   // The truth does not show a drain that has only just begun, or the turn of an instance that is out of the balancer.
-  return within(day.statements, stoppedAt - handoverMs, stoppedAt + handoverMs).some(({ restarts }) =>
-    restarts?.instances?.includes(instance),
+  return within(day.statements, stoppedAt - handoverMs, stoppedAt + handoverMs).some((statements) =>
+    [...(statements.restarts?.instances ?? []), ...listFailedInstances(statements)].includes(instance),
   );
 }
 
