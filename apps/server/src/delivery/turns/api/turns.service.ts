@@ -27,7 +27,8 @@ import type { TurnAskDto, TurnDto, TurnResultDto } from './turns.dto';
 
 /** It is below the idle timeout of most proxies. */
 export const maxWaitMs = 25_000;
-const maxSurveyAgeMs = 1_000;
+const surveyIntervalMs = 1_000;
+const maxSurveyAgeMs = 2_000;
 
 const queueKeyOf = ({ projectId, app }: AppName): string => JSON.stringify([projectId, app]);
 
@@ -148,16 +149,21 @@ export class TurnsService implements OnModuleInit {
     return queue;
   }
 
-  /** The steps of a busy app share their surveys. */
+  /** The steps of a busy app share their surveys, and do not wait for the next one while the last is recent. */
   #createSurveyor({ projectId, app }: AppName): () => Promise<Survey> {
-    let survey: Survey | undefined;
-    let surveyedAt = -Infinity;
+    let latest: { readonly survey: Survey; readonly at: number } | undefined;
+    let refreshing: Promise<Survey> | undefined;
+    const refresh = async (): Promise<Survey> => {
+      const surveyOf = await this.takers.survey(projectId).finally(() => (refreshing = undefined));
+      latest = { survey: surveyOf(app), at: performance.now() };
+      return latest.survey;
+    };
     return async () => {
-      if (survey && performance.now() - surveyedAt < maxSurveyAgeMs) return survey;
-      const surveyOf = await this.takers.survey(projectId);
-      surveyedAt = performance.now();
-      survey = surveyOf(app);
-      return survey;
+      const ageMs = performance.now() - (latest?.at ?? -Infinity);
+      if (!latest || ageMs >= maxSurveyAgeMs) return (refreshing ??= refresh());
+      // If this fails, a later step waits for a survey, and reports the error.
+      if (ageMs >= surveyIntervalMs) (refreshing ??= refresh()).catch(() => undefined);
+      return latest.survey;
     };
   }
 }
