@@ -98,21 +98,21 @@ export const dayMutants: readonly DayMutant[] = [
   ),
   without(
     'unready instances in the limit',
-    { setup: 'agent', firstSeed: 1 },
+    { setup: 'agent', firstSeed: 7 },
     'delivery/turns/rule/availability.rules',
     'return [...holders, ...failed, ...unready];',
     'return [...holders, ...failed];',
   ),
   without(
     'failed starts in the limit',
-    { setup: 'starter', firstSeed: 1 },
+    { setup: 'starter', firstSeed: 2 },
     'delivery/turns/rule/availability.rules',
     'return [...holders, ...failed, ...unready];',
     'return [...holders, ...unready];',
   ),
   without(
     'stops that outlast an edit',
-    { setup: 'agent', firstSeed: 1 },
+    { setup: 'agent', firstSeed: 16 },
     'delivery/turns/rule/turn.rules',
     'const round = withoutReplacedOutage(',
     `const kept = app.turns.filter(({ stop, changes }) => !stop || changes.every((change) => current.isCurrent(change)));
