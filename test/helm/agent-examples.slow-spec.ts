@@ -1,9 +1,10 @@
 import { ExternalSecret } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/ExternalSecret';
 import { SecretStore } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/SecretStore';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { agentOptions } from '../../apps/cli/src/agent/settings/agent-options';
+import type { AgentSettings } from '../../apps/cli/src/agent/settings/agent-settings';
 import { parseSettings } from '../../apps/cli/src/agent/settings/parse-settings';
 import { agentExamples, objectsIn, objectsOf, root } from './chart';
 import { validateObject } from './object-validation';
@@ -36,14 +37,25 @@ function findPod(value: unknown): Pod | undefined {
 }
 const flags: readonly string[] = Object.values(agentOptions).map(({ flag }) => flag.replace(/ .*/, ''));
 
+/** Parses a container's command, which ends with `--`. */
+function settingsOf(command: readonly string[]): AgentSettings {
+  const options = command.slice(2, -1).map((word) => word.slice('--'.length).split('='));
+  const toCamelCase = (flag = ''): string => flag.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const given = Object.fromEntries(options.map(([flag, value]) => [toCamelCase(flag), value ?? true]));
+  return parseSettings(given, {}, ['shop']);
+}
+
 const workloads = agentExamples.filter(findPod);
 
-it.each(['agent-init', 'agent-restart', 'agent-sidecar'])('%s.yaml fits a namespace with a quota', (name) => {
-  const { initContainers, containers } = findPod(objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)))!;
-  const quantity = expect.any(String) as string;
-  for (const { resources } of [...initContainers, ...containers])
-    expect(resources).toEqual({ requests: { cpu: quantity, memory: quantity }, limits: { memory: quantity } });
-});
+it.each(['agent-cronjob', 'agent-init', 'agent-restart', 'agent-sidecar'])(
+  '%s.yaml fits a namespace with a quota',
+  (name) => {
+    const { initContainers, containers } = findPod(objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)))!;
+    const quantity = expect.any(String) as string;
+    for (const { resources } of [...initContainers, ...containers])
+      expect(resources).toEqual({ requests: { cpu: quantity, memory: quantity }, limits: { memory: quantity } });
+  },
+);
 
 describe.each(workloads.map((object) => [object.kind, object] as const))('the agent in a %s', (_, object) => {
   const pod = findPod(object)!;
@@ -105,10 +117,7 @@ describe("the agent in the service's container", () => {
   const [deployment] = objectsIn(join(root, 'helm', 'examples', 'agent-restart.yaml'));
   const { command, startupProbe, readinessProbe, livenessProbe } = findPod(deployment)!.containers[0] as Container &
     Record<'startupProbe' | 'readinessProbe' | 'livenessProbe', Probe>;
-  const options = command!.slice(2, -1).map((word) => word.slice('--'.length).split('='));
-  const toCamelCase = (flag = ''): string => flag.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  const given = Object.fromEntries(options.map(([flag, value]) => [toCamelCase(flag), value ?? true]));
-  const { turns, projects } = parseSettings(given, {}, ['shop']);
+  const { turns, projects } = settingsOf(command!);
 
   it('is a valid Kubernetes object', () => {
     expect(() => validateObject(deployment!)).not.toThrow();
@@ -145,6 +154,15 @@ describe("the agent in the service's container", () => {
       data: [{ remoteRef: { key: projects[0]?.keys?.join() } }],
     });
   });
+});
+
+it('the CronJob is a valid Kubernetes object that runs its command once, and can start from the fallback', () => {
+  const [cronJob] = objectsIn(join(root, 'helm', 'examples', 'agent-cronjob.yaml'));
+  expect(() => validateObject(cronJob!)).not.toThrow();
+  const { command, volumeMounts } = findPod(cronJob)!.containers[0]!;
+  const { once, projects } = settingsOf(command!);
+  expect(once).toBe(true);
+  expect(volumeMounts).toContainEqual(expect.objectContaining({ mountPath: dirname(projects[0]!.fallbackFile!) }));
 });
 
 describe('a config as a Secret', () => {

@@ -36,7 +36,7 @@ function unknownFields(objects: readonly KubernetesObject[]): readonly string[] 
 }
 
 it('finds no unknown field in the chart and the examples, other than one that the test misspells', () => {
-  const others = ['agent-restart', 'backup'].flatMap((name) =>
+  const others = ['agent-cronjob', 'agent-restart', 'backup'].flatMap((name) =>
     objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)),
   );
   const set = onlyOfKind(objectsOf('production'), 'StatefulSet');

@@ -60,8 +60,11 @@ export interface ExternalService {
   /** Whether this config has ever been passed on to the service. */
   hasReceived(key: string): boolean;
   onConnected(client: ServiceClient): void;
-  /** Whether a start fails if all nodes reject the API key. Otherwise that counts as an outage. */
-  readonly requiresValidKey?: boolean;
+  /**
+   * Whether the client only reads the values. It opens no stream and sends no report, so the nodes cannot mistake it for
+   * a running instance of the same name. A rejected API key fails its start, instead of counting as an outage.
+   */
+  readonly readsOnce?: boolean;
   /** Whether the next start may use these published values. If not, the cache file keeps its old ones. */
   readonly mayCache?: CacheCheck;
   readonly onCacheRead?: (configs: readonly ReceivedConfig[]) => void;
@@ -233,7 +236,7 @@ class Session implements ConfigSession {
     else this.#fallBack();
     this.settings.overrides?.check((key) => this.values.find(key)?.text);
     if (!initialValues?.isConfirmed) this.#saveMissedChanges();
-    this.#startWatching();
+    if (!this.runtime.service?.readsOnce) this.#startWatching();
     const steps: Promise<void>[] = [];
     if (this.#cache && this.values.source === 'live') steps.push(this.#cacheAndReplay(this.#cache, missedChanges));
     if (initialValues?.isConfirmed) {
@@ -279,7 +282,7 @@ class Session implements ConfigSession {
     const healthClosed = this.#health.close();
     this.#candidates?.close();
     await healthClosed;
-    if (!this.#hasFailed()) await this.reports.reportLeaving();
+    if (!this.runtime.service?.readsOnce && !this.#hasFailed()) await this.reports.reportLeaving();
     // The handlers stay until now, because a service may exit without waiting for `close`.
     this.#removeExitHandlers();
     await this.#cache?.close(this.values);
@@ -376,7 +379,7 @@ class Session implements ConfigSession {
     // Unlike an outage, this never ends by itself, and a fallback would present the forbidden config as a missing one.
     if (isForbidden) throw new ConfigError('invalid-option', detail);
     const { fallback, service } = this.runtime;
-    if (isRejected && service?.requiresValidKey) throw new ConfigError('invalid-option', detail);
+    if (isRejected && service?.readsOnce) throw new ConfigError('invalid-option', detail);
     if (fallback && source !== 'cache') {
       this.values.loadFallback(fallback.configs.filter(({ key }) => keys?.includes(key) ?? true));
       return warn(`Started with the values in ${fallback.path}, which may be stale: ${detail}`);

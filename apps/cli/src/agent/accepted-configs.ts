@@ -1,13 +1,13 @@
 // Keeps two kinds of change away from the service, which then keeps the config's last accepted value:
 //
 // - a variable that controls how programs start, in a config that becomes variables or a .env file
-// - the deletion of a required config that supplies the variables of `--restart`
+// - the deletion of a required config that supplies the variables of the command
 import { parseStored, pointerOf, valueAt } from '@config-guardian/values';
 import { isEnvFormat } from '../files/output-formats';
 import { toConfigVariables } from '../processes/config-variables';
 import { describeBlockedVariables, findUnsafeNames } from '../processes/unsafe-variables';
 import type { AgentConfig } from './agent-values';
-import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
+import { type AgentSettings, passesVariables, type ProjectSettings } from './settings/agent-settings';
 
 type Settings = Pick<AgentSettings, 'projects'> & Partial<AgentSettings>;
 
@@ -29,8 +29,8 @@ export class AcceptedConfigs {
   readonly checkedKeys: ReadonlySet<string>;
 
   constructor(private readonly settings: Settings) {
-    const { projects, restart, once, files = [], folder } = settings;
-    this.#variableKeys = restart && !once ? projects.flatMap(({ keys = [] }) => keys) : [];
+    const { projects, files = [], folder } = settings;
+    this.#variableKeys = passesVariables(settings) ? projects.flatMap(({ keys = [] }) => keys) : [];
     this.#envFiles = [...files, ...(folder?.files ?? [])].filter(({ format }) => isEnvFormat(format));
     this.checkedKeys = new Set([...this.#variableKeys, ...this.#envFiles.map(({ key }) => key)]);
   }

@@ -9,11 +9,12 @@ export class AgentLog {
   constructor(
     private readonly format: LogFormat,
     private readonly write: (line: string) => void = (line) => void process.stderr.write(line),
+    private readonly minLevel: 'info' | 'warning' = 'info',
   ) {}
 
   /** `fields` appear only in the JSON format. */
   info(message: string, fields: object = {}): void {
-    this.#writeLine('info', message, fields);
+    if (this.minLevel === 'info') this.#writeLine('info', message, fields);
   }
 
   warn(message: string, fields: object = {}): void {

@@ -2,8 +2,10 @@ import type { Command } from 'commander';
 import { Option } from 'commander';
 import { defineCommand } from '../terminal/define-command';
 import { abortCommand } from '../terminal/command-error';
+import { exitLike } from '../processes/run-to-exit';
 import { runAgent } from './agent';
 import { checkAgent } from './http/check-agent';
+import { runJob } from './run-job';
 import type { AgentOption } from './settings/agent-options';
 import { agentOptions, fileOption } from './settings/agent-options';
 import type { Flags } from './settings/merge-options';
@@ -17,6 +19,10 @@ export function agentCommand(): Command {
   const command = defineCommand('agent', 'Run a sidecar that keeps config files and a service up to date', [
     '# Run a service with its configs as environment variables, and restart a quarter of its instances at a time',
     'cg agent --cache-dir cache --keys shop --restart -- npm start',
+    '# Use the file that cg init wrote, which also counts the requests of a Node or Python service',
+    'cg agent --config shop.production.yaml --health http://127.0.0.1:8000/health -- gunicorn shop.wsgi',
+    '# Run a job once with the same variables',
+    'cg agent --config shop.production.yaml --once -- python manage.py send_invoices',
     '# Keep a file up to date, and signal a process after each change',
     'cg agent --cache-dir cache --write checkout=/etc/shop/checkout.json --signal HUP:shop',
     '# Halt rollouts that make the requests of a service fail or slow down',
@@ -45,8 +51,10 @@ export function agentCommand(): Command {
         return;
       }
       const settings = parseSettings(flags, process.env, serviceCommand.length > 0 ? serviceCommand : undefined);
+      if (settings.once && settings.service) exitLike(await runJob(settings));
+      else process.exitCode = await (settings.once ? writeOnce(settings) : runAgent(settings));
       // Exit explicitly, so that pending connection attempts do not keep the process alive.
-      process.exit(await (settings.once ? writeOnce(settings) : runAgent(settings)));
+      process.exit();
     });
   // Without `--`, the service's options (such as `sh -c`) are reported as unknown agent options. Explain the real
   // problem.

@@ -384,7 +384,7 @@ export class WatchedProjects implements AgentValues {
       isUnready: this.isUnready,
       findUnreadKeys: takesTurns || reportsUnreadFiles(this.settings) ? this.findUnreadKeys : undefined,
       describe: () => this.#describeService?.(this.settings.projects.indexOf(project)),
-      requiresValidKey: this.settings.once,
+      readsOnce: this.settings.once,
       mayCache: (configs) => this.#accepted.mayCache(project, configs),
       onCacheRead: (configs) => {
         for (const { key, text, version, hasSecrets } of configs)

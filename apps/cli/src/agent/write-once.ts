@@ -9,7 +9,7 @@ import { NoSuchProcessError, SignalAction } from './reload/signal-action';
 import { createValidation } from './reload/validation';
 import type { AgentSettings } from './settings/agent-settings';
 
-/** Implements `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */
+/** Implements `--once` without a command, as for an init container or ExecStartPre. Resolves with the exit code. */
 export async function writeOnce(settings: AgentSettings): Promise<number> {
   const log = new AgentLog(settings.log);
   const projects = new WatchedProjects(settings, log, () => undefined);

@@ -36,7 +36,7 @@ export const agentOptions = {
   keys: {
     flag: '--keys <keys>',
     variable: 'CG_AGENT_KEYS',
-    help: 'Comma-separated config keys to watch and wait for. Required with --restart; otherwise defaults to all that the agent can deliver',
+    help: 'Comma-separated config keys to watch and wait for. Required to pass variables; otherwise defaults to all that the agent can deliver',
   },
   optionalKeys: {
     flag: '--optional-keys <keys>',
@@ -170,6 +170,11 @@ export const agentOptions = {
     variable: 'CG_AGENT_DRAIN_TIMEOUT',
     help: 'How long --health may refuse connections, as during a shutdown, before a rollout halts; defaults to 30s',
   },
+  countRequests: {
+    flag: '--count-requests',
+    variable: 'CG_AGENT_COUNT_REQUESTS',
+    help: 'Load a request counter into COMMAND, a Node or Python service, so that a rollout halts if its requests fail or slow down',
+  },
   metrics: {
     flag: '--metrics <url>',
     variable: 'CG_AGENT_METRICS',
@@ -204,7 +209,7 @@ export const agentOptions = {
   once: {
     flag: '--once',
     variable: 'CG_AGENT_ONCE',
-    help: 'Write the files, run --signal and --reload if they changed, and exit',
+    help: 'Run COMMAND once with the variables of --keys, as for a cron job. Without COMMAND, write the files, reload if they changed, and exit',
   },
   wait: {
     flag: '--wait <duration>',

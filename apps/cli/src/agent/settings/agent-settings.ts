@@ -89,6 +89,8 @@ export interface AgentSettings {
   /** Commands that check the files after a change, before any reload. */
   readonly validateCommands: readonly string[];
   readonly health: HealthSettings | undefined;
+  /** Whether the agent loads a request counter into the service. */
+  readonly countsRequests: boolean;
   readonly metrics: MetricsSettings | undefined;
   /** Undefined if the agent neither takes turns nor drains. */
   readonly turns: TurnSettings | undefined;
@@ -100,6 +102,7 @@ export interface AgentSettings {
   readonly port: PortSettings | undefined;
   /** The port that serves Consul KV, or undefined if it is disabled. */
   readonly consul: ConsulSettings | undefined;
+  /** Whether the agent reads the configs only once. With a `service`, that is a job. */
   readonly once: boolean;
   /** How long `--once` waits for a node. */
   readonly waitMs: number;
@@ -114,6 +117,11 @@ export interface AgentSettings {
   /** How long the service may take to exit before it is killed; undefined if the option is not set. */
   readonly stopTimeoutMs: number | undefined;
   readonly log: LogFormat;
+}
+
+/** Whether the command gets the configs as environment variables. */
+export function passesVariables({ once, restart, service }: Partial<AgentSettings>): boolean {
+  return once ? service !== undefined : restart === true;
 }
 
 export interface PemFile {

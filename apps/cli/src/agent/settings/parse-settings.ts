@@ -16,6 +16,7 @@ import type { PortSettings } from '../http/listener';
 import { parseListenAddress } from '../http/listen-address';
 import type { AgentSettings, FileSettings, ProjectSettings, SignalSettings } from './agent-settings';
 import { parseConsulKeys, parseUpstream } from './consul-options';
+import { selectJobOptions } from './job-options';
 import { parseOutcomes } from './outcome-options';
 import type { RawOption, RawOptions } from './raw-option';
 import { rejectOption } from './raw-option';
@@ -28,7 +29,8 @@ export function parseSettings(
   variables: NodeJS.ProcessEnv,
   service: readonly string[] | undefined,
 ): AgentSettings {
-  const input = mergeOptions(flags, variables);
+  const merged = mergeOptions(flags, variables);
+  const input = service && parseBoolean(merged.once) ? selectJobOptions(merged) : merged;
   const allowedNames = parseList(input.allowEnv);
   const files = parseFiles(input.write).map((file) => (isEnvFormat(file.format) ? { ...file, allowedNames } : file));
   const folder = parsePath(input.writeDir);
@@ -59,6 +61,7 @@ export function parseSettings(
     reloadCommands: input.reload ? parseStrings(input.reload, 'a command or a list of commands') : [],
     validateCommands: input.validate ? parseStrings(input.validate, 'a command or a list of commands') : [],
     health: parseHealth(input),
+    countsRequests: parseBoolean(input.countRequests),
     metrics: parseMetrics(input),
     turns: parseTurns(input, service !== undefined),
     spreadMs: parseDuration(input.spread) ?? 5_000,
@@ -82,9 +85,8 @@ export function parseSettings(
 function validateCombination(settings: AgentSettings): void {
   const { projects, files, folder, signals, reloadCommands, port, consul, once, service, restart } = settings;
   const writesFiles = files.length > 0 || folder !== undefined;
-  if (once && service)
-    abortCommand('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
-  if (once && !writesFiles) abortCommand('failed', '--once requires --write KEY=PATH or --write-dir FOLDER.');
+  if (once && !writesFiles && !service)
+    abortCommand('failed', '--once requires --write KEY=PATH, --write-dir FOLDER or a command after --.');
   const watchedKeys = projects.flatMap(({ keys }) => keys ?? []);
   const unwatchedFile = [...files, ...(folder?.files ?? [])].find(({ key }) => !watchedKeys.includes(key));
   if (unwatchedFile && projects.every(({ keys }) => keys))
@@ -94,6 +96,8 @@ function validateCombination(settings: AgentSettings): void {
     );
   // Allow --restart with --once, so that one config file can serve both an init run and the main run.
   if (restart && !service && !once) abortCommand('failed', '--restart requires a command after --.');
+  if (settings.countsRequests && !service && !once)
+    abortCommand('failed', '--count-requests requires a command after --. For another process, use --metrics URL.');
   if (signals.length + reloadCommands.length > 0 && !writesFiles && !port && !consul)
     abortCommand('failed', '--signal and --reload require --write KEY=PATH, --listen ADDRESS or --consul ADDRESS.');
   if (settings.turns?.maxUnavailable !== undefined && !once && !restart && signals.length + reloadCommands.length === 0)

@@ -13,7 +13,6 @@ import { Overrides } from '../../../../../libs/client/src/options/overrides';
 import { defineCommand, withContext } from '../shared/command';
 import { abortCommand } from '../../terminal/command-error';
 import type { Output } from '../shared/output';
-import { dieBySignal, withSignalHandler, isStopSignal, toShellExitCode } from '../../terminal/signals';
 import { hangingIndent } from '../../terminal/terminal-text';
 import { requireKey } from '../../api/config-path';
 import { type StoredConfig, readConfigs } from '../shared/stored-config';
@@ -27,10 +26,10 @@ import {
 import { systemErrorReason } from '../../files/system-error';
 import type { Project } from '../../api/find-project';
 import { type SecretReference, formatReferencePath, findActiveSecretReferences } from '../shared/secrets';
-import { waitForExitCode, startProgram } from '../../processes/child-program';
+import { startProgram } from '../../processes/child-program';
 import { toConfigVariables } from '../../processes/config-variables';
 import { initWarning } from '../../processes/init-process';
-import type { ProcessTree } from '../../processes/process-tree';
+import { exitLike, type ProgramResult, runToExit } from '../../processes/run-to-exit';
 import {
   describeBlockedVariables,
   describeOmittedVariables,
@@ -62,7 +61,7 @@ function requireSecretValues({ configs, secrets }: ConfigsWithSecrets, { name }:
     'failed',
     hangingIndent([
       `${missing.map(formatReferencePath).join(', ')} ${predicate}. Only services can read ${valuePhrase}, using the API key of ${name}.`,
-      `To run a program with secrets resolved, use the agent: cg agent --keys ${first.key} --restart -- COMMAND`,
+      `To run a program with secrets resolved, use the agent: cg agent --keys ${first.key} --once -- COMMAND`,
       ...(variable === undefined || hasMountFile
         ? ['Or use your own values with --overrides FILE, or select only configs without secrets.']
         : [`To use your own value, set the variable ${variable} before running cg run.`]),
@@ -78,8 +77,6 @@ interface Options {
   readonly keepEnv?: true;
 }
 
-/** How long the remaining processes may take to exit after a signal has terminated the command. */
-const stopTimeoutMs = 30_000;
 const tooManyVariablesHint = 'Select only the configs that it needs: cg run KEY -- ...';
 
 export const runCommand = (): Command =>
@@ -127,14 +124,13 @@ export const runCommand = (): Command =>
         if (warning !== undefined) out.message(warning);
         let result: ProgramResult;
         try {
-          result = await supervise(startProgram(name, args, variables, tooManyVariablesHint), name, out);
+          result = await runToExit(startProgram(name, args, variables, tooManyVariablesHint), name, (text) =>
+            out.message(text),
+          );
         } finally {
           if (mountPath !== undefined) rmSync(mountPath, { force: true });
         }
-        process.exitCode = result.code;
-        // A shell reports the same exit code either way, but dying from the signal lets systemd count it as a clean
-        // stop, and stops a calling script too.
-        if (result.signal === 'SIGTERM' || result.signal === 'SIGINT') dieBySignal(result.signal);
+        exitLike(result);
       }),
     );
 
@@ -223,39 +219,6 @@ function writeMount(
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
-}
-
-interface ProgramResult {
-  /** The exit code that a shell would report. */
-  readonly code: number;
-  /** The forwarded signal that killed the command, if any. */
-  readonly signal: NodeJS.Signals | undefined;
-}
-
-/**
- * Forwards signals until the command exits. If a signal terminated the command, the processes that it started are
- * stopped too. If the command exits by itself, they are left running, as a shell would do: `cg run -- pg_ctl start`
- * depends on that.
- */
-function supervise(tree: ProcessTree, name: string, out: Output): Promise<ProgramResult> {
-  const receivedSignals = new Set<NodeJS.Signals>();
-  return withSignalHandler(
-    (signal) => {
-      receivedSignals.add(signal);
-      tree.forward(signal);
-    },
-    async () => {
-      const code = await waitForExitCode(tree, name);
-      const signal = [...receivedSignals].find((candidate) => toShellExitCode(null, candidate) === code);
-      if (signal !== undefined || [...receivedSignals].some(isStopSignal)) {
-        // Ctrl-C must not close a browser or a build daemon that the command has launched.
-        const survivors = await tree.stop({ timeoutMs: stopTimeoutMs, sparesDaemons: !receivedSignals.has('SIGTERM') });
-        if (survivors.length > 0) out.message(`Cannot kill these processes of ${name}: ${survivors.join(', ')}.`);
-      }
-      await tree.release();
-      return { code, signal };
-    },
-  );
 }
 
 interface ConfigsWithSecrets {
