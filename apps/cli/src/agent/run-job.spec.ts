@@ -12,7 +12,7 @@ let stderr: jest.SpyInstance;
 const pathOf = (name: string): string => join(folder, name);
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'agent-job-'));
-  node = await ScriptedNode.start({ env: { RATE: 7 }, tools: { LD_PRELOAD: 'x.so' } });
+  node = await ScriptedNode.start({ env: { RATE: 7 } });
   stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
   writeFileSync(pathOf('key'), 'cfg_any\n');
 });
@@ -56,6 +56,7 @@ it.each([
   [{ keys: undefined }, 'Add --keys env,tools'],
   [{ write: ['env=env.json'] }, '--write cannot be used for a job'],
 ])('does not run the command with %j', async (flags, message) => {
+  node.change({ tools: { LD_PRELOAD: 'x.so' } });
   await expect(run(flags)).rejects.toThrow(message);
   expect(existsSync(pathOf('runs'))).toBe(false);
 });
