@@ -79,7 +79,7 @@ it('skips required stages, is audited, and counts as a recovery for restart turn
   expect(audit.body.items).toMatchObject([{ index, summary: expect.stringMatching(/^restore the last good values/) }]);
   const changes = [...writes.map((each) => each.index), index].map((each) => ({ key: 'menu', index: each }));
   const kinds = await world.app.get(Recoveries).findKinds(shop.id, changes);
-  expect([...kinds.values()]).toEqual(['edit', 'edit', 'known-good']);
+  expect([...kinds.values()].map(({ kind }) => kind)).toEqual(['edit', 'edit', 'known-good']);
 });
 
 it('requires stages of every other write that claims to be a rollback', async () => {
