@@ -161,7 +161,7 @@ module.exports = {
       to: {
         path: '^libs/[^/]+/src/',
         pathNot:
-          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(connect|common/flag-rule|http/event-parser|http/outgoing-request|options/instance-name|options/overrides|options/proxies|signals/signal-source))\\.ts$',
+          '^libs/([^/]+/src/index|values/src/(yaml|formats)/index|client/src/(connect|common/clock|common/flag-rule|http/event-parser|http/outgoing-request|options/instance-name|options/overrides|options/proxies|signals/channels|signals/process-signals|signals/signal-source))\\.ts$',
       },
     },
     {

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { embedCounters } from './bundle-counters.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const sourceDirectory = join(root, 'apps', 'cli');
@@ -15,6 +16,7 @@ export async function bundleCommandLine() {
   if (isUpToDate()) return;
   const { rolldown } = await import('rolldown');
   const unresolvedImports = [];
+  const counterSources = [];
   const bundle = await rolldown({
     input: join(sourceDirectory, 'src', 'cg.ts'),
     // The output names its sources relative to this directory, and must be the same in every build.
@@ -25,6 +27,7 @@ export async function bundleCommandLine() {
       // Use its ESM build: bundlers cannot follow the requires in the default one.
       alias: { 'jsonc-parser': join(root, 'node_modules', 'jsonc-parser', 'lib', 'esm', 'main.js') },
     },
+    plugins: [embedCounters((sources) => counterSources.push(...sources))],
     // A module runs only when one of its exports is used (see `joinModules`), so none may rely on import side effects.
     treeshake: { moduleSideEffects: false },
     logLevel: 'warn',
@@ -56,7 +59,8 @@ export async function bundleCommandLine() {
   writeAtomically('LICENSE', readFileSync(join(root, 'LICENSE')));
   writeAtomically('LICENSES.txt', licencesOf(files));
   const ownFiles = files.filter((path) => !path.startsWith(`node_modules${sep}`));
-  writeAtomically('made-from.json', JSON.stringify(hashesOf([...ownFiles, ...commonInputs]), null, 1));
+  const inputs = [...ownFiles, ...counterSources, ...commonInputs];
+  writeAtomically('made-from.json', JSON.stringify(hashesOf(inputs), null, 1));
 }
 
 /**
@@ -100,7 +104,13 @@ evaluate(${modules.findIndex(({ isEntry }) => isEntry)}, {});
 }
 
 /** Inputs of every bundle. The lock file covers dependency changes. */
-const commonInputs = ['package-lock.json', 'scripts/bundle-cli.mjs', 'apps/cli/package.json', 'apps/cli/README.md'];
+const commonInputs = [
+  'package-lock.json',
+  'scripts/bundle-cli.mjs',
+  'scripts/bundle-counters.mjs',
+  'apps/cli/package.json',
+  'apps/cli/README.md',
+];
 
 function isUpToDate() {
   try {

@@ -1,6 +1,7 @@
-"""The SDK's exception and logger."""
+"""The SDK's exception and logger, and the meaning of the service's exceptions."""
 
 import logging
+import signal
 from typing import Literal
 
 log = logging.getLogger("config_guardian")
@@ -25,6 +26,12 @@ class ConfigError(Exception):
 
     def __str__(self) -> str:
         return str(self.args[1])
+
+
+def is_crash(error: BaseException | None) -> bool:
+    if isinstance(error, SystemExit):
+        return error.code not in (None, 0, 128 + signal.SIGINT, 128 + signal.SIGTERM)
+    return error is not None and not isinstance(error, KeyboardInterrupt)
 
 
 def describe(error: BaseException) -> str:

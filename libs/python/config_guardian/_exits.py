@@ -6,24 +6,18 @@ instance is listed as lost, which counts against a recent change.
 
 import atexit
 import gc
-import signal
 import sys
 import time
 import traceback
 from collections.abc import Callable
 from types import FrameType
 
+from ._errors import is_crash
 from ._pending_restarts import STARTUP_TIME
 from ._workers import find_gunicorn_process
 
 # The registered hooks, by process ID and multiprocessing's `_bootstrap` frame, if there is one.
 _hooks: dict[tuple[int, object], Callable[[], None]] = {}
-
-
-def is_crash(error: BaseException | None) -> bool:
-    if isinstance(error, SystemExit):
-        return error.code not in (None, 0, 128 + signal.SIGINT, 128 + signal.SIGTERM)
-    return error is not None and not isinstance(error, KeyboardInterrupt)
 
 
 def call_at_exit(action: Callable[[bool], object], pid: int) -> None:

@@ -5,11 +5,10 @@ The cluster judges a change by these counts. The code runs on the thread or even
 
 from collections.abc import Awaitable, Callable, Iterable, Iterator, MutableMapping
 from contextlib import suppress
-from typing import Any
+from typing import Any, Protocol
 
-from ._exits import is_crash
-from ._lifecycle import Lifecycle
-from ._signals import Work
+from ._errors import is_crash
+from ._signals import Signals, Work
 
 WsgiApp = Callable[[dict[str, Any], Any], Iterable[bytes]]
 # Frameworks disagree on the types of the scope and the messages.
@@ -34,7 +33,19 @@ PROBE_AGENTS = (
 SCRAPER_AGENT = "Prometheus"
 
 
-def wrap_wsgi(app: WsgiApp, lifecycle: Lifecycle) -> WsgiApp:
+class Host(Protocol):
+    """The SDK's `Lifecycle`, or its counterpart in the counter of `cg agent`."""
+
+    has_crashed: bool
+
+    @property
+    def signals(self) -> Signals: ...
+    def ensure_running(self, counts_work: bool = False) -> None: ...
+    def resume(self) -> None: ...
+    def suspend(self) -> None: ...
+
+
+def wrap_wsgi(app: WsgiApp, lifecycle: Host) -> WsgiApp:
     def middleware(environ: dict[str, Any], start_response: Callable[..., object]) -> Iterable[bytes]:
         lifecycle.ensure_running(counts_work=True)
         agent = environ.get("HTTP_USER_AGENT", "")
@@ -53,7 +64,7 @@ class _WsgiExchange:
 
     __slots__ = ("_body", "_lifecycle", "_signals", "_start_response", "_status", "_work")
 
-    def __init__(self, lifecycle: Lifecycle, work: Work, start_response: Callable[..., object]) -> None:
+    def __init__(self, lifecycle: Host, work: Work, start_response: Callable[..., object]) -> None:
         self._lifecycle = lifecycle
         self._signals = lifecycle.signals
         self._work = work
@@ -71,7 +82,7 @@ class _WsgiExchange:
         if type(body) in (list, tuple, environ.get("wsgi.file_wrapper")) or hasattr(body, "fileno"):
             self._end()
             return body
-        return self
+        return _SizedBody(self, body) if hasattr(body, "__len__") else self
 
     def __iter__(self) -> Iterator[bytes]:
         try:
@@ -105,10 +116,25 @@ class _WsgiExchange:
             self._lifecycle.has_crashed = True
 
 
+class _SizedBody:
+    """Some servers set Content-Length if the body has exactly one chunk."""
+
+    def __init__(self, exchange: _WsgiExchange, body: Any) -> None:
+        self._exchange = exchange
+        self._body = body
+        self.close = exchange.close
+
+    def __iter__(self) -> Iterator[bytes]:
+        return iter(self._exchange)
+
+    def __len__(self) -> int:
+        return len(self._body)
+
+
 class AsgiMiddleware:
     """`factory` is the function that a Starlette app was given, if that app has created this middleware."""
 
-    def __init__(self, app: AsgiApp, lifecycle: Lifecycle, factory: object = None) -> None:
+    def __init__(self, app: AsgiApp, lifecycle: Host, factory: object = None) -> None:
         # Importing asyncio takes several megabytes, which other services need not spend.
         from asyncio import get_running_loop
 
@@ -142,8 +168,8 @@ class AsgiMiddleware:
         work = signals.begin_request(scope["path"], is_probe, blocks_thread=False)
         has_ended = False
 
-        # The annotation is a string, because it would otherwise be evaluated for each request.
-        def send_and_count(message: Message) -> "Awaitable[None]":
+        # Asgiref warns about a `send` that only returns an awaitable.
+        async def send_and_count(message: Message) -> None:
             nonlocal has_ended
             if message["type"] == "http.response.start":
                 work.status = message["status"]
@@ -151,7 +177,7 @@ class AsgiMiddleware:
                 # Background tasks may run long after the response.
                 has_ended = True
                 signals.end_request(work)
-            return send(message)
+            await send(message)
 
         try:
             return await self.app(scope, receive, send_and_count)

@@ -72,6 +72,11 @@ class Signals:
         if has_succeeded and duration >= STALL_TIME:
             self._long_polls.add(work.name)
 
+    def count_unanswered(self) -> int:
+        """Counts the open requests, other than probes, that would fail if the process ended now."""
+        requests = (work for work in self._open.copy() if work.kind == "request" and not work.is_counted)
+        return sum((work.status or UNANSWERED) >= 500 for work in requests)
+
     def begin_task(self, name: str, can_stall: bool) -> Work:
         work = Work("task", name, self.clock.now(), can_stall)
         self._open.add(work)

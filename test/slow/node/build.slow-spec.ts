@@ -20,7 +20,7 @@ const moduleCount = 3;
 /** The files that the CLI and console builds read in addition to the sources. */
 const buildInputs = ['package.json', 'package-lock.json', 'tsconfig.json', 'LICENSE', 'apps/cli/package.json'].concat(
   ['apps/cli/README.md', 'apps/console/vite.config.mjs', 'apps/console/tsconfig.json'],
-  ['build.mjs', 'bundle-cli.mjs', 'build-console.mjs'].map((name) => `scripts/${name}`),
+  ['build.mjs', 'bundle-cli.mjs', 'bundle-counters.mjs', 'build-console.mjs'].map((name) => `scripts/${name}`),
 );
 
 /** Uses a temporary checkout with the real build scripts, and sources small enough to build many times. */

@@ -15,6 +15,7 @@ import { findFinishedAfter } from './agent-values';
 import { AppliedReports } from './applied-reports';
 import { formatSeconds } from './delays';
 import { type ConsulPort, openConsulPort } from './consul/consul-port';
+import { createRequestCounter, type RequestCounter } from './counter/request-counter';
 import { type Validation, type WriteResult, FileSync } from './file-sync';
 import { HealthCheck } from './health-check';
 import type { OpenPort } from './http/listener';
@@ -74,6 +75,7 @@ class Agent {
   readonly #validate: Validation | undefined;
   readonly #health: HealthCheck | undefined;
   readonly #metrics: ServiceMetrics | undefined;
+  readonly #counter: RequestCounter | undefined;
   readonly #reports: AppliedReports;
   readonly #loads: ServiceLoads;
   readonly #turns: ServiceTurns | undefined;
@@ -118,6 +120,8 @@ class Agent {
         isHeldDown: () => this.#service?.isHeldDown ?? false,
       });
     this.#metrics = metrics && new ServiceMetrics(metrics, log, this.#health);
+    const isRunning = (): boolean => this.#service?.isRunning ?? false;
+    this.#counter = createRequestCounter(settings, { log, isRunning, health: this.#health });
     this.#reports = new AppliedReports({
       projects: this.#projects,
       service: this.#service,
@@ -176,10 +180,11 @@ class Agent {
           readyPort = await this.#openReadyPort();
           this.#consulPort = consul && (await openConsulPort(consul, this.#served, this.#log));
           if (this.#consulPort) this.#log.info(`Serving Consul KV on ${this.#consulPort.address}.`);
-          if (await this.#projects.connect(signal, this.#metrics)) await this.#watch(signal);
+          if (await this.#projects.connect(signal, this.#metrics ?? this.#counter?.counts)) await this.#watch(signal);
           return this.#service?.isStarted ? await this.#service.ended : 0;
         } finally {
           this.#shutdown.abort();
+          this.#counter?.close();
           await this.#files.waitForCleanup();
           await Promise.all([port?.close(), readyPort?.close(), this.#consulPort?.close()]);
         }
@@ -463,6 +468,7 @@ class Agent {
 
   #createServiceListener(): ServiceListener {
     return {
+      prepareStart: (environment) => this.#counter?.prepareStart(environment),
       onStarted: () => {
         this.#loads.onStarted();
         this.#metrics?.onStarted();

@@ -38,6 +38,8 @@ interface Instance {
 }
 
 export interface ServiceListener {
+  /** Called before each start. Returns the environment that the command gets. */
+  prepareStart?(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv | undefined;
   onStarted(): void;
   /** Called before a restart stops the old processes. */
   onReplacing(): void;
@@ -138,10 +140,11 @@ export class Service implements ReloadAction {
   }
 
   start({ variables, keyByVariable } = this.getVariables()): void {
+    const environment = { ...process.env, ...variables };
     const tree = startProgram(
       this.#name,
       this.command.slice(1),
-      { ...process.env, ...variables },
+      this.listener?.prepareStart?.(environment) ?? environment,
       tooManyVariablesHint,
     );
     const { pid } = tree.child;

@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { Server, Socket } from 'node:net';
 import type { Clock } from '../common/clock';
+import { prependListenerQuietly } from './channels';
 import type { Subscribers } from './channels';
 import { ProbeSeconds } from './probe-seconds';
 import { parseGrpcTimeoutMs, statusOf } from './response-status';
@@ -120,6 +121,13 @@ export class IncomingRequests {
     }
   }
 
+  /** Counts the open requests, other than probes, that would fail if the process ended now. */
+  countUnanswered(): number {
+    const now = this.clock.now();
+    const open = [...this.#activeQueues].flat().filter(({ isProbe }) => !isProbe);
+    return open.filter(({ exchange, startedAt }) => statusOf(exchange, now - startedAt) >= 500).length;
+  }
+
   #start(connection: EventEmitter, exchange: Exchange, userAgent = '', isHealthRoute = false): void {
     if (userAgent.startsWith(scraperAgent)) return;
     const isProbe = isHealthRoute || probePattern.test(userAgent);
@@ -172,14 +180,6 @@ export class IncomingRequests {
       this.#latency.totalMs += Math.min(elapsedMs, maxLatencyMs);
     }
   }
-}
-
-/** Raises the emitter's limit too, so that the listener cannot cause a MaxListenersExceededWarning in the service. */
-function prependListenerQuietly(emitter: EventEmitter, event: string, listener: () => void): void {
-  const limit = emitter.getMaxListeners();
-  // A limit of 0 means unlimited.
-  if (limit > 0) emitter.setMaxListeners(limit + 1);
-  emitter.prependListener(event, listener);
 }
 
 /**

@@ -56,6 +56,10 @@ export class ProcessSignals implements SignalSource {
     return { ...this.#requests.read(), stalls: this.#stalls.read(), calls: this.#calls.read() };
   }
 
+  countUnanswered(): number {
+    return this.#requests.countUnanswered();
+  }
+
   /** This runs on every tick, so a long gap since the last call means that the event loop was blocked for that time. */
   #measureStall(): void {
     const elapsedMs = this.clock.now() - this.#measuredAt;
