@@ -22,6 +22,20 @@ const createConfig = (key: string, content: unknown): Promise<unknown> =>
   shell.cg('set', key, JSON.stringify(content), '--schema', schema);
 
 describe('environments', () => {
+  it("set creates a config that the base has with the base's schema, and promotions then reach it", async () => {
+    await createConfig('app', { port: 1, host: 'a' });
+    await shell.cg('env', 'create', 'production');
+    const inProduction = ['-p', `${project.name}/production`];
+    shell.write('.env', 'port=9\nhost=a\n');
+    expect(await shell.cg('set', 'app', '-f', '.env', ...inProduction)).toMatchObject({
+      code: 0,
+      out: 'Created app at version 1.\n',
+    });
+    await shell.cg('set', 'app', '{"port": 2, "host": "b"}');
+    expect(await shell.cg('promote', 'production')).toMatchObject({ code: 0 });
+    expect((await shell.cg('get', 'app', '--raw', ...inProduction)).out).toBe('{"port":9,"host":"b"}\n');
+  });
+
   it('env create and promote preview and apply changes, and keep overrides', async () => {
     await createConfig('app', { port: 1 });
     const created = await shell.cg('env', 'create', 'production');

@@ -26,6 +26,7 @@ import { findSchedules } from '../change-requests/affected-requests';
 import type { ChangeRequestDetails } from '../change-requests/change-request';
 import type { ChangesetItem } from '../change-requests/open-request';
 import { formatTime } from '../../terminal/time-arguments';
+import type { Query } from '../../api/api';
 import type { ApiSchemas } from '../../api/api-schemas';
 import type { Project } from '../../api/find-project';
 import { patchForSet } from './config-patch';
@@ -53,7 +54,14 @@ import { findSchema, describeAvailableSchemas } from './find-schema';
 import type { InputValue } from './read-value';
 import { readValue } from './read-value';
 import type { StoredConfig } from '../shared/stored-config';
-import { describeDeletion, findConfig, configUrlPath, requireConfig, holdsPlainData } from '../shared/stored-config';
+import {
+  describeDeletion,
+  findBaseConfig,
+  findConfig,
+  configUrlPath,
+  requireConfig,
+  holdsPlainData,
+} from '../shared/stored-config';
 import { changesBetween, describeChanges } from '../shared/describe-changes';
 import { describeUnquotedJson } from './consul-warnings';
 import type { ValueDestination } from './infer-types';
@@ -154,9 +162,11 @@ async function setValue(context: Context, target: string, text: string | undefin
     : keepReferences(context, requested, configPath, current);
   const options = isOnlyText ? { ...flags, template: undefined } : flags;
   const schemaId = options.schema === undefined ? undefined : await findSchema(api, options.schema);
-  if (!current) await requireCreatable(context, { project, configPath, input, schemaId }, options);
+  const baseConfig = current ? undefined : await findBaseConfig(api, project, configPath.key);
+  const creation = { project, configPath, input, schemaId, baseConfig };
+  if (!current) await requireCreatable(context, creation, options);
   const write = async (written: InputValue): Promise<void> => {
-    if (!current) return createConfig(context, { project, configPath, input: written, schemaId }, options);
+    if (!current) return createConfig(context, { ...creation, input: written }, options);
     if (options.inferSchema) out.message(`${current.key} already exists, so it keeps its schema.`);
     const value = await toStoredValue(api, schemaId ?? current.schemaId, written, toDestination(current, configPath));
     const assignment = {
@@ -224,6 +234,8 @@ interface Creation {
   readonly configPath: ConfigPath;
   readonly input: InputValue;
   readonly schemaId: string | undefined;
+  /** In an environment, the base project's config with the same key. */
+  readonly baseConfig: StoredConfig | undefined;
 }
 
 async function requireCreatable({ api }: Context, creation: Creation, options: Options): Promise<void> {
@@ -234,6 +246,7 @@ async function requireCreatable({ api }: Context, creation: Creation, options: O
     const deletionHint = await describeDeletion(api, project, key);
     if (deletionHint !== undefined) abortCommand('failed', `${project.name} has no config "${key}". ${deletionHint}`);
     if (!isWholeConfig) abortCommand('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
+    if (creation.baseConfig) return;
     abortCommand(
       'failed',
       `${project.name} has no config "${key}". To create it, specify its schema with --schema NAME, or add ` +
@@ -245,21 +258,29 @@ async function requireCreatable({ api }: Context, creation: Creation, options: O
 
 async function createConfig(context: Context, creation: Creation, options: Options): Promise<void> {
   const { api, out } = context;
-  const { project, configPath, input } = creation;
+  const { project, configPath, input, baseConfig } = creation;
   const { key } = configPath;
   const { note, emergency, confirm } = options;
   const config = { projectId: project.id, key };
   const advice = adviceFor(options, input);
   const submit = (schemaId: string, content: JsonValue): Promise<StoredConfig | undefined> => {
-    const item = { ...config, operation: 'create', schemaId, content } as const;
-    const change = { title: `Create ${key}`, note, item, locate: locatorOf(input, configPath), advice };
-    const body = { key, schemaId, content, note, emergency, confirm };
-    return applyOneOrOpenRequest(context, options, change, (query) =>
-      api.change<StoredConfig>('POST', `/v1/projects/${project.id}/configs`, body, query),
-    );
+    // Without a base version, the whole config would be one override, which no promotion changes.
+    const ancestry = baseConfig && { baseVersion: baseConfig.version };
+    const item = { ...config, operation: 'create', schemaId, content, ...ancestry } as const;
+    const title = shorten(`Create ${key}`, 200);
+    const change = { title, note, item, locate: locatorOf(input, configPath), advice };
+    const intent = { note, emergency, confirm };
+    const createAlone = (query: Query): Promise<StoredConfig> =>
+      api.change('POST', `/v1/projects/${project.id}/configs`, { key, schemaId, content, ...intent }, query);
+    // Only a changeset can set a base version.
+    const createFromBase = async (query: Query): Promise<StoredConfig> => {
+      await api.change('POST', '/v1/changesets', { title, items: [item], ...intent }, query);
+      return requireConfig(api, project, key);
+    };
+    return applyOneOrOpenRequest(context, options, change, ancestry ? createFromBase : createAlone);
   };
   const submitWith = async (schemaId: string): Promise<StoredConfig | undefined> =>
-    submit(schemaId, await toStoredValue(api, schemaId, input, wholeContent(undefined)));
+    submit(schemaId, await toStoredValue(api, schemaId, input, wholeContent(baseConfig?.content)));
   const submitWithInferredSchema = async (): Promise<StoredConfig | undefined> => {
     const schema = await findInferredSchema(context, project, key);
     if (schema.existingId !== undefined) {
@@ -271,7 +292,10 @@ async function createConfig(context: Context, creation: Creation, options: Optio
     await context.risks.review(withAdvice(warnings, advice));
     return withInferredSchema(context, schema, { ...config, content }, (schemaId) => submit(schemaId, content));
   };
-  const created = await (creation.schemaId ? submitWith(creation.schemaId) : submitWithInferredSchema());
+  if (baseConfig && !creation.schemaId)
+    out.message(`Using the schema of ${key} in the base project. Values that differ from it become overrides.`);
+  const schemaId = creation.schemaId ?? baseConfig?.schemaId;
+  const created = await (schemaId ? submitWith(schemaId) : submitWithInferredSchema());
   if (!created) return;
   out.object(created, `Created ${key} at version ${created.version}.`);
   requireActiveTemplate(created, options);

@@ -34,6 +34,19 @@ export async function findConfig(
   }
 }
 
+/** Returns the config that a promotion would copy into the environment, if the user can read the base project. */
+export async function findBaseConfig(api: Api, { parentId }: Project, key: string): Promise<StoredConfig | undefined> {
+  if (parentId === null) return undefined;
+  try {
+    const config = await findConfig(api, { id: parentId }, key);
+    // A copy of a shared config is never promoted.
+    return config?.source ? undefined : config;
+  } catch (error) {
+    if (error instanceof ApiError && (error.code === 'project-not-found' || error.status === 403)) return undefined;
+    throw error;
+  }
+}
+
 export async function requireConfig(api: Api, project: Project, key: string): Promise<StoredConfig> {
   const config = await findConfig(api, project, key);
   if (config) return config;
