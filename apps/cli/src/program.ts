@@ -24,6 +24,7 @@ import { applyCommand } from './commands/gitops/apply-directory.command';
 import { diffCommand } from './commands/gitops/diff-directory.command';
 import { pullCommand } from './commands/gitops/pull-directory.command';
 import { importCommand } from './commands/import/import.command';
+import { initCommand } from './commands/init/init.command';
 import { accessCommand } from './commands/operations/access.command';
 import { auditCommand } from './commands/operations/audit.command';
 import { apiCommand } from './commands/operations/call-api.command';
@@ -88,7 +89,7 @@ const commandsByHeading: Readonly<Record<string, Readonly<Record<string, () => C
   },
   'Rollouts:': { rollout: () => rolloutCommand(), safeguards: () => safeguardsCommand() },
   'GitOps:': { pull: () => pullCommand(), diff: () => diffCommand(), apply: () => applyCommand() },
-  'Migration:': { import: () => importCommand() },
+  'Migration:': { init: () => initCommand(), import: () => importCommand() },
   'Environments:': { env: () => environmentsCommand(), promote: () => promoteCommand() },
   'Shared configs:': { share: () => shareCommand(), link: () => linkCommand() },
   'Administration:': {

@@ -100,3 +100,14 @@ it('stores the TLS files with the session, and uses them for reads, writes, stre
     out: '',
   });
 });
+
+it("passes the login's CA and client certificate from cg init to the agent", async () => {
+  await logIn(files);
+  shell.write('.env', 'GREETING=hello\n');
+  expect(await shell.cg('init', 'blog', '.env', '--yes')).toMatchObject({ code: 0 });
+  expect(shell.read('blog.yaml')).toContain('\nca: servers.crt\ncert: laptop.crt\ncertKey: laptop.key\n');
+  expect(await shell.cg('agent', '--config', 'blog.yaml', '--once', '--', 'printenv', 'GREETING')).toMatchObject({
+    code: 0,
+    out: 'hello\n',
+  });
+});

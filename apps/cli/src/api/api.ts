@@ -51,6 +51,10 @@ export class Api {
     private readonly retryTimeoutMs: number = lostResponseRetry.timeoutMs,
   ) {}
 
+  get server(): Server {
+    return this.access.server;
+  }
+
   get url(): string {
     return this.access.server.url;
   }

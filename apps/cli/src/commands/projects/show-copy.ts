@@ -60,7 +60,7 @@ async function showKeys(
   });
 }
 
-async function isAdminOf(api: Api, projectId: string): Promise<boolean> {
+export async function isAdminOf(api: Api, projectId: string): Promise<boolean> {
   try {
     const path = `/v1/projects/${projectId}/permissions`;
     const { isAdmin, role } = await api.get<ApiSchemas['ProjectPermissionsDto']>(path);

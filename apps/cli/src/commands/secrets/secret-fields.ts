@@ -30,6 +30,9 @@ function toRegExp(pattern: string): RegExp {
   return new RegExp(`^${parts.join('.*')}$`, 'is');
 }
 
+export const parseNamePatterns = (patterns: string): readonly { readonly pattern: string; readonly regExp: RegExp }[] =>
+  patterns.split(',').map((each) => ({ pattern: each.trim(), regExp: toRegExp(each.trim()) }));
+
 /**
  * Returns the values in the fields whose names match one of the comma-separated `patterns`, at any depth. `current` is
  * the value that `input` replaces.
@@ -37,7 +40,7 @@ function toRegExp(pattern: string): RegExp {
 export function findSecretFields(input: JsonValue, patterns: string, current: MaybeJson): readonly SecretField[] {
   if (!isJsonObject(input) && !isJsonArray(input))
     abortCommand('failed', '--secrets needs a file with fields. Name its format, such as with --format env.');
-  const matchers = patterns.split(',').map((each) => ({ pattern: each.trim(), regExp: toRegExp(each.trim()) }));
+  const matchers = parseNamePatterns(patterns);
   const unusedPatterns = new Set(matchers.map(({ pattern }) => pattern));
   const fields: SecretField[] = [];
   const visit = (value: JsonValue, path: FieldPath, isSelected: boolean): void => {

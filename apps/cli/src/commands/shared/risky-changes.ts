@@ -18,6 +18,7 @@ const localRiskCodes = [
   'file-skipped',
   'override-created',
   'override-replaced',
+  'project-in-use',
   'schema-edit-ignored',
   'schema-lost',
   'secret-kept',
