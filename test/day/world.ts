@@ -19,6 +19,8 @@ export const setupNames = [
   'agent-pool',
   /** The Spring starter counts requests, and exits in its turn. A supervisor starts it again. */
   'starter',
+  /** The agent with `--count-requests`, as `cg init` sets it up. The counter is in one process, which is recycled. */
+  'agent-counter',
 ] as const;
 export type SetupName = (typeof setupNames)[number];
 

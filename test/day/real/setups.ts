@@ -50,6 +50,7 @@ export async function installSetup(plan: Plan, connection: Connection): Promise<
       return { commandOf: () => nodeService(setup), readiness: { path: '/health', port: 'port' } };
     case 'agent':
     case 'agent-metrics':
+    case 'agent-counter':
       return behindAgent(nodeService('variables'), plan, connection);
     case 'agent-pool':
       return behindAgent(await installGunicorn(), plan, connection);
@@ -74,6 +75,7 @@ function behindAgent(service: Command, { setup, maxUnavailable }: Plan, { nodeUr
       ['--keys', configKeys.join(), '--restart', '--max-unavailable', maxUnavailable],
       ['--health', `http://127.0.0.1:${port}/health`, '--ready-listen', `127.0.0.1:${agentPort}`],
       setup === 'agent-metrics' ? ['--metrics', `http://127.0.0.1:${port}/metrics`] : [],
+      setup === 'agent-counter' ? ['--count-requests'] : [],
       ['--', service.program, ...service.args],
     ].flat(),
   });

@@ -1,4 +1,4 @@
-// Runs `cg agent` itself. Only its child process, its ports, its key file and its log are simulated.
+// Runs `cg agent` itself. Only its child process, its sockets, its files and its log are simulated.
 import childProcess from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import files from 'node:fs/promises';
@@ -6,6 +6,8 @@ import http from 'node:http';
 import v8 from 'node:v8';
 import { runAgent } from '../../../../apps/cli/src/agent/agent';
 import { AgentLog } from '../../../../apps/cli/src/agent/agent-log';
+import type { CountedRequests } from '../../../../apps/cli/src/agent/counter/counted-requests';
+import { RequestCounter } from '../../../../apps/cli/src/agent/counter/request-counter';
 import { parseSettings } from '../../../../apps/cli/src/agent/settings/parse-settings';
 import { ProcessTree } from '../../../../apps/cli/src/processes/process-tree';
 import { appName, configKeys } from '../../world';
@@ -25,6 +27,8 @@ const agents = new WeakMap<VirtualProcess, AgentProgram>();
 
 export class AgentProgram implements Program {
   readonly process: VirtualProcess;
+  /** Receives the messages of the service's counter, if the agent loads one. */
+  counts: CountedRequests | undefined;
   #child: ChildService | undefined;
   #readyListener: RequestListener | undefined;
 
@@ -54,7 +58,7 @@ export class AgentProgram implements Program {
   }
 
   spawn(variables: NodeJS.ProcessEnv): ChildService {
-    this.#child = new ChildService(this.host, this.process, variables);
+    this.#child = new ChildService(this.host, this.process, variables, this.counts);
     return this.#child;
   }
 
@@ -104,6 +108,7 @@ export class AgentProgram implements Program {
       ready: 'http://service.invalid/ready',
       readyListen: '127.0.0.1:8017',
       ...(plan.setup === 'agent-metrics' && { metrics: 'http://service.invalid/metrics' }),
+      countRequests: plan.setup === 'agent-counter',
     };
   }
 }
@@ -140,6 +145,10 @@ export function interceptAgentSystem(intercept: Intercept): void {
   intercept(files, 'readFile', async (process) => Buffer.from(agentOf(process).host.apiKey));
   // With `--metrics`, the agent trades speed for a small heap.
   intercept(v8, 'setFlagsFromString', () => undefined);
+  intercept(RequestCounter.prototype, 'prepareStart', function (this: RequestCounter, process) {
+    this.counts.onStarted();
+    agentOf(process).counts = this.counts;
+  });
   intercept(AgentLog.prototype, 'info', (process, message: string) => process.log(message));
   intercept(AgentLog.prototype, 'warn', (process, message: string) => process.log(message));
   intercept(http, 'createServer', (process, _options: object, listener: RequestListener) =>

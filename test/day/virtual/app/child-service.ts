@@ -1,6 +1,8 @@
 import { EventEmitter } from 'node:events';
+import type { CountedRequests } from '../../../../apps/cli/src/agent/counter/counted-requests';
 import type { Effect } from '../../world';
 import type { VirtualProcess } from '../system/scheduler';
+import { CountedWorker } from './counted-worker';
 import { RequestCounter } from './request-counter';
 import { drawShutdownMs, toValues } from './service';
 import type { Host, Values } from './service';
@@ -28,6 +30,7 @@ export class ChildService extends EventEmitter {
   readonly #values: Values;
   readonly #counter: RequestCounter;
   readonly #pool: WorkerPool | undefined;
+  readonly #worker: CountedWorker | undefined;
   readonly #probeCounts = new Map<string, number>();
   #state: 'starting' | 'warming-up' | 'ready' | 'ending' = 'starting';
 
@@ -35,6 +38,7 @@ export class ChildService extends EventEmitter {
     private readonly host: Host,
     private readonly agent: VirtualProcess,
     variables: NodeJS.ProcessEnv,
+    counts: CountedRequests | undefined,
   ) {
     super();
     const { scheduler, instance, plan } = host;
@@ -42,6 +46,7 @@ export class ChildService extends EventEmitter {
     this.#values = readVariables(variables);
     this.#counter = new RequestCounter(this.process);
     this.#pool = plan.setup === 'agent-pool' ? new WorkerPool(host, this.process) : undefined;
+    this.#worker = counts && new CountedWorker(host, this.process, agent, counts);
     host.record({ kind: 'started', edits: this.#values.edits });
     const listensAfterMs = plan.startMs - plan.warmUpMs;
     this.process.after(listensAfterMs * shareBeforeFork, () => this.#pool?.start());
@@ -55,6 +60,7 @@ export class ChildService extends EventEmitter {
     if (path === '/metrics') return { statusCode: 200, body: this.#renderMetrics() };
     const isUnready = this.#state === 'warming-up' || this.host.failsProbe('readiness');
     const hasFailed = path === '/ready' ? isUnready : this.host.failsProbe('health');
+    this.#worker?.countProbe(hasFailed);
     const statusCode = hasFailed ? 503 : 200;
     const labels = `status="${statusCode}",uri="${path}"`;
     this.#probeCounts.set(labels, (this.#probeCounts.get(labels) ?? 0) + 1);
@@ -89,6 +95,7 @@ export class ChildService extends EventEmitter {
       return this.#exit(1);
     }
     this.#state = 'warming-up';
+    this.#worker?.start();
     this.process.after(this.host.plan.warmUpMs, () => this.#finishWarmUp());
   }
 
@@ -97,7 +104,7 @@ export class ChildService extends EventEmitter {
     this.#state = 'ready';
     this.host.setListener({
       read: () => this.#values,
-      count: (hasFailed) => (this.#pool ?? this.#counter).count(hasFailed),
+      count: (hasFailed) => (this.#pool ?? this.#worker ?? this.#counter).count(hasFailed),
     });
   }
 

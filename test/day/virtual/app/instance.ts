@@ -13,6 +13,7 @@ const programs: Readonly<Record<SetupName, StartProgram>> = {
   agent: (host) => new AgentProgram(host),
   'agent-metrics': (host) => new AgentProgram(host),
   'agent-pool': (host) => new AgentProgram(host),
+  'agent-counter': (host) => new AgentProgram(host),
   starter: (host) => new StarterService(host),
 };
 

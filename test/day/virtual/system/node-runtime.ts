@@ -21,7 +21,9 @@ export const createIntercept =
     const original = target[name] as Call;
     replacements.set(target, name, function (this: unknown, ...parameters: Parameters<typeof original>) {
       const { current } = scheduler;
-      return current ? (replacement as Call)(current as never, ...parameters) : original.apply(this, parameters);
+      return current
+        ? (replacement as Call).call(this, current as never, ...parameters)
+        : original.apply(this, parameters);
     });
   };
 
