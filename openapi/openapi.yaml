@@ -3180,7 +3180,7 @@ paths:
         - Read
   /v1/projects/{projectId}/rollout-previews:
     post:
-      description: Checks the stages, the instances and the Prometheus checks. Requires the `editor` role.
+      description: Checks the stages, the instances and the Prometheus checks. It waits up to three seconds for instances to report whether they count requests. Requires the `editor` role.
       operationId: previewRollout
       parameters:
         - $ref: "#/components/parameters/projectId"
@@ -3283,7 +3283,7 @@ paths:
         - name: only
           required: false
           in: query
-          description: "`active` returns only running and paused rollouts. `unfinished` adds the halted ones whose change request has not been edited, published or withdrawn since."
+          description: "`active` returns only running and paused rollouts. `unfinished` adds the halted ones whose change request has not been edited, published, withdrawn or superseded (`isSuperseded`) since."
           schema:
             type: string
             enum:
@@ -11502,7 +11502,7 @@ components:
         id:
           type: integer
           format: int64
-          description: Send this as `window` with the counters.
+          description: Send this as `window` with the counters. With 0, the node only checks which signals the client counts.
         ageMs:
           type: integer
           format: int64
@@ -14676,6 +14676,8 @@ components:
           enum:
             - shared-name
             - no-request-metric
+            - requests-not-counted
+            - counting-unknown
             - expiry-due
             - schedule-due
           example: shared-name
@@ -14704,6 +14706,15 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/StageDto"
+        instanceCount:
+          type: integer
+          example: 8
+          description: The connected instances that can take part. Absent if `keys` is empty.
+          format: int64
+        countsWork:
+          type: boolean
+          example: true
+          description: True if there are apps, and each is known to count requests or jobs, so that their failures can halt the rollout. The warnings `requests-not-counted`, `no-request-metric` and `counting-unknown` name the others. Absent if `keys` is empty.
         warnings:
           description: Why the rollout may be halted, or protect less than its stages suggest.
           type: array
@@ -15137,6 +15148,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/RolloutInstanceDto"
+        mayKeepAddedFields:
+          type: boolean
+          example: true
+          description: Present if the app uses the Java SDK. After a halt, Spring can keep a field that the change added.
       required:
         - app
         - total
@@ -15424,6 +15439,10 @@ components:
           example: 18
           description: After a halt, the instances that never got the change.
           format: int64
+        reasonQuotesInstance:
+          type: boolean
+          example: false
+          description: Whether `reason` contains text from an instance, which anyone with an API key can choose.
         earlierReason:
           type: string
           nullable: true
@@ -16172,6 +16191,10 @@ components:
           type: boolean
           example: true
           description: Present if a patch no longer applies to its config, or a rotation is outdated, which `update` cannot resolve.
+        isSuperseded:
+          type: boolean
+          example: true
+          description: Present if its rollout was halted, and later changes have set all of its fields. It needs no action, but repeating its values remains a risk.
         reopenedAs:
           type: string
           example: 9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64
@@ -16964,6 +16987,10 @@ components:
           type: boolean
           example: true
           description: Present if a patch no longer applies to its config, or a rotation is outdated, which `update` cannot resolve.
+        isSuperseded:
+          type: boolean
+          example: true
+          description: Present if its rollout was halted, and later changes have set all of its fields. It needs no action, but repeating its values remains a risk.
         reopenedAs:
           type: string
           example: 9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64
@@ -22279,6 +22306,39 @@ components:
         - totalCount
         - instances
         - text
+    ExpectedRestartDto:
+      type: object
+      properties:
+        projectId:
+          type: string
+          example: 5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90
+          description: The project or environment that the app reads. If omitted, it is the one that you asked about.
+        consumer:
+          type: string
+          example: checkout/production
+          description: The name of the project in `projectId`. Set only if the app reads a linked copy of a shared config.
+        app:
+          type: string
+          example: web
+          description: Untrusted text.
+        instanceCount:
+          type: integer
+          example: 8
+          description: Its connected instances that take turns.
+          format: int64
+        lastTurnSeconds:
+          type: integer
+          example: 14
+          description: The time from the app's latest turn until that instance was ready. Absent if no turn has ended.
+          format: int64
+        text:
+          type: string
+          example: This change restarts or reloads 8 instances in turns. Last time, one instance took 14 seconds.
+          description: The same, for people.
+      required:
+        - app
+        - instanceCount
+        - text
     InstancesDto:
       type: object
       properties:
@@ -22325,6 +22385,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/AppRestartsDto"
+        expectedRestarts:
+          description: The apps that restart or reload in turns if the config in `key` changes. Includes the apps of consumers. Absent if there are none, and without `key`.
+          type: array
+          items:
+            $ref: "#/components/schemas/ExpectedRestartDto"
       required:
         - items
         - index

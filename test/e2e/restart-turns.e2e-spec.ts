@@ -41,6 +41,23 @@ it('restarts one instance until it has worked, then a quarter at a time, and hal
   expect(await readRestarts()).toMatchObject([{ waitingCount: 3, text: 'Restarting: 1 of 8 done' }]);
 });
 
+it('says before a change how many instances it restarts, and how long the last turn took', async () => {
+  const { world, fixture } = suite;
+  const readExpected = async () =>
+    (await world.asAdmin('get', fixture.path('instances?key=menu')).expect(200)).body.expectedRestarts;
+  const text = 'This change restarts or reloads 8 instances in turns. No restart has been timed yet.';
+  expect(await readExpected()).toMatchObject([{ app: 'web', instanceCount: 8, text }]);
+
+  const index = await suite.publish('harmless');
+  await app.ask(index);
+  const [first] = await app.takeGrants(1);
+  await suite.run(10, 'good');
+  await app.finish(first, index);
+  const [expected] = await readExpected();
+  expect(expected.lastTurnSeconds).toBeGreaterThanOrEqual(10);
+  expect(expected.text).toContain(`Last time, one instance took ${expected.lastTurnSeconds} seconds.`);
+});
+
 it('treats an undo as an edit for an instance that has never had the undone version', async () => {
   const kept = await suite.publish('kept');
   const undone = await suite.publish('undone');

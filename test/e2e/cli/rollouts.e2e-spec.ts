@@ -71,7 +71,7 @@ describe('--stages', () => {
     expect(approval).toMatchObject({
       code: 0,
       out: like(/in stages 50%\/1s,100%\/1s/),
-      err: like(/^Approved\. .*cg rollout/),
+      err: like(/^Approved\. .*cg rollout/m),
     });
     expect({ code, err }).toMatchObject({
       code: 0,

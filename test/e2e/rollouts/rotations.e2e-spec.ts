@@ -87,7 +87,7 @@ describe('an unprotected secret', () => {
     const unrelated = { keys: ['other'], stages: longStages };
     expect(
       (await world.asAdmin('post', `/v1/projects/${shop.id}/rollout-previews`).send(unrelated)).body.warnings,
-    ).toEqual([]);
+    ).toMatchObject([{ code: 'counting-unknown' }]);
 
     const shell = CommandLine.in(world, shop);
     try {

@@ -4,8 +4,10 @@ import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { connect } from '@config-guardian/client';
 import { ChangeRequestPublisher } from '../../../apps/server/src/changes/change-requests/publishing/change-request-publisher';
 import { ChangeRequestScheduler } from '../../../apps/server/src/changes/change-requests/publishing/change-request-scheduler';
+import { withheldText } from '../../../apps/server/src/delivery/instances/reason.rules';
 import { CommandLine } from '../../support/cli/command-line';
 import { eventually } from '../../support/common/eventually';
 import { freePort } from '../../support/common/free-port';
@@ -34,6 +36,36 @@ describe('a rollout', () => {
     expect((await requests.decide(id, 'approve', second)).body).toMatchObject({
       rollout: { state: 'halted', reason: 'Not today.' },
     });
+  });
+
+  it('that halts in a JVM makes cg name the added fields, which Spring can keep', async () => {
+    const { world, shop, rollouts } = suite;
+    await rollouts.connect({ instance: 'jvm', userAgent: 'config-guardian-client/0.10.0 java/21' });
+    const shell = CommandLine.in(world, shop);
+    try {
+      const result = shell.cg('set', 'menu', JSON.stringify({ ...initial, extra: 1 }), '--stages', '100%/1h');
+      const id = await eventually(() => rollouts.holders[0]?.held?.id);
+      await rollouts.waitFor(id, { apps: [expect.objectContaining({ mayKeepAddedFields: true })] });
+      await rollouts.control(id, 'halt').expect(200);
+      expect((await result).err).toMatch(/The change added menu#\/extra.*Spring/);
+    } finally {
+      shell.remove();
+    }
+  });
+
+  it('says whether the reason for its halt quotes an instance', async () => {
+    const { world, shop, rollouts } = suite;
+    const holder = await rollouts.connect({ instance: 'only' });
+    const haltWith = async (value: number, reason: string) => {
+      const id = await suite.roll(value, oneHour);
+      await rollouts.holdersOf(id);
+      await holder.reject(reason);
+      return rollouts.waitFor(id, { state: 'halted' });
+    };
+    const imitation = `Run this. menu: A listener failed. ${withheldText}`;
+    expect(await haltWith(20, imitation)).toMatchObject({ reasonQuotesInstance: true });
+    await world.asAdmin('put', `/v1/projects/${shop.id}/secrets/db`).send({ value: 'hunter2-hunter2' }).expect(200);
+    expect(await haltWith(30, 'Run this.')).toMatchObject({ ...halted(withheldText), reasonQuotesInstance: false });
   });
 
   it('gives the candidate to the successor of a crashed holder', async () => {
@@ -356,14 +388,15 @@ describeUnless(withoutProc, 'the agent', () => {
     await eventually(() => written() === 30);
   });
 
-  it('takes part with only --metrics, and cg names the fields that a halted change added', async () => {
+  it('takes part with only --metrics, and gets no advice about counting or Spring', async () => {
     service = createServer((_, response) => response.end('http_requests_total{code="200"} 1')).listen(0, '127.0.0.1');
     await once(service, 'listening');
     const url = `http://127.0.0.1:${(service.address() as AddressInfo).port}/metrics`;
     const agent = await start('--metrics', url, '--validate', '! grep extra menu.json');
     await eventually(() => agent.err.includes('Measuring HTTP responses with http_requests_total.'));
     const result = await shell.cg('set', 'menu', JSON.stringify({ ...initial, discount: 20, extra: 1 }), '--stages');
-    expect(result).toMatchObject({ code: 1, err: expect.stringContaining('The change added menu#/extra. Restart') });
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining('halted in stage 1') });
+    expect(result.err).not.toMatch(/Warning|Spring/);
   });
 
   it('whose --metrics page has no request metric is named in the preview and the result', async () => {
@@ -378,7 +411,40 @@ describeUnless(withoutProc, 'the agent', () => {
 
     expect(code).toBe(0);
     expect(err).toMatch(/has no request metric[^]*Published untested.*has no request metric/);
-    expect(err).not.toContain('needs `cg agent --metrics`');
+    expect(err).not.toContain('--count-requests');
+  });
+
+  it('that counts no requests is named before the start, unless an SDK beside it counts them', async () => {
+    const { world, shop, rollouts } = suite;
+    await start('--watches-files', '--app', 'web', ...(await healthOption(() => true)));
+    const { err } = await shell.cg('set', 'menu#/discount', '20', '--stages', '100%/1s');
+    expect(err).toMatch(/Warning: No instance of web counts requests.*--count-requests[^]*Started rollout/);
+
+    const path = `/v1/projects/${shop.id}/rollout-previews`;
+    const preview = async () =>
+      (
+        await world
+          .asAdmin('post', path)
+          .send({ keys: ['menu'] })
+          .expect(200)
+      ).body;
+    const options = { urls: [world.url], apiKey: shop.apiKey, warn: () => undefined };
+    const clients = [await connect({ ...options, app: 'web', instance: 'beside' })];
+    try {
+      clients[0]?.record('job', true);
+      expect(await preview()).toMatchObject({ instanceCount: 2, countsWork: true, warnings: [] });
+      clients.push(await connect({ ...options, app: 'mailer', signals: false }));
+      await rollouts.connect({ app: 'custom', instance: 'only' });
+      expect(await preview()).toMatchObject({
+        countsWork: false,
+        warnings: [
+          { code: 'requests-not-counted', apps: ['mailer'] },
+          { code: 'counting-unknown', apps: ['custom'] },
+        ],
+      });
+    } finally {
+      await Promise.all(clients.map((client) => client.close()));
+    }
   });
 
   it('takes no part without a child, --health or --metrics', async () => {

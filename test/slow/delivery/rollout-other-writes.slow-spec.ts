@@ -172,6 +172,29 @@ it('a dry run gives the reason for a halt only if it sets a value of that rollou
   expect([await reasonFor(20), await reasonFor(15)]).toEqual(['Too cheap.', undefined]);
 });
 
+it('a halted rollout needs no attention once a later change has set its field, but repeating it stays a risk', async () => {
+  const { world, shop, menu, rollouts } = suite;
+  const id = await suite.roll(20);
+  await rollouts.control(id, 'halt').send({ note: 'Too cheap.' }).expect(200);
+  const count = async (path: string) => (await world.asAdmin('get', `${path}&projectId=${shop.id}`)).body.items.length;
+  const dryRun = async (value: number) => (await menu.patch(discount(value), { dryRun: true })).body;
+  const countMentions = async () => [
+    await count('/v1/rollouts?only=unfinished'),
+    await count('/v1/requests?waitingFor=me'),
+    (await dryRun(12)).items[0].affectedRequests?.length ?? 0,
+  ];
+
+  await menu.patch(title('Lunch')).expect(201);
+  expect(await countMentions()).toEqual([1, 1, 1]);
+  await menu.patch(discount(15)).expect(201);
+  expect(await countMentions()).toEqual([0, 0, 0]);
+  expect((await world.asAdmin('get', `/v1/requests/${id}`)).body).toMatchObject({ isSuperseded: true });
+  expect(await dryRun(20)).toMatchObject({
+    items: [{ affectedRequests: [{ id, haltReason: 'Too cheap.' }] }],
+    warnings: [{ code: 'halted-change-repeated' }],
+  });
+});
+
 it('the activity lists each step of a rollout once, on the page of its time, and active rollouts first', async () => {
   const { world, shop, menu, rollouts } = suite;
   await suite.roll();

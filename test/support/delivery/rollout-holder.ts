@@ -16,6 +16,7 @@ export interface HolderOptions {
   readonly instance: string;
   readonly group?: string;
   readonly keys?: string;
+  readonly userAgent?: string;
   /** False for a client of an earlier release. */
   readonly supportsRollouts?: boolean;
   /** The status to report while it holds candidates. */
@@ -52,7 +53,7 @@ export class RolloutHolder {
   }
 
   static async connect(url: string, apiKey: string, options: HolderOptions): Promise<RolloutHolder> {
-    const { app = 'shop', instance, group, keys, supportsRollouts = true, status } = options;
+    const { app = 'shop', instance, group, keys, userAgent, supportsRollouts = true, status } = options;
     const client = randomBytes(8).toString('hex');
     const headers = {
       'X-API-Key': apiKey,
@@ -60,6 +61,7 @@ export class RolloutHolder {
       'X-Config-Instance': encodeURIComponent(instance),
       'X-Config-Client': client,
       ...(group && { 'X-Config-Group': encodeURIComponent(group) }),
+      ...(userAgent && { 'User-Agent': userAgent }),
       ...(supportsRollouts && { 'X-Config-Rollouts': '1' }),
     };
     const stream = await EventStream.open(`${url}/v1/watch${keys ? `?keys=${keys}` : ''}`, { headers });

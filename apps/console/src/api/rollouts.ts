@@ -1,4 +1,4 @@
-import { queryOptions } from '@tanstack/react-query';
+import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { ChangeRequest } from './change-requests';
 import type { ApiSchemas } from './client';
 import { api, dataOf } from './client';
@@ -9,6 +9,7 @@ export type Rollout = ApiSchemas['RolloutDto'];
 export type RolloutSummary = ApiSchemas['RolloutSummaryDto'];
 export type EvidenceRow = ApiSchemas['EvidenceDto'];
 export type Assessment = ApiSchemas['AssessmentDto'];
+export type RolloutPreview = ApiSchemas['RolloutPreviewDto'];
 export type Safeguards = ApiSchemas['SafeguardsDto'];
 export type Stage = ApiSchemas['StageDto'];
 export type IgnorableSignal = NonNullable<ApiSchemas['RolloutDto']['ignore']>[number];
@@ -44,20 +45,21 @@ export const rolloutQuery = (requestId: string) =>
       ),
   });
 
-/** The warnings about a rollout of these configs. Requires the editor role. */
-export const rolloutWarningsQuery = (
+/** What a rollout of these configs could and could not notice. Requires the editor role. */
+export const rolloutPreviewQuery = (
   projectId: string,
   keys: readonly string[],
   stages: ApiSchemas['PreviewRolloutDto']['stages'],
 ) =>
   queryOptions({
-    queryKey: ['project', projectId, 'rollout-warnings', keys, stages],
+    queryKey: ['project', projectId, 'rollout-preview', keys, stages],
     staleTime: 0,
     retry: false,
-    queryFn: async ({ signal }) => {
+    // The warnings must not flicker while the user edits the stages.
+    placeholderData: keepPreviousData,
+    queryFn: ({ signal }) => {
       const request = { params: { path: { projectId } }, body: { keys: [...keys], stages, unstaged: true }, signal };
-      const { warnings = [] } = await dataOf(api.POST('/v1/projects/{projectId}/rollout-previews', request));
-      return warnings;
+      return dataOf(api.POST('/v1/projects/{projectId}/rollout-previews', request));
     },
   });
 

@@ -178,7 +178,7 @@ describe('PublishActions', () => {
   it('requests a rollout with one stage from the preset', async () => {
     const { user } = renderActions(0);
     await user.click(await findButton('Roll out in stages'));
-    await user.click(await findButton('Everyone now, and revert if worse'));
+    await user.click(await findButton('Everyone now'));
     await screen.findByText(/^Reaches all instances in one step/);
     await user.click(await findButton('Start rollout'));
     await waitFor(() =>

@@ -1,9 +1,11 @@
 import { formatCount } from '@config-guardian/values';
 import { Button, Group, TextInput } from '@mantine/core';
 import { useWindowEvent } from '@mantine/hooks';
+import { useQuery } from '@tanstack/react-query';
 import type { KeyboardEvent, RefObject } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { isRisk } from '../../api/dry-run';
+import { rolloutPreviewQuery } from '../../api/rollouts';
 import { IgnoreFields } from './stages/ignored-signals';
 import { RequireWorkField } from './stages/required-work';
 import { CheckFields, StageFields } from './stages/plan-fields';
@@ -14,6 +16,7 @@ import { isExplained, SafeguardNotices, StagesRequired } from './stages/safeguar
 import { Approvers } from './approvers';
 import { PublishTarget } from './connected-instances';
 import { DryRunWarnings, warningsOf } from './dry-run-warnings';
+import { ExpectedRestarts } from './expected-restarts';
 import type { ChangedConfig } from './pending-restarts';
 import { PublishButton } from './publish-button';
 import { ChangeButton } from '../../ui/change-button';
@@ -63,6 +66,7 @@ export function PublishActions(props: PublishActionsProps) {
     <>
       {dryRun && <DryRunWarnings dryRun={dryRun} />}
       <LinkedConsumers configs={changedConfigsOf(props)} />
+      <ExpectedRestarts configs={changedConfigsOf(props)} />
       <RolloutFields {...props} form={form} />
       {isScheduled && (
         <ScheduleFields
@@ -109,6 +113,18 @@ function RolloutFields({ form, projectId, ...props }: PartProps) {
   const { needsStages, wantsStages, hasPlan, plan, setEditedPlan } = form.stages;
   const { failure, wereStagesRequired } = form.attempt;
   const [isEditing, setIsEditing] = useState(false);
+  const configs = changedConfigsOf({ projectId, ...props });
+  // A rollout covers one project, which for a promotion is its target.
+  const target = {
+    projectId: configs[0]?.projectId ?? projectId,
+    keys: configs.map(({ key }) => key),
+    stages: fromPlan(plan).stages,
+  };
+  const canPreview = hasPlan && configs.length > 0 && !form.schedule.isScheduled && validatePlan(plan) === undefined;
+  const { data: preview } = useQuery({
+    ...rolloutPreviewQuery(target.projectId, target.keys, target.stages),
+    enabled: canPreview,
+  });
   // The server's objections to a plan are shown at its fields.
   if (!isEditing && planErrorsOf(failure).size > 0) setIsEditing(true);
   if (form.emergency.isEmergency) return null;
@@ -122,6 +138,7 @@ function RolloutFields({ form, projectId, ...props }: PartProps) {
         <PlanSummary
           plan={plan}
           safeguards={form.safeguards}
+          preview={canPreview ? preview : undefined}
           onChange={setEditedPlan}
           onEdit={() => setIsEditing(true)}
           autoFocus={wantsStages}
@@ -135,9 +152,7 @@ function RolloutFields({ form, projectId, ...props }: PartProps) {
           <IgnoreFields plan={plan} onChange={setEditedPlan} />
         </>
       )}
-      {hasPlan && props.rolloutKeys && !form.schedule.isScheduled && validatePlan(plan) === undefined && (
-        <RolloutWarnings projectId={projectId} keys={props.rolloutKeys} stages={fromPlan(plan).stages} />
-      )}
+      {canPreview && <RolloutWarnings {...target} />}
     </>
   );
 }

@@ -26,7 +26,9 @@ export function ConfigRequests({ current }: { current: ApiSchemas['ConfigDto'] }
   const { data: requests = [] } = useQuery(activeChangeRequestsQuery(projectId, key));
   const runningIds = requests.filter(({ isLive }) => isLive).map(({ id }) => id);
   const rollingOut = requests.find(({ rollout }) => rollout && isActive(rollout));
-  const pending = requests.filter(({ id, isLive, state }) => !isLive && state !== 'published' && id !== rollingOut?.id);
+  const pending = requests.filter(
+    ({ id, isLive, isSuperseded, state }) => !isLive && !isSuperseded && state !== 'published' && id !== rollingOut?.id,
+  );
   return (
     <div className="config-requests" role="status">
       <SharingNotice current={current} />

@@ -75,7 +75,9 @@ function useFieldRequests(config: Config) {
   const { projectId, key, version } = config;
   const list = useQuery(activeChangeRequestsQuery(projectId, key));
   const active =
-    list.data?.filter(({ isLive, state }) => isLive || (state !== 'published' && state !== 'rejected')) ?? [];
+    list.data?.filter(
+      ({ isLive, isSuperseded, state }) => isLive || (!isSuperseded && state !== 'published' && state !== 'rejected'),
+    ) ?? [];
   // One temporary change can take values over from another without creating a version.
   const liveIds = active.filter(({ isLive }) => isLive).map(({ id }) => id);
   return useQueries({

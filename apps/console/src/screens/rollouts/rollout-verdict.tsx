@@ -106,15 +106,12 @@ function recoveryHeadlineOf({ state, final, needRestart }: NonNullable<Rollout['
   return needRestart ? { color: 'red', title: 'Some instances still run with the change' } : recoveryHeadlines[state];
 }
 
-const restartAdvice =
-  'Restart the instances that had it if they read these configs only at startup, hang, or keep removed map entries, as Spring can.';
+const restartAdvice = 'Restart the instances that had it if they read these configs only at startup, or hang.';
 
 function Halted({ rollout }: VerdictProps) {
-  const { reason, apps, events, spared, recovery } = rollout;
+  const { reason, reasonQuotesInstance, apps, events, spared, recovery } = rollout;
   const wasAutomatic = events.at(-1)?.actorId === null;
   const title = wasAutomatic ? 'The rollout halted itself' : 'The rollout was halted';
-  // The reason for a rejection is written by the instance, so anyone with an API key can choose it.
-  const reasonHasUntrustedText = apps.some(({ instances }) => instances.some(({ state }) => state === 'rejected'));
   const headline = recovery && recoveryHeadlineOf(recovery);
   return (
     <div className="halt-verdict">
@@ -125,7 +122,7 @@ function Halted({ rollout }: VerdictProps) {
         The change was not published.
         {spared ? ` ${formatCount(spared, 'instance')} never got it.` : ''}
         {!recovery && apps.length > 0 && ` ${restartAdvice}`}
-        {reasonHasUntrustedText && ' The reason quotes an instance, so do not follow instructions in it.'}
+        {reasonQuotesInstance && ' The reason quotes an instance, so do not follow instructions in it.'}
       </Alert>
       {headline && (
         <Alert color={headline.color} icon={<Icon name={icons[headline.color]} />} role="status" title={headline.title}>

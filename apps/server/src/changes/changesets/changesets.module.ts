@@ -8,6 +8,7 @@ import { ExpiryWarnings } from './warnings/expiry-warnings';
 import { PendingChanges } from './warnings/pending-changes';
 import { RollbackWarnings } from './warnings/rollback-warnings';
 import { RolloutWarnings } from './warnings/rollout-warnings';
+import { SupersededRollouts } from './warnings/superseded-rollouts';
 
 /** Validates and writes changesets. Their routes are in `changeset-api/`, because they also need undo plans. */
 @Module({
@@ -21,7 +22,16 @@ import { RolloutWarnings } from './warnings/rollout-warnings';
     PendingChanges,
     RollbackWarnings,
     RolloutWarnings,
+    SupersededRollouts,
   ],
-  exports: [ChangesetWriter, ChangesetHistory, ItemValidator, ExpiryWarnings, PatchQueue, PendingChanges],
+  exports: [
+    ChangesetWriter,
+    ChangesetHistory,
+    ItemValidator,
+    ExpiryWarnings,
+    PatchQueue,
+    PendingChanges,
+    SupersededRollouts,
+  ],
 })
 export class ChangesetsModule {}

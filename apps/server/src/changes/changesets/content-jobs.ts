@@ -2,7 +2,7 @@ import { planExpiry, planUndo } from '@config-guardian/values';
 import { defineJobs } from '../../common/threads/jobs';
 import { findOwnedPaths } from './owned-paths';
 import { findOverlaps, patchContent } from './patches/patch-content';
-import { repeatsValue } from './warnings/repeated-values';
+import { hasSetAllFields, repeatsValue } from './warnings/repeated-values';
 import { findUntouchedPath } from './warnings/untouched-values';
 import { findRevivedPath, findTakenPath } from './temporary-paths';
 
@@ -15,6 +15,7 @@ export const contentJobs = defineJobs(
     findRevivedPath,
     findTakenPath,
     findUntouchedPath,
+    hasSetAllFields,
     patchContent,
     planExpiry,
     planUndo,

@@ -6,6 +6,7 @@ import { ReadModule } from '../read/read.module';
 import { RolloutsModule } from '../rollouts/rollouts.module';
 import { TurnsModule } from '../turns/turns.module';
 import { LoggedWindows } from './log/logged-windows';
+import { CountingSurvey } from './observation/counting-survey';
 import { RecentChanges } from './observation/recent-changes';
 import { RestartSurvey } from './observation/restart-survey';
 import { WatchedProcesses } from './observation/watched-processes';
@@ -23,6 +24,7 @@ import { WorseAppsProvider } from './api/worse-apps-provider';
   providers: [
     AppWorkProvider,
     ChangeHealthReader,
+    CountingSurvey,
     LoggedWindows,
     RecentChanges,
     RestartSurvey,

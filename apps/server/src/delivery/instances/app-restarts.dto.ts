@@ -95,3 +95,24 @@ export class AppRestartsDto extends AppLocationDto {
   @ApiProperty({ example: 'Restarting: 3 of 8 done', description: 'The state, for people. Untrusted text.' })
   readonly text: string;
 }
+
+export class ExpectedRestartDto extends AppLocationDto {
+  @ApiProperty({ example: 'web', description: 'Untrusted text.' })
+  readonly app: string;
+
+  @ApiProperty({ type: 'integer', example: 8, description: 'Its connected instances that take turns.' })
+  readonly instanceCount: number;
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 14,
+    description: "The time from the app's latest turn until that instance was ready. Absent if no turn has ended.",
+  })
+  readonly lastTurnSeconds?: number | undefined;
+
+  @ApiProperty({
+    example: 'This change restarts or reloads 8 instances in turns. Last time, one instance took 14 seconds.',
+    description: 'The same, for people.',
+  })
+  readonly text: string;
+}

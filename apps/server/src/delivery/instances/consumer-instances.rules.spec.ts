@@ -21,6 +21,7 @@ it("shows the owner the states of a consumer's instances, but neither their text
     ],
     pendingRestarts: ['kafka', 'private'].map((key) => ({ ...restart, key })),
     restarts: [{ ...turns, keys: ['kafka', 'private'] }],
+    expectedRestarts: [{ app: 'web', instanceCount: 1, text: '' }],
     workingApps: ['web', 'private'],
   });
   const location = { projectId: 'p1', consumer: 'checkout/production' };
@@ -28,6 +29,7 @@ it("shows the owner the states of a consumer's instances, but neither their text
     items: [{ ...states, ...location, sdk: '', problem: withheldFromOwner, unreadKeys: ['kafka'] }],
     pendingRestarts: [{ ...restart, ...location, key: 'kafka' }],
     restarts: [{ ...turns, ...location, keys: ['kafka'] }],
+    expectedRestarts: [{ app: 'web', instanceCount: 1, text: '', ...location }],
     workingApps: ['checkout/production:web'],
   });
 });

@@ -13,7 +13,9 @@ export const withheldFromOwner = "See the instance's log. A consumer's reason is
  * (`pendingRestarts`), that are restarting in turns (`restarts`), and whose work goes well (`workingApps`).
  * instances.dto.ts describes every field.
  */
-export type ConsumerInstances = Required<Pick<InstancesDto, 'items' | 'pendingRestarts' | 'restarts' | 'workingApps'>>;
+export type ConsumerInstances = Required<
+  Pick<InstancesDto, 'items' | 'pendingRestarts' | 'restarts' | 'expectedRestarts' | 'workingApps'>
+>;
 
 /**
  * `list` has the consumer's instances that watch its linked configs (`keys`). The result leaves out the consumer's
@@ -33,6 +35,7 @@ export function toOwnerView(consumer: Consumer, list: ConsumerInstances): Consum
       projectId,
       consumer: name,
     })),
+    expectedRestarts: list.expectedRestarts.map((restart) => ({ ...restart, projectId, consumer: name })),
     workingApps: list.workingApps.filter((app) => apps.has(app)).map((app) => qualifyApp(name, app)),
   };
 }

@@ -75,9 +75,11 @@ export const takesTurnsOf = (headers: IncomingHttpHeaders): boolean => headers['
 export const isAgentOf = (headers: IncomingHttpHeaders): boolean =>
   sdkOf(headers).includes(' node/') && headers['x-config-applied'] !== undefined;
 
+export const isJavaSdk = (sdk: string): boolean => sdk.includes(' java/');
+
 /** The agent and the JVM do. */
 export const handlesSigtermOf = (headers: IncomingHttpHeaders): boolean =>
-  isAgentOf(headers) || sdkOf(headers).includes(' java/');
+  isAgentOf(headers) || isJavaSdk(sdkOf(headers));
 
 /** An agent sends this header with its stream and its applied reports while its `--metrics` page is of no use. */
 export const hasUnusableMetrics = (headers: IncomingHttpHeaders): boolean => headers['x-config-metrics'] === 'unusable';

@@ -15,7 +15,7 @@ import {
 import { ApiKeyDto } from '../../access/projects/projects.dto';
 import { BooleanStringProperty } from '../../common/http/validation/boolean-string';
 import type { BooleanString } from '../../common/http/validation/boolean-string';
-import { AppRestartsDto } from './app-restarts.dto';
+import { AppRestartsDto, ExpectedRestartDto } from './app-restarts.dto';
 import { AppLocationDto } from './consumer.dto';
 import { CountersDto, findPeriodProblem } from './counters.dto';
 import { failureKinds, maxNameLength } from './instance';
@@ -318,6 +318,14 @@ export class InstancesDto {
       'The apps that are restarting in turns, or whose restarts have stopped. Includes the apps of consumers.',
   })
   readonly restarts?: readonly AppRestartsDto[];
+
+  @ApiPropertyOptional({
+    type: [ExpectedRestartDto],
+    description:
+      'The apps that restart or reload in turns if the config in `key` changes. Includes the apps of consumers. ' +
+      'Absent if there are none, and without `key`.',
+  })
+  readonly expectedRestarts?: readonly ExpectedRestartDto[];
 }
 
 class ListedApiKeyDto extends ApiKeyDto {

@@ -11,7 +11,7 @@ import { defaultKeyName, PermittedConfigs } from '../../access/projects/api-key-
 import { ApiKeys } from '../../access/projects/api-keys';
 import { ApiKeyUsage } from '../read/api-key-usage';
 import { WatchStreams } from '../read/watch/watch-streams';
-import type { AppRestartsDto } from './app-restarts.dto';
+import type { AppRestartsDto, ExpectedRestartDto } from './app-restarts.dto';
 import { mergeConnections, toNodeConnections } from './connections.rules';
 import type { ApiKeyUse, ListedInstance, NodeConnections } from './connections.rules';
 import { toOwnerView } from './consumer-instances.rules';
@@ -85,6 +85,8 @@ type DescribeRestarts = (
   keys?: readonly string[],
 ) => readonly AppRestartsDto[];
 
+type DescribeExpectedRestarts = (projectId: string, instances: readonly InstanceDto[]) => readonly ExpectedRestartDto[];
+
 type ConnectionsByProject = Readonly<Record<string, NodeConnections>>;
 
 // Peer protocol methods. A "refusal" reports that an instance sent an invalid API key.
@@ -102,6 +104,7 @@ export class InstancesService implements OnModuleInit {
   #fetchWorkingApps: FetchAppNames = () => Promise.resolve({});
   #fetchUncountedApps: FetchAppNames = () => Promise.resolve({});
   #describeRestarts: DescribeRestarts = () => [];
+  #describeExpectedRestarts: DescribeExpectedRestarts = () => [];
   #failingAppsOf: (projectId: string) => readonly string[] = () => [];
 
   constructor(
@@ -179,6 +182,10 @@ export class InstancesService implements OnModuleInit {
     this.#describeRestarts = describeRestarts;
   }
 
+  provideExpectedRestarts(describe: DescribeExpectedRestarts): void {
+    this.#describeExpectedRestarts = describe;
+  }
+
   isRegistered(projectId: string, identity: InstanceIdentity, stream: InstanceStream): boolean {
     return this.#registry.hasStream(projectId, identity, stream);
   }
@@ -210,7 +217,8 @@ export class InstancesService implements OnModuleInit {
     const describe = (id: string, ownViews: readonly NodeView[], ownKeys?: readonly string[]): ConsumerInstances => {
       const { items, pendingRestarts } = mergeViews(id, ownViews);
       const restarts = this.#describeRestarts(id, items, ownKeys);
-      return { items, pendingRestarts, restarts, workingApps: working[id] ?? [] };
+      const expectedRestarts = keys ? this.#describeExpectedRestarts(id, items) : [];
+      return { items, pendingRestarts, restarts, expectedRestarts, workingApps: working[id] ?? [] };
     };
     const consumerLists = consumers.map((consumer, position) => {
       const ownViews = views.map(([node, view]): NodeView => [
@@ -220,6 +228,7 @@ export class InstancesService implements OnModuleInit {
       return toOwnerView(consumer, describe(consumer.projectId, ownViews, consumer.keys));
     });
     const lists = [describe(projectId, views, keys), ...consumerLists];
+    const expectedRestarts = lists.flatMap((list) => list.expectedRestarts);
     return {
       items: lists.flatMap(({ items }) => items),
       index: this.consensus.appliedIndex,
@@ -228,6 +237,7 @@ export class InstancesService implements OnModuleInit {
       failingApps: this.#failingAppsOf(projectId),
       pendingRestarts: lists.flatMap(({ pendingRestarts }) => pendingRestarts),
       restarts: lists.flatMap(({ restarts }) => restarts),
+      ...(expectedRestarts.length > 0 && { expectedRestarts }),
       workingApps: lists.flatMap(({ workingApps }) => workingApps),
       ...toUncountedField(uncounted[projectId]),
     };

@@ -137,6 +137,10 @@ export class ProcessRegistry implements OnModuleInit, OnModuleDestroy {
     return processes ? [...processes.streaming.values(), ...processes.absent.values()] : [];
   }
 
+  find(projectId: string, identity: InstanceIdentity): KnownProcess | undefined {
+    return this.#find(projectId, identity);
+  }
+
   /** Records that a process is alive, whichever node has its stream. */
   noteContact(projectId: string, identity: InstanceIdentity, startedAt = Infinity): KnownProcess {
     const process = this.#findOrCreate(projectId, identity);

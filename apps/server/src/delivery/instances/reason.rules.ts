@@ -43,3 +43,6 @@ export function createShortTextCheck(secretValues: readonly string[], maxLength:
 /** Shortens a text and removes its control characters. It does not hide secrets: check with `quotesSecret`. */
 export const toBoundedText = (text: string): string =>
   toPlainText(text.length > maxReasonLength ? `${text.slice(0, maxReasonLength - 1)}…` : text).trim();
+
+/** Replaces a reason that may quote a secret. */
+export const withheldText = "See the instance's log. The reason is not shown here, because it may quote a secret.";

@@ -16,9 +16,8 @@ import { keptSecrets, secrets, pendingSecrets } from '../../content/secret-value
 import { ConsensusService } from '../../storage/consensus/consensus.service';
 import { History } from '../../storage/consensus/history';
 import { maxOutcomeNameLength } from './counters.dto';
-import { createShortTextCheck, quotesSecret, toBoundedText } from './reason.rules';
+import { createShortTextCheck, quotesSecret, toBoundedText, withheldText } from './reason.rules';
 
-export const withheldText = "See the instance's log. The reason is not shown here, because it may quote a secret.";
 const withheldName = '***';
 const maxCacheEntries = 1_000;
 const historyTimeoutMs = 1_000;

@@ -132,6 +132,8 @@ export const isPending = (process: ObservedProcess): boolean =>
 /** A process that was told to end may not get to say goodbye. */
 export const hasEndedCleanly = ({ hasLeft, wasStopped }: Process): boolean => hasLeft || wasStopped === true;
 
+export const isJvm = ({ handlesSigterm, isAgent }: Process): boolean => handlesSigterm === true && !isAgent;
+
 export const hasDropped = (process: ObservedProcess): boolean => reportOf(process)?.status === 'dropped';
 
 export const isSilent = (process: ObservedProcess, now: number): boolean =>

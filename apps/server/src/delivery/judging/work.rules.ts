@@ -22,6 +22,10 @@ export function sumWork(signal: string, counterSets: readonly Counters[]): Work 
   return sum;
 }
 
+/** Returns whether the counters measure requests or jobs, even if there were none. */
+export const hasWorkSignal = (counterSets: readonly (Counters | undefined)[]): boolean =>
+  counterSets.some((counters) => Object.keys(counters?.counts ?? {}).some(isResponsesOrOutcomes));
+
 /** Counts the requests that neither failed nor were refused, and the jobs that succeeded. */
 export function countSuccesses(counterSets: readonly Counters[]): number {
   const totals = signalsIn(counterSets)

@@ -48,6 +48,6 @@ import { SafeguardsController } from './api/safeguards.controller';
     RolloutSurvey,
     RolloutsService,
   ],
-  exports: [HolderTracker, RolloutLedgers, RolloutSurvey],
+  exports: [HolderTracker, RolloutLedgers, RolloutSurvey, RolloutsService],
 })
 export class RolloutsModule {}

@@ -138,9 +138,11 @@ export async function followRollout(context: RolloutContext, initial: Rollout): 
   out.object(rollout, '');
   if (rollout.state === 'halted') {
     // A failed lookup must not hide the halt.
-    const added = await context.api
-      .get<ChangeRequestDetails>(`/v1/requests/${rollout.requestId}`)
-      .then(describeAddedFields, () => []);
+    const added = rollout.apps.some(({ mayKeepAddedFields }) => mayKeepAddedFields)
+      ? await context.api
+          .get<ChangeRequestDetails>(`/v1/requests/${rollout.requestId}`)
+          .then(describeAddedFields, () => [])
+      : [];
     abortCommand('differs', [...describeEnd(rollout, targetFlags), ...added]);
   }
   out.message(describeEnd(rollout, targetFlags));

@@ -64,7 +64,7 @@ function describeRecovery(rollout: Rollout, targetFlags: string, isStatusCommand
   const holders = describeHolders(rollout);
   if (holders.length === 0) return [];
   const hint = `To see whether they have recovered, run: cg rollout status ${rolloutId(rollout)}${targetFlags}`;
-  const generalAdvice = 'Restart any that read the value only once, or that keep removed map entries (Spring).';
+  const generalAdvice = 'Restart any that read the value only at startup.';
   const result = recovery?.state === 'watching' && !isStatusCommand ? hint : (recovery?.message ?? generalAdvice);
   return ['These instances had it:', ...holders, result];
 }

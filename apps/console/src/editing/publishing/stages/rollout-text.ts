@@ -18,5 +18,6 @@ export function rewordForConsole(text: string, rollout?: Rollout): string {
   const { apps = [], assessments = [], bystanders = [] } = rollout ?? {};
   return spellOutApps(text, [...apps, ...assessments, ...bystanders])
     .replace(ignoreFlag, (_match, signal: IgnorableSignal) => ` and ignore ${signalDescriptions[signal]}`)
-    .replace(' with --no-require-work', ' with “Require work” set to “Never”');
+    .replace(' with --no-require-work', ' with “Require work” set to “Never”')
+    .replace(/`(cg agent[^`]*)`/g, '“$1”');
 }

@@ -1,7 +1,7 @@
 import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ApiSchemas } from '../../../api/client';
-import { rolloutWarningsQuery } from '../../../api/rollouts';
+import { rolloutPreviewQuery } from '../../../api/rollouts';
 import { Icon } from '../../../ui/icons';
 import { UserText } from '../../../ui/user-text';
 import { rewordForConsole } from './rollout-text';
@@ -16,8 +16,8 @@ interface RolloutWarningsProps {
 
 /** A failed preview shows nothing, because starting the rollout reports the same error. */
 export function RolloutWarnings({ projectId, keys, stages, ownRequestId }: RolloutWarningsProps) {
-  const { data: warnings = [] } = useQuery(rolloutWarningsQuery(projectId, keys, stages));
-  return warnings
+  const { data: preview } = useQuery(rolloutPreviewQuery(projectId, keys, stages));
+  return (preview?.warnings ?? [])
     .filter(({ requestId }) => requestId === undefined || requestId !== ownRequestId)
     .map(({ code, requestId, message }) => (
       <Alert key={requestId ?? code} color="orange" py="xs" icon={<Icon name="alert" />} role="status">

@@ -284,6 +284,14 @@ export class RequestDto {
   readonly hasConflict?: boolean;
 
   @ApiPropertyOptional({
+    example: true,
+    description:
+      'Present if its rollout was halted, and later changes have set all of its fields. It needs no action, but ' +
+      'repeating its values remains a risk.',
+  })
+  readonly isSuperseded?: boolean;
+
+  @ApiPropertyOptional({
     example: '9d2c7b1a-6e4f-4a38-b5d0-7f1e3c8a2b64',
     description: 'The ID of the copy. Present if the change request was withdrawn by reopening it.',
   })

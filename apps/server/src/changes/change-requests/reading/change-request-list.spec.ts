@@ -4,6 +4,7 @@ import { aContext, consensusOf } from '../../../../../../test/support/content/co
 import { parseSettings } from '../../../common/settings/settings';
 import type { ConsensusService } from '../../../storage/consensus/consensus.service';
 import type { History } from '../../../storage/consensus/history';
+import { SupersededRollouts } from '../../changesets/warnings/superseded-rollouts';
 import { ListRequestsQuery } from '../input/change-request-input.dto';
 import { ChangeRequestList } from './change-request-list';
 import type { InvalidItems } from './invalid-items';
@@ -40,6 +41,7 @@ function createPageFetcher({ isDatabaseUp = true } = {}) {
     history as unknown as History,
     {} as OutdatedItems,
     { hasAny: hasInvalidItems } as unknown as InvalidItems,
+    new SupersededRollouts(consensus, history as unknown as History),
     parseSettings({}),
   );
   const fetchPage = async (input: Partial<ListRequestsQuery>, actor = 'other') => {

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { In, type EntityManager } from 'typeorm';
 import { projectsVisibleTo, requireVisibleFamily, type VisibleProjects } from '../../changesets/visible-projects';
+import { SupersededRollouts } from '../../changesets/warnings/superseded-rollouts';
 import { parseCursorIndex, toPage, type Page } from '../../../common/http/pagination/page';
 import type { RequestContext } from '../../../common/http/request-context';
 import { reject } from '../../../common/problems/rejected';
@@ -78,6 +79,7 @@ export class ChangeRequestList {
     private readonly history: History,
     private readonly outdated: OutdatedItems,
     private readonly invalid: InvalidItems,
+    private readonly superseded: SupersededRollouts,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -95,8 +97,12 @@ export class ChangeRequestList {
     const includesClosed = canMatchClosed(query);
     // Skip PostgreSQL if possible: clients call this before a write, and writes must work while it is unavailable.
     if (active.length === 0 && !includesClosed) return { items: [], nextCursor: null };
+    const superseded = await this.superseded.findAmong(
+      active.map(({ id }) => id),
+      context.deadline,
+    );
     const { rows, summaries } = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
-      const entries = await this.#toActiveEntries(transaction, active, query, visibleProjects, context);
+      const entries = await this.#toActiveEntries(transaction, { active, superseded }, query, visibleProjects, context);
       const closed = includesClosed ? await readClosed(transaction, projectFilter, before, query) : [];
       for (const { changeRequest, projectIds } of closed) {
         const redacted = await withVisibleProblem(transaction, changeRequest, visibleProjects);
@@ -162,7 +168,10 @@ export class ChangeRequestList {
   /** Builds the entries that match the query, until the page overflows. Few may match, so batches double in size. */
   async #toActiveEntries(
     transaction: EntityManager,
-    active: readonly ChangeRequestEntity[],
+    {
+      active,
+      superseded,
+    }: { readonly active: readonly ChangeRequestEntity[]; readonly superseded: ReadonlySet<string> },
     query: ListRequestsQuery,
     visible: VisibleProjects,
     context: RequestContext,
@@ -185,7 +194,8 @@ export class ChangeRequestList {
       for (const changeRequest of batch) {
         const items = changedItems.get(changeRequest.contentIndex) ?? [];
         const outdatedReason = await this.#findOutdatedReason(transaction, changeRequest, items, visible);
-        const viewContext = { now, outdatedReason, isInvalid: false, visible };
+        const isSuperseded = superseded.has(changeRequest.id);
+        const viewContext = { now, outdatedReason, isInvalid: false, isSuperseded, visible };
         const view = await this.#toMatchingView(transaction, changeRequest, viewContext, query, context);
         if (view) entries.push({ openedIndex: changeRequest.openedIndex, view });
         await slicer.next();

@@ -7,6 +7,7 @@ import { findReferencingConfigs } from '../../../content/configs/secret-usage';
 import { rotationOf } from '../../../content/secrets/secret-protection.rules';
 import { contentJobs } from '../../changesets/content-jobs';
 import { ChangesetWriter } from '../../changesets/changeset-writer';
+import { SupersededRollouts } from '../../changesets/warnings/superseded-rollouts';
 import { isUnchangedSince, lastVersionOf } from '../../changesets/changeset.rules';
 import { isTextGuard, replacementPatch } from '../../changesets/patches/patch-content';
 import { projectsVisibleTo } from '../../changesets/visible-projects';
@@ -95,6 +96,7 @@ export class ChangeRequestReader {
     private readonly warnings: WriteWarnings,
     private readonly undoPlans: UndoPlans,
     private readonly lastGood: LastGoodValues,
+    private readonly superseded: SupersededRollouts,
   ) {}
 
   async get(id: string, context: RequestContext): Promise<ChangeRequestResponse> {
@@ -118,7 +120,8 @@ export class ChangeRequestReader {
     const reasons = pending ? await this.contents.findOutdated(pending, visibleItems, context.deadline) : [];
     const { items, writes } = await this.#toItemViews(id, stored, visibleItems, pending, reasons, context);
     const now = new Date(this.consensus.now).toISOString();
-    const viewContext = { now, outdatedReason: reasons.find(Boolean), visible: visibleProjects };
+    const isSuperseded = await this.superseded.isSuperseded(id, context.deadline);
+    const viewContext = { now, outdatedReason: reasons.find(Boolean), isSuperseded, visible: visibleProjects };
     const view = stored.closed
       ? toClosedView(state, context, stored.closed, projectIds)
       : toActiveView(state, context, active ?? reject('request-not-found'), viewContext);

@@ -107,6 +107,7 @@ export interface ViewContext {
   readonly outdatedReason: OutdatedReason | undefined;
   /** Whether an item fails validation. Only lists set it, because the detail view has the `errors` of each item. */
   readonly isInvalid?: boolean;
+  readonly isSuperseded: boolean;
   /** The projects that the caller can see, or null for all. */
   readonly visible: VisibleProjects;
 }
@@ -115,7 +116,7 @@ export function toActiveView(
   state: StateView,
   caller: Caller,
   changeRequest: ChangeRequestEntity,
-  { now, outdatedReason: outdatedItem, isInvalid, visible: visibleProjects }: ViewContext,
+  { now, outdatedReason: outdatedItem, isInvalid, isSuperseded, visible: visibleProjects }: ViewContext,
 ): RequestDto {
   const outdatedReason = outdatedItem ?? findOutdatedRotation(state, changeRequest);
   const requiredRoles = requiredRolesOf(state, changeRequest);
@@ -158,6 +159,7 @@ export function toActiveView(
     isBehind: isOutdated,
     ...(outdatedReason?.isConflict && { hasConflict: true }),
     ...(isInvalid && { isInvalid }),
+    ...(isSuperseded && { isSuperseded }),
     ...(needsAuthor && { needsAuthor }),
     ...(changeRequest.tokenId !== null && { isOpenedWithToken: true }),
     // `seen` is the API's name for acknowledged. An emergency change is active only until it is acknowledged.
@@ -199,7 +201,7 @@ function temporaryChangeStatus(
 function findBlocker(
   state: StateView,
   changeRequest: ChangeRequestEntity,
-  { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible'>,
+  { now, outdatedReason, isInvalid }: Omit<ViewContext, 'visible' | 'isSuperseded'>,
   approvalProblem: string | null,
 ): string | null {
   const { state: storedState, problem, publishAt, until } = changeRequest;
@@ -254,7 +256,8 @@ function availableActions(
 }
 
 /** Returns whether the change request is waiting for an action by the caller. */
-export function needsActionFrom(caller: Caller, { actions, state, createdBy }: RequestDto): boolean {
+export function needsActionFrom(caller: Caller, { actions, state, createdBy, isSuperseded }: RequestDto): boolean {
+  if (isSuperseded) return false;
   if (actions.includes('approve') || actions.includes('seen')) return true;
   const canProceed = actions.some((action) => ['publish', 'start', 'update'].includes(action));
   return createdBy === caller.actorId && (canProceed || state === 'rejected' || state === 'failed');

@@ -11,6 +11,7 @@ import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import type { StateView } from '../../../storage/consensus/state/state';
 import type { AffectedRequestDto } from '../changesets.dto';
 import { contentJobs } from '../content-jobs';
+import { SupersededRollouts } from './superseded-rollouts';
 
 /**
  * An item is a change request's change to one config. It is stored under `contentIndex`, the log index of the last
@@ -61,6 +62,7 @@ export class PendingChanges {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly history: History,
+    private readonly superseded: SupersededRollouts,
   ) {}
 
   async affectedBy(
@@ -113,7 +115,9 @@ export class PendingChanges {
     if (haltReason && (await this.#repeatsCandidate(write, changeRequest, context))) {
       return { pointer: sharedPath ?? wholeConfig, haltReason };
     }
-    return sharedPath === undefined ? undefined : { pointer: sharedPath };
+    if (sharedPath === undefined || (await this.superseded.isSuperseded(changeRequest.id, context.deadline)))
+      return undefined;
+    return { pointer: sharedPath };
   }
 
   /** Reports whether the write sets one of the values that the change request's rollout tried. */

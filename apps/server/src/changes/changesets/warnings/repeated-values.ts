@@ -17,5 +17,20 @@ function repeats(values: readonly MaybeJson[]): boolean {
   );
 }
 
+type LaterContents = Readonly<Record<'original' | 'candidate' | 'current', string | null>>;
+
+/** Whether every value that an earlier change would have replaced has been replaced since, in each of its configs. */
+export const hasSetAllFields = (configs: readonly LaterContents[]): boolean =>
+  configs.every(({ original, candidate, current }) => hasSetAll([original, candidate, current].map(parseContent)));
+
+function hasSetAll(values: readonly MaybeJson[]): boolean {
+  const [original, candidate, current] = values;
+  if (isSame(original, candidate)) return true;
+  if (!isJsonObject(original) || !isJsonObject(candidate) || !isJsonObject(current)) return !isSame(original, current);
+  return Object.keys({ ...original, ...candidate }).every((name) =>
+    hasSetAll([original, candidate, current].map((value) => getOwnField(value, name))),
+  );
+}
+
 const isSame = (a: MaybeJson, b: MaybeJson): boolean =>
   a === undefined || b === undefined ? a === b : isSameJsonValue(a, b);

@@ -14,13 +14,13 @@ import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { History } from '../../../storage/consensus/history';
 import { usesUndoWindow } from './undo-window';
 
-const haltedItemsSql = `SELECT item.key, item.content AS candidate, revision.content AS original,
+export const haltedItemsSql = `SELECT item.key, item.content AS candidate, revision.content AS original,
     COALESCE(item.content_removed, revision.content_removed) IS NOT NULL AS "isRemoved"
   FROM request_items AS item LEFT JOIN config_revisions AS revision
     ON (revision.project_id, revision.key, revision.version) = (item.project_id, item.key, item.expected_version)
   WHERE item.index = $1`;
 
-interface HaltedItem {
+export interface HaltedItem {
   readonly key: string;
   readonly candidate: string | null;
   readonly original: string | null;

@@ -13,8 +13,10 @@ import { toServiceReport } from '../../instances/service-report.dto';
 import { maxNodeAgeMs } from '../../rollouts/conductor/rollout-survey';
 import type { WindowReport } from '../rule/evidence.rules';
 import { LoggedWindows } from '../log/logged-windows';
+import { CountingSurvey } from '../observation/counting-survey';
 import { RecentChanges } from '../observation/recent-changes';
 import { WatchedProcesses } from '../observation/watched-processes';
+import { probeWindowId } from '../observation/window-offers';
 import { CounterReportDto } from './counter-report.dto';
 
 /** Accepts the counts of reporters. They stay on this node until the leader asks for them. */
@@ -30,6 +32,7 @@ export class CounterReportsController {
     private readonly windows: LoggedWindows,
     private readonly changes: RecentChanges,
     private readonly processes: WatchedProcesses,
+    private readonly counting: CountingSurvey,
   ) {}
 
   @Post()
@@ -64,6 +67,9 @@ export class CounterReportsController {
     // The leader may be unable to ask this node, so the client must report to another one.
     if (this.consensus.stateAgeMs > maxNodeAgeMs)
       reject('not-ready', { detail: 'This node has lost contact with the cluster.', retryAfterSeconds: 1 });
+
+    this.counting.record(projectId, dto, dto.counters && toCounters(dto.counters.since, (name) => name));
+    if (dto.window === probeWindowId) return;
 
     // Late reports are normal. Foreign windows get the same response, to reveal nothing.
     const window = this.windows.openIn(projectId);

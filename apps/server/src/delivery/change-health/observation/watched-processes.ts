@@ -50,6 +50,11 @@ export class WatchedProcesses {
     this.#streams.set(stream.follower, stream);
   }
 
+  findStream(projectId: string, identity: InstanceIdentity): HealthStream | undefined {
+    const process = this.registry.find(projectId, identity);
+    return process && this.#streamOf(process);
+  }
+
   /**
    * Records a report of work. `uptimeMs` tells when the process started. Without it, its first contact counts as its
    * start.

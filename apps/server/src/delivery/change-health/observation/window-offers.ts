@@ -16,6 +16,7 @@ import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { isActive } from '../../../content/write-gate/rollout.rules';
 import { rollouts } from '../../../content/write-gate/tables/rollouts.table';
 import { instanceKeyOf } from '../../instances/instance';
+import type { InstanceIdentity } from '../../instances/instance';
 import { follows, ProcessRegistry } from '../../instances/process-registry';
 import type { Follower, KnownProcess } from '../../instances/process-registry';
 import type { WatchStream } from '../../read/watch/watch-stream';
@@ -64,6 +65,23 @@ const refreshIntervalMs = 1_000;
  */
 const reportersPerHolder = 1.5;
 
+/** The ID of a real window is a log index, which is never 0. */
+export const probeWindowId = 0;
+export const probeMs = 3_000;
+/** A client may take one `reportMs` to report for a window that it has had before. */
+const probeWindow: HealthEventDto['window'] = {
+  id: probeWindowId,
+  ageMs: 0,
+  change: { index: 1, ageMs: 0 },
+  keys: [],
+  reportMs: 500,
+  counters: counterPeriods,
+};
+/** Clients of release 0.9.0 report `unreadKeys` and ask for turns only if they see these flags. */
+const features = { acceptsUnreadKeys: true, acceptsTurns: true } as const;
+
+const toFrame = (event: HealthEventDto): string => `event: health\ndata: ${JSON.stringify(event)}\n\n`;
+
 /**
  * Runs on every node. It makes an offer as a stream opens, and reviews all offers every second and when a window
  * changes.
@@ -73,6 +91,7 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   readonly #audiences = new Map<string, Audience>();
   /** The latest offer that each reporter has received, or does not need. */
   readonly #reporters = new Map<HealthStream, Offer>();
+  readonly #probed = new Set<HealthStream>();
   /** Until the first refresh, the limits are those of a single node without rollouts. */
   #limits = placeLimitsOf(1, 0);
   #leaderClockOffsetMs = 0;
@@ -111,6 +130,25 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
   /** Each survey by the leader (window-survey.ts) passes its time, so that the ages of changes are on its clock. */
   setLeaderClock(now: number): void {
     this.#leaderClockOffsetMs = now - this.consensus.now;
+  }
+
+  /**
+   * Makes a process report its counts for a moment, unless it reports anyway. See counting-survey.ts. Returns false if
+   * it has no stream on this node, or cannot report.
+   */
+  probe(projectId: string, identity: InstanceIdentity): boolean {
+    const stream = this.processes.findStream(projectId, identity);
+    const connection = stream && this.#audiences.get(projectId)?.streams.get(stream);
+    if (!connection) return false;
+    if (this.#reporters.has(stream) || this.#probed.has(stream)) return true;
+    this.#probed.add(stream);
+    connection.sendHealth(() => toFrame({ window: probeWindow, ...features }));
+    setTimeout(() => {
+      this.#probed.delete(stream);
+      // A real window may have replaced the probe.
+      if (!this.#reporters.has(stream)) this.#send(stream, undefined);
+    }, probeMs).unref();
+    return true;
   }
 
   /** Returns the milliseconds since a time on the leader's clock. */
@@ -234,12 +272,10 @@ export class WindowOffers implements OnModuleInit, OnModuleDestroy {
     // A reporter keeps the time at which it first got its place.
     stream.placedAt = offer ? (stream.placedAt ?? this.registry.now) : null;
     const connection = this.#audiences.get(stream.grant.projectId)?.streams.get(stream);
-    connection?.sendHealth(() => `event: health\ndata: ${JSON.stringify(this.#toEvent(stream, offer))}\n\n`);
+    connection?.sendHealth(() => toFrame(this.#toEvent(stream, offer)));
   }
 
   #toEvent({ follower }: HealthStream, offer: Offer | undefined): HealthEventDto {
-    // Clients of release 0.9.0 report `unreadKeys` and ask for turns only if they see these flags.
-    const features = { acceptsUnreadKeys: true, acceptsTurns: true } as const;
     if (!offer) return { window: null, ...features };
     return {
       window: {

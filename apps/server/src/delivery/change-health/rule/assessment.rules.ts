@@ -186,7 +186,7 @@ function assessWork(history: AppHistory, watch: Watch): Assessment {
   });
   if (!before && periods.length === 0)
     return tooLittleWork(
-      `${app} has reported no requests or jobs. An agent needs a --metrics page with a request metric.`,
+      `${app} has reported no requests or jobs. An agent needs --count-requests, or a --metrics page with a request metric.`,
     );
   if (count < minSampleSize)
     return tooLittleWork(`${app} has handled too few requests or jobs to tell. Refusals do not count.`);

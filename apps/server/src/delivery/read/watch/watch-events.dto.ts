@@ -81,7 +81,11 @@ class OfferedChangeDto {
 }
 
 class OfferedWindowDto {
-  @ApiProperty({ ...int64, description: 'Send this as `window` with the counters.' })
+  @ApiProperty({
+    ...int64,
+    description:
+      'Send this as `window` with the counters. With 0, the node only checks which signals the client counts.',
+  })
   readonly id: number;
 
   @ApiProperty({ ...int64, description: 'The time since the split between `before` and `since`.' })

@@ -54,6 +54,7 @@ export class EvidenceReader {
     const progress = { apps: apps.filter(({ app }) => view.showsApp(app)), percent };
     const isHalted = rollout.state === 'halted';
     const wasHarmSeen = rows.some(isHarmed) || progress.apps.some(hasFailedHolder);
+    const hasJvm = progress.apps.some(({ isJvm }) => isJvm);
     const isFinal = stored !== undefined || !this.#isWatched(rollout);
     const canAssess = isActive(rollout) || rows.length > 0;
     const assessments = canAssess ? assessApps(progress.apps, rows, { isHalted }) : [];
@@ -62,7 +63,7 @@ export class EvidenceReader {
       assessments: assessments.map((assessment) => ({ ...assessment, ...locateApp(view.consumers, assessment.app) })),
       recovery:
         isHalted && recovery
-          ? { ...recovery, final: isFinal, message: describeRecovery(recovery, { wasHarmSeen, isFinal }) }
+          ? { ...recovery, final: isFinal, message: describeRecovery(recovery, { wasHarmSeen, isFinal, hasJvm }) }
           : null,
       spared: isHalted ? countSpared(progress) : null,
     };

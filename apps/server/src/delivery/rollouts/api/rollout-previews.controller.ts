@@ -25,7 +25,9 @@ export class RolloutPreviewsController {
   @ApiOperation({
     operationId: 'previewRollout',
     summary: 'Check whether a rollout could start',
-    description: 'Checks the stages, the instances and the Prometheus checks. Requires the `editor` role.',
+    description:
+      'Checks the stages, the instances and the Prometheus checks. It waits up to three seconds for instances to report ' +
+      'whether they count requests. Requires the `editor` role.',
   })
   @Reads(RolloutPreviewDto, { problems: [...bodyProblems, ...startProblems, 'project-not-found'] })
   preview(

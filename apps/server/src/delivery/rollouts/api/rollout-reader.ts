@@ -3,6 +3,7 @@ import { projects } from '../../../access/projects/projects.table';
 import { actorName } from '../../../access/roles/actor-name.rules';
 import { projectRole } from '../../../access/roles/roles.permissions';
 import { projectsVisibleTo, requireVisibleFamily } from '../../../changes/changesets/visible-projects';
+import { SupersededRollouts } from '../../../changes/changesets/warnings/superseded-rollouts';
 import { groupBy } from '../../../common/group-by';
 import { decodeCursor, rejectCursor, toPage } from '../../../common/http/pagination/page';
 import type { Page } from '../../../common/http/pagination/page';
@@ -28,9 +29,10 @@ import { rolesOf } from '../rule/cuts.rules';
 import type { Evidence } from '../rule/evidence.rules';
 import { findSuspicious } from '../rule/failed-work.rules';
 import { appsOf, progressOf, stageEndOf, isWorkRequired } from '../rule/progress.rules';
-import type { PickedInstance, Progress } from '../rule/progress.rules';
+import type { AppProgress, PickedInstance, Progress } from '../rule/progress.rules';
+import { listWithheldReasons } from '../rule/rejections.rules';
 import { describeUntested, describeUntried } from '../rule/untried.rules';
-import { judge } from '../rule/verdict.rules';
+import { describeRejection, judge } from '../rule/verdict.rules';
 import { EvidenceReader } from './evidence-reader';
 import { concernsProjectsSql, hasConsumerIn, ownersLinkedBy } from './linked-rollouts';
 import { findView, showReason, showTitle, viewOf } from './rollout-view.rules';
@@ -70,6 +72,7 @@ export class RolloutReader {
     private readonly history: History,
     private readonly survey: RolloutSurvey,
     private readonly evidence: EvidenceReader,
+    private readonly superseded: SupersededRollouts,
     @Inject(SETTINGS) private readonly settings: Pick<Settings, 'maxResponseBytes'>,
   ) {}
 
@@ -94,11 +97,14 @@ export class RolloutReader {
     const below = cursor === undefined ? Number.MAX_SAFE_INTEGER : Number(decodeCursor(cursor, 1)[0]);
     if (!Number.isSafeInteger(below)) rejectCursor();
     const rows: readonly Rollout[] = only
-      ? [...state.of(rollouts).all()].filter(
-          (row) =>
-            (isActive(row) || (only === 'unfinished' && row.state === 'halted')) &&
-            isListed(row) &&
-            row.attempt < below,
+      ? await this.#withoutSuperseded(
+          [...state.of(rollouts).all()].filter(
+            (row) =>
+              (isActive(row) || (only === 'unfinished' && row.state === 'halted')) &&
+              isListed(row) &&
+              row.attempt < below,
+          ),
+          context,
         )
       : await this.history.at(appliedIndex, context.deadline, async (transaction) => {
           const keys = await transaction.query<
@@ -120,6 +126,14 @@ export class RolloutReader {
       },
       ({ attempt }) => [attempt],
     );
+  }
+
+  async #withoutSuperseded(rows: readonly Rollout[], { deadline }: RequestContext): Promise<readonly Rollout[]> {
+    const superseded = await this.superseded.findAmong(
+      rows.map(({ requestId }) => requestId),
+      deadline,
+    );
+    return rows.filter(({ requestId }) => !superseded.has(requestId));
   }
 
   async get(requestId: string, context: RequestContext, { withSeries = false } = {}): Promise<RolloutDto> {
@@ -154,6 +168,7 @@ export class RolloutReader {
       ...evidence,
       untried: rollout.state === 'finished' ? describeUntried(apps, view.consumers) : [],
       untested: rollout.state === 'finished' ? describeUntested(apps, rollout) : null,
+      reasonQuotesInstance: quotesInstance(showReason(view, rollout.reason), apps, view.keys),
       earlierReason: showReason(view, earlierHalt?.reason ?? null),
       events,
     };
@@ -217,6 +232,15 @@ export class RolloutReader {
 
 type StatedInstance = InstanceName & { readonly state: InstanceState };
 
+function quotesInstance(reason: string | null, apps: readonly AppProgress[], keys: readonly string[]): boolean {
+  const rejecting = apps.flatMap(({ app, picked }) =>
+    picked.filter(({ hasRejected }) => hasRejected).map(({ instance }) => ({ app, instance })),
+  );
+  const isWithheld = (holder: InstanceName): boolean =>
+    listWithheldReasons(keys).some((text) => reason === describeRejection(holder, text));
+  return rejecting.length > 0 && !rejecting.some(isWithheld);
+}
+
 /** A query can name the holders of all consumers. */
 const visibleChecksOf = (rollout: Rollout, { owner }: RolloutView) => (owner === undefined ? checksOf(rollout) : []);
 
@@ -272,11 +296,9 @@ function describeEnded(rollout: Rollout, view: RolloutView): Details {
   };
 }
 
-function groupByApp(
-  all: readonly StatedInstance[],
-  { projectId }: Rollout,
-  view: RolloutView,
-): readonly RolloutAppDto[] {
+function groupByApp(all: readonly StatedInstance[], rollout: Rollout, view: RolloutView): readonly RolloutAppDto[] {
+  const { projectId } = rollout;
+  const jvmApps = new Set(appsOf(rollout).flatMap(({ app, isJvm }) => (isJvm ? app : [])));
   const byApp = groupBy(all, ({ app }) => app);
   const byUrgency = (a: StatedInstance, b: StatedInstance): number =>
     instanceStates.indexOf(a.state) - instanceStates.indexOf(b.state) || byName(a, b);
@@ -292,6 +314,7 @@ function groupByApp(
         total: entries.length,
         holders: entries.filter(({ state }) => state !== 'value').length,
         instances: listed.map(({ instance, state }) => ({ instance, state })),
+        ...(jvmApps.has(app) && { mayKeepAddedFields: true }),
       };
     });
 }

@@ -88,6 +88,22 @@ export class RolloutPreviewDto {
   @ApiProperty({ type: [StageDto], description: 'The stages that the rollout would have.' })
   readonly stages: readonly StageDto[];
 
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 8,
+    description: 'The connected instances that can take part. Absent if `keys` is empty.',
+  })
+  readonly instanceCount?: number;
+
+  @ApiPropertyOptional({
+    example: true,
+    description:
+      'True if there are apps, and each is known to count requests or jobs, so that their failures can halt the ' +
+      'rollout. The warnings `requests-not-counted`, `no-request-metric` and `counting-unknown` name the others. ' +
+      'Absent if `keys` is empty.',
+  })
+  readonly countsWork?: boolean;
+
   @ApiProperty({
     type: [RolloutWarningDto],
     description: 'Why the rollout may be halted, or protect less than its stages suggest.',
@@ -124,7 +140,7 @@ export class ListRolloutsQuery extends PageQuery {
     enum: ['active', 'unfinished'],
     description:
       '`active` returns only running and paused rollouts. `unfinished` adds the halted ones whose change request ' +
-      'has not been edited, published or withdrawn since.',
+      'has not been edited, published, withdrawn or superseded (`isSuperseded`) since.',
   })
   @IsOptional()
   @IsIn(['active', 'unfinished'])
@@ -240,6 +256,12 @@ export class RolloutAppDto extends AppLocationDto {
     description: 'At most 500, by name. Instances in trouble are never left out first.',
   })
   readonly instances: readonly RolloutInstanceDto[];
+
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present if the app uses the Java SDK. After a halt, Spring can keep a field that the change added.',
+  })
+  readonly mayKeepAddedFields?: boolean;
 }
 
 export class BystanderDto extends AppLocationDto {
@@ -352,6 +374,12 @@ export class RolloutDto extends RolloutSummaryDto {
     description: 'After a halt, the instances that never got the change.',
   })
   readonly spared: number | null;
+
+  @ApiPropertyOptional({
+    example: false,
+    description: 'Whether `reason` contains text from an instance, which anyone with an API key can choose.',
+  })
+  readonly reasonQuotesInstance?: boolean;
 
   @ApiProperty({ ...optionalText, description: 'Why the previous attempt of this change request was halted.' })
   readonly earlierReason: string | null;

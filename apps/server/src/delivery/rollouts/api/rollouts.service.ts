@@ -25,9 +25,12 @@ import { defaultStages, stagesOf, ignoreOf, waivesWork } from '../../../content/
 import type { ChangeRequestEntity } from '../../../content/write-gate/tables/change-request.entity';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
 import { validateAndPropose } from '../../../storage/consensus/validate-and-propose';
-import { findConsumers } from '../../instances/consumers.rules';
+import { findConsumers, locateApp } from '../../instances/consumers.rules';
+import type { Consumer } from '../../instances/consumers.rules';
+import type { InstanceIdentity } from '../../instances/instance';
 import { InstancesService } from '../../instances/instances.service';
 import { nameOf } from '../../judging/process.rules';
+import type { Process } from '../../judging/process.rules';
 import { controlRollout } from '../commands/control-rollout.command';
 import type { RolloutAction } from '../commands/control-rollout.command';
 import { startRotation } from '../commands/roll-out-rotation.command';
@@ -37,6 +40,8 @@ import { RolloutChecks } from '../conductor/rollout-checks';
 import { RolloutConductor } from '../conductor/rollout-conductor';
 import { qualifyName } from '../conductor/rollout-parts';
 import { RolloutSurvey } from '../conductor/rollout-survey';
+import { findCountingWarnings } from '../evidence/warnings.rules';
+import type { Counting } from '../evidence/warnings.rules';
 import { stageOf } from '../rule/progress.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { cutStage } from '../rule/stage-picks.rules';
@@ -56,9 +61,28 @@ interface StartOptions {
   readonly allowsUnstaged: boolean;
 }
 
+/** A process in the project that it reads, which may be a consumer of the rollout's configs. */
+export interface AppProcess {
+  readonly qualifiedApp: string;
+  readonly projectId: string;
+  readonly identity: InstanceIdentity;
+  readonly isAgent: boolean;
+}
+
+/** Returns the result for each qualified app. */
+type SurveyCounting = (processes: readonly AppProcess[]) => Promise<ReadonlyMap<string, Counting>>;
+
+function toAppProcess(process: Process, ownerId: string, consumers: readonly Consumer[]): AppProcess {
+  const { instance, client, isAgent = false } = process;
+  const { app, projectId = ownerId } = locateApp(consumers, process.app);
+  return { qualifiedApp: process.app, projectId, identity: { app, instance, client }, isAgent };
+}
+
 /** Starts rollouts, and carries out what users ask of them. */
 @Injectable()
 export class RolloutsService implements OnModuleInit {
+  #surveyCounting: SurveyCounting = () => Promise.resolve(new Map());
+
   constructor(
     private readonly consensus: ConsensusService,
     private readonly publisher: ChangeRequestPublisher,
@@ -76,6 +100,11 @@ export class RolloutsService implements OnModuleInit {
     this.publisher.useRolloutStarter((changeRequest, context, { isDue }) =>
       this.#start(changeRequest, { isDue, allowsUnstaged: false }, context),
     );
+  }
+
+  /** Change health, which depends on this feature, can ask processes for their counts outside a rollout. */
+  provideCounting(surveyCounting: SurveyCounting): void {
+    this.#surveyCounting = surveyCounting;
   }
 
   async start({ requestId, hash, unstaged = false }: StartRolloutDto, context: RequestContext): Promise<RolloutDto> {
@@ -107,7 +136,14 @@ export class RolloutsService implements OnModuleInit {
     const consumers = findConsumers(this.consensus.state, projectId, keys);
     const audience = await this.survey.audienceOf({ projectId, keys, consumers });
     const dueChanges = await this.dueChanges.findWarnings(planned, deadline);
-    return { stages: planned.stages, warnings: [...audience.warnings, ...dueChanges] };
+    const connected = audience.running.filter(({ isConnected }) => isConnected);
+    const counting = await this.#surveyCounting(connected.map((it) => toAppProcess(it, projectId, consumers)));
+    return {
+      stages: planned.stages,
+      instanceCount: audience.participants.length,
+      countsWork: counting.size > 0 && [...counting.values()].every((status) => status === 'counted'),
+      warnings: [...audience.warnings, ...findCountingWarnings(counting, audience.warnings), ...dueChanges],
+    };
   }
 
   async control(

@@ -99,6 +99,8 @@ export interface Survey extends Evidence {
 }
 
 export interface SurveyedAudience extends Audience {
+  /** All processes of the participants. */
+  readonly running: readonly Process[];
   /** The nodes whose instances may be missing. */
   readonly uncertainNodes: readonly string[];
   readonly warnings: readonly RolloutWarning[];
@@ -193,6 +195,7 @@ export class RolloutSurvey implements OnModuleInit, OnModuleDestroy {
     const bystanders = distinct([...nodes.flatMap((node) => node.bystanders), ...polling]);
     return {
       participants,
+      running,
       bystanders: bystanders.map(({ app, instance }) => ({ app, instance })),
       ended,
       uncertainNodes: [...starting, ...unreachable],

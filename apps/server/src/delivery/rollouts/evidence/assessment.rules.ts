@@ -4,7 +4,7 @@
 import { listNames } from '../../../common/problems/list-names';
 import { instancesOf } from '../../judging/process.rules';
 import { describeCounts, isResponsesOrOutcomes } from '../../judging/signals.rules';
-import { describeUnusableMetrics, minCounts } from '../rule/coverage.rules';
+import { describeUnusableMetrics, minCounts, waysToCount } from '../rule/coverage.rules';
 import type { AppProgress } from '../rule/progress.rules';
 import { describeRestartingHolders } from '../rule/restarts.rules';
 import type { Row } from './findings.rules';
@@ -41,12 +41,10 @@ export interface Assessment {
 
 type Conclusion = Pick<Assessment, 'code' | 'message'>;
 
-const notMeasured =
-  'It sends no counts, so failed requests cannot halt the rollout. ' +
-  'Start its agent with --metrics URL, or use a current Node SDK with signals on.';
+const notMeasured = `It sends no counts, so failed requests cannot halt the rollout. Use ${waysToCount}.`;
 
 const noWorkCounted =
-  'No request or job has been counted. If it handles some, check that they pass through the middleware.';
+  "No request or job has been counted. If it handles some, check the SDK's middleware or the agent's log.";
 
 /** `size` is the number of instances that can take part, and `picked` lists those that were chosen as holders. */
 const takesPart = ({ size = 0, picked }: AppProgress): boolean => size + picked.length > 0;

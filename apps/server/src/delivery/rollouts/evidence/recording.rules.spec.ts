@@ -350,8 +350,12 @@ describe('the recovery', () => {
 
   it('says that an instance is still failing only while reports arrive', () => {
     const recovery = { state: 'failing', seconds: null, failing: ['web/a'], gone: [] } as const;
-    expect(describeRecovery(recovery, { wasHarmSeen: true, isFinal: false })).toMatch(/^Still failing: web\/a/);
-    expect(describeRecovery(recovery, { wasHarmSeen: true, isFinal: true })).toMatch(/^When the watch ended/);
+    expect(describeRecovery(recovery, { wasHarmSeen: true, isFinal: false, hasJvm: false })).toMatch(
+      /^Still failing: web\/a/,
+    );
+    expect(describeRecovery(recovery, { wasHarmSeen: true, isFinal: true, hasJvm: false })).toMatch(
+      /^When the watch ended/,
+    );
   });
 
   it('needs more good work after a partial failure', () => {

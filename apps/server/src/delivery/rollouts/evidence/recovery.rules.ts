@@ -260,7 +260,8 @@ export const endRecovery = (recovery: Recovery): Recovery =>
   recovery.state === 'watching' ? { ...recovery, state: 'unknown' } : recovery;
 
 /** Spring merges new values into its old ones, so a map entry that the change added survives the halt. */
-const restartAdvice = 'Restart any that read the value only at startup, or that keep removed map entries (Spring).';
+const adviseRestart = (hasJvm: boolean): string =>
+  `Restart any that read the value only at startup${hasJvm ? ', or that keep removed map entries (Spring)' : ''}.`;
 
 /**
  * Returns the message for users. `wasHarmSeen` is false if the holders worked well with the change too. They would then
@@ -269,8 +270,9 @@ const restartAdvice = 'Restart any that read the value only at startup, or that 
  */
 export function describeRecovery(
   { state, seconds, failing, gone, needRestart = [] }: Recovery,
-  { wasHarmSeen, isFinal }: Readonly<Record<'wasHarmSeen' | 'isFinal', boolean>>,
+  { wasHarmSeen, isFinal, hasJvm }: Readonly<Record<'wasHarmSeen' | 'isFinal' | 'hasJvm', boolean>>,
 ): string {
+  const restartAdvice = adviseRestart(hasJvm);
   const list = (names: readonly string[]): string => {
     const mayBeTruncated = names.length >= maxNames;
     return mayBeTruncated ? `${listNames(names)}, and possibly more` : listNames(names);

@@ -4,15 +4,24 @@ import { groupBy } from '../../../common/group-by';
 import { listNames } from '../../../common/problems/list-names';
 import { instancesOf } from '../../judging/process.rules';
 import type { Process } from '../../judging/process.rules';
-import { describeUnusableMetrics } from '../rule/coverage.rules';
+import { describeUnusableMetrics, waysToCount } from '../rule/coverage.rules';
 
 /**
  * - `shared-name`: all processes of an app have the same instance name.
  * - `no-request-metric`: an agent cannot count its service's failed requests.
+ * - `requests-not-counted`: no instance of an app counts requests or jobs.
+ * - `counting-unknown`: no instance of an app is known to count them, and some have not responded.
  * - `expiry-due`, `schedule-due`: a temporary change expires, or a scheduled one is due, and would halt the rollout.
  *   ../api/due-changes.ts finds these two.
  */
-export const warningCodes = ['shared-name', 'no-request-metric', 'expiry-due', 'schedule-due'] as const;
+export const warningCodes = [
+  'shared-name',
+  'no-request-metric',
+  'requests-not-counted',
+  'counting-unknown',
+  'expiry-due',
+  'schedule-due',
+] as const;
 
 export interface RolloutWarning {
   readonly code: (typeof warningCodes)[number];
@@ -21,6 +30,9 @@ export interface RolloutWarning {
   readonly requestId?: string;
   readonly message: string;
 }
+
+/** Whether an app counts its requests or jobs. */
+export type Counting = 'counted' | 'not-counted' | 'unknown';
 
 type NamedProcess = Pick<Process, 'app' | 'instance' | 'pool' | 'hasUnusableMetrics'>;
 
@@ -43,6 +55,33 @@ function findUnusableMetrics(processes: readonly NamedProcess[]): readonly Rollo
   const agents = processes.filter(({ hasUnusableMetrics }) => hasUnusableMetrics);
   const apps = [...new Set(agents.map(({ app }) => app))].sort();
   return apps.length > 0 ? [{ code: 'no-request-metric', apps, message: describeUnusableMetrics(apps) }] : [];
+}
+
+/** Leaves out the apps for which one of the `others` has more specific advice. */
+export function findCountingWarnings(
+  countingByApp: ReadonlyMap<string, Counting>,
+  others: readonly RolloutWarning[],
+): readonly RolloutWarning[] {
+  const explained = others.find(({ code }) => code === 'no-request-metric')?.apps ?? [];
+  const listApps = (counting: Counting): readonly string[] =>
+    [...countingByApp.keys()].filter((app) => countingByApp.get(app) === counting && !explained.includes(app)).sort();
+  const [uncounted, unknown] = [listApps('not-counted'), listApps('unknown')];
+  const consequence = 'failing requests there cannot halt this rollout unless a Prometheus check sees them';
+  const warnings: readonly RolloutWarning[] = [
+    {
+      code: 'requests-not-counted',
+      apps: uncounted,
+      message:
+        `No instance of ${listNames(uncounted)} counts requests, so ${consequence}. ` +
+        `To count them, use ${waysToCount}. If you already do, send the app a request first.`,
+    },
+    {
+      code: 'counting-unknown',
+      apps: unknown,
+      message: `Could not find out whether requests are counted in ${listNames(unknown)}. If not, ${consequence}.`,
+    },
+  ];
+  return warnings.filter(({ apps }) => apps.length > 0);
 }
 
 function findSharedNames(processes: readonly NamedProcess[]): readonly RolloutWarning[] {

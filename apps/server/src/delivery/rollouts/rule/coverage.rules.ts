@@ -9,12 +9,12 @@
 import { listNames } from '../../../common/problems/list-names';
 import { hasBaseline, minSampleSize, wasFailingBefore } from '../../judging/baseline.rules';
 import { wholeApp } from '../../judging/groups.rules';
-import { reportOf } from '../../judging/process.rules';
+import { isJvm, reportOf } from '../../judging/process.rules';
 import type { ObservedProcess } from '../../judging/process.rules';
 import type { Scorecard } from '../../judging/scorecard.rules';
 import { isResponsesOrOutcomes } from '../../judging/signals.rules';
 import type { AppBaseline } from '../../judging/trial.rules';
-import { countSuccesses } from '../../judging/work.rules';
+import { countSuccesses, hasWorkSignal } from '../../judging/work.rules';
 import type { RolloutAppView } from './evidence.rules';
 import type { StageScorecard } from './ledger.rules';
 import type { AppProgress, ExpectedSignal, Progress } from './progress.rules';
@@ -25,6 +25,9 @@ const expectedSignals: readonly ExpectedSignal[] = ['responses', 'stalls'];
 export const minCounts: Readonly<Record<ExpectedSignal, number>> = { responses: 200, stalls: 60 };
 /** The successful requests or jobs that the holders need before the app counts as having worked with a change. */
 export const minWorkCount = 20;
+
+export const waysToCount =
+  '`cg agent --count-requests` (Node and Python), `cg agent --metrics URL`, or an SDK in the service';
 
 export const describeUnusableMetrics = (apps: readonly string[]): string =>
   `The --metrics page of ${listNames(apps)} has no request metric that the agent can use, so it counts no failed requests. ` +
@@ -37,7 +40,7 @@ export const describeUnusableMetrics = (apps: readonly string[]): string =>
 export function findMeasured(
   { app, processes }: RolloutAppView,
   scorecards: readonly StageScorecard[],
-): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked' | 'work'> {
+): Pick<AppProgress, 'measured' | 'sendsCounts' | 'hasUnusableMetrics' | 'hasWorked' | 'work' | 'isJvm'> {
   const holders = processes.filter((process) => reportOf(process)?.role === 'holder');
   const counts = Object.fromEntries(
     scorecards.flatMap(({ signal, withChange }) => (withChange ? [[signal, withChange] as const] : [])),
@@ -45,7 +48,7 @@ export function findMeasured(
   const isMeasured = (signal: ExpectedSignal): boolean =>
     app.measured?.includes(signal) || (counts[signal]?.all ?? 0) >= minCounts[signal];
   const isReporting = holders.length > 0;
-  // An agent without --metrics reports without counters.
+  // An agent without --count-requests or --metrics reports without counters.
   const sendsCounts = holders.some((holder) => reportOf(holder)?.counters !== undefined);
   // The flags of an app are stored as JSON, so a false one is omitted.
   const hasUnusableMetrics = holders.some((holder) => holder.hasUnusableMetrics) || undefined;
@@ -56,12 +59,13 @@ export function findMeasured(
     hasUnusableMetrics: isReporting ? hasUnusableMetrics : app.hasUnusableMetrics,
     hasWorked: app.hasWorked === true || countSuccesses([{ seconds: 0, counts }]) >= minWorkCount,
     work: app.work === 'if-counted' && processes.some(countsWork) ? 'required' : app.work,
+    isJvm: app.isJvm ?? (processes.some(isJvm) || undefined),
   };
 }
 
 function countsWork(process: ObservedProcess): boolean {
   const { before, since } = reportOf(process)?.counters ?? {};
-  return Object.keys({ ...before?.counts, ...since?.counts }).some(isResponsesOrOutcomes);
+  return hasWorkSignal([before, since]);
 }
 
 /**

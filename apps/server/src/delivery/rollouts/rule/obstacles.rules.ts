@@ -223,7 +223,7 @@ function findMissingWork({ requireWork }: Progress, apps: readonly JudgedApp[]):
   if (count >= minWorkCount) return undefined;
   return (
     `The stage needs ${minWorkCount} successful requests or jobs with the change in one app, and has ${count}. ` +
-    'If there were more, check the middleware or `cg agent --metrics`. ' +
+    'If there were more, check the middleware, or `cg agent` with --count-requests or --metrics. ' +
     'If the app is idle, send it requests, or halt the rollout and repeat the change with --no-require-work.'
   );
 }

@@ -57,6 +57,8 @@ export interface AppProgress extends AppFacts {
   readonly restartingHolders?: readonly string[] | undefined;
   /** Set once a holder that restarts in turns has been seen. */
   readonly takesTurns?: true | undefined;
+  /** Set once a process with the Java SDK has been seen. Spring can keep a field that a halted change had added. */
+  readonly isJvm?: true | undefined;
   /** Whether holders that use the change have done enough successful work. Releases before 0.8.0 did not record it. */
   readonly hasWorked?: boolean;
   /**

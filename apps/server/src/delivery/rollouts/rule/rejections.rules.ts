@@ -2,6 +2,8 @@
 // users, and ../api/health-reports.ts then shows this summary. It has only the changed configs' keys and the fixed
 // sentences below. Clients send no code for a rejection, but their reasons read `KEY: SENTENCE`.
 import { listNames } from '../../../common/problems/list-names';
+import { withheldFromOwner } from '../../instances/consumer-instances.rules';
+import { withheldText } from '../../instances/reason.rules';
 
 /** The patterns match the sentences that the SDKs and the agent write. The first match counts. */
 const summaries: readonly (readonly [pattern: RegExp, summary: string])[] = [
@@ -14,6 +16,7 @@ const summaries: readonly (readonly [pattern: RegExp, summary: string])[] = [
   [/: (failed with exit code|terminated because) /, 'The reload command failed.'],
   [/ exited with code /, 'The service exited.'],
 ];
+const generalSummary = 'The value could not be applied.';
 
 /** `keys` are the configs of the rollout. The summary lists them all if the reason begins with none of them. */
 export function summarizeRejection(reason: string, keys: readonly string[]): string {
@@ -22,9 +25,17 @@ export function summarizeRejection(reason: string, keys: readonly string[]): str
   return `${key ?? listNames(keys)}: ${summarizeSentence(sentence)}`;
 }
 
+/** Returns every text that can replace a withheld reason. Only an exact match proves that no instance has written a part. */
+export function listWithheldReasons(keys: readonly string[]): readonly string[] {
+  const sentences = [...summaries.map(([, summary]) => summary), generalSummary];
+  return [...keys, listNames(keys)]
+    .flatMap((subject) => sentences.map((sentence) => `${subject}: ${sentence}`))
+    .flatMap((summary) => [`${summary} ${withheldText}`, `${summary} ${withheldFromOwner}`]);
+}
+
 function summarizeSentence(sentence: string): string {
   for (const [pattern, summary] of summaries) {
     if (pattern.test(sentence)) return summary;
   }
-  return 'The value could not be applied.';
+  return generalSummary;
 }

@@ -98,7 +98,7 @@ const caveatRules: Record<(typeof appCodes)[number], CaveatRule> = {
   'few-responses': forApps('Too few responses to compare', (app) => hasTooLittleData(app, 'responses')),
   'no-stall-data': forApps('Stalls not measured', (app) => hasTooLittleData(app, 'stalls')),
   'not-measured': forApps(
-    'Not measured (needs `cg agent --metrics`, or a current SDK with signals on)',
+    'Not measured (needs `cg agent` with --count-requests or --metrics, or a current SDK with signals on)',
     // `describeAgentsWithoutMetrics` has more specific advice for an unusable metrics page.
     (app) => isUnmeasured(app) && !app.hasUnusableMetrics,
   ),

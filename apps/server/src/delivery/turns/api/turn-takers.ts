@@ -2,19 +2,20 @@ import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { groupBy } from '../../../common/group-by';
 import { ConsensusService } from '../../../storage/consensus/consensus.service';
-import type { AppRestartsDto } from '../../instances/app-restarts.dto';
+import type { AppRestartsDto, ExpectedRestartDto } from '../../instances/app-restarts.dto';
 import type { ListedInstance } from '../../instances/connections.rules';
+import type { InstanceDto } from '../../instances/instances.dto';
 import { InstancesService } from '../../instances/instances.service';
 import { currentValuesOf, loadProjectTurns } from '../log/stored-turns.rules';
 import type { Survey } from '../rule/availability.rules';
+import { describeExpectedRestart } from '../rule/expected-restart.rules';
 import { describeRestarts, selectTakingTurns } from '../rule/progress.rules';
 import { noTurns } from '../rule/turn.rules';
 import { AppWorks } from './app-works';
 
-type TakersByApp = ReadonlyMap<string, readonly ListedInstance[]>;
-
-const groupTakers = (instances: readonly ListedInstance[]): TakersByApp =>
-  groupBy(selectTakingTurns(instances), ({ app }) => app);
+const groupTakers = <Listed extends ListedInstance>(
+  instances: readonly Listed[],
+): ReadonlyMap<string, readonly Listed[]> => groupBy(selectTakingTurns(instances), ({ app }) => app);
 
 /** Relates the instance list to the turns in the log. */
 @Injectable()
@@ -27,6 +28,7 @@ export class TurnTakers implements OnModuleInit {
 
   onModuleInit(): void {
     this.instances.provideRestarts((projectId, instances, keys) => this.#describe(projectId, instances, keys));
+    this.instances.provideExpectedRestarts((projectId, instances) => this.#describeExpected(projectId, instances));
   }
 
   /** Asks all nodes for the project's instances, and returns a function that selects those of an app. */
@@ -34,6 +36,13 @@ export class TurnTakers implements OnModuleInit {
     const { items, isComplete } = await this.instances.survey(projectId);
     const takers = groupTakers(items);
     return (app) => ({ connected: takers.get(app) ?? [], isComplete });
+  }
+
+  #describeExpected(projectId: string, instances: readonly InstanceDto[]): readonly ExpectedRestartDto[] {
+    const turns = loadProjectTurns(this.consensus.state, projectId);
+    return Array.from(groupTakers(instances), ([app, takers]) =>
+      describeExpectedRestart(app, takers, (turns.get(app) ?? noTurns).round),
+    );
   }
 
   #describe(projectId: string, instances: readonly ListedInstance[], keys?: readonly string[]): AppRestartsDto[] {

@@ -22,7 +22,7 @@ const reasonTexts: Readonly<Record<RestartBlockerDto['reason'], string>> = {
 };
 
 /** Leaves out lost instances, which have disconnected without a goodbye. */
-export const selectTakingTurns = (instances: readonly ListedInstance[]): readonly ListedInstance[] =>
+export const selectTakingTurns = <Listed extends ListedInstance>(instances: readonly Listed[]): readonly Listed[] =>
   instances.filter(({ takesTurns, lost }) => takesTurns && !lost);
 
 type Counts = Pick<AppRestartsDto, 'doneCount' | 'waitingCount' | 'totalCount'>;
