@@ -108,6 +108,7 @@ export {
   describeAudience,
   flagFormatAdvice,
   flagOf,
+  flagSchema,
   hasFlagMarker,
   isPercent,
   parseFlagPath,

@@ -1,6 +1,8 @@
 import type { Browser } from 'playwright-core';
+import { connect } from '@config-guardian/client';
 import { inferSchema } from '@config-guardian/values';
-import { ConsoleUser, field } from '../../../support/console/console-page';
+import { eventually } from '../../../support/common/eventually';
+import { ConsoleUser, field, publish } from '../../../support/console/console-page';
 import { describeConsole, setUpBrowser } from '../../../support/console/console-suite';
 import type { World } from '../../../support/node/world';
 
@@ -10,6 +12,68 @@ describeConsole('a flag in the console', () => {
   const users: ConsoleUser[] = [];
   setUpBrowser((setup) => ({ world, browser } = setup));
   afterAll(() => Promise.all(users.map((user) => user.close())));
+
+  const env = { WORKERS: '2', DEBUG: 'false' };
+
+  it.each([
+    ['allows other fields', true],
+    ['allows no other fields', false],
+  ])('is created without JSON for one customer, and raised to 10%%, if the schema %s', async (_name, isOpen) => {
+    const project = await world.aProject();
+    const schema = await world.aSchema({ ...inferSchema(env), ...(!isOpen && { additionalProperties: false }) });
+    await world.aConfig(project, schema, 'env', env);
+    const user = await ConsoleUser.with(browser, world.url);
+    users.push(user);
+    const { page } = user;
+    const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    await user.signIn(world.admin, `/projects/${project.id}/configs/env`);
+    if (isOpen) {
+      await press('Add field');
+      await field(page, 'Field name').fill('new-checkout');
+      await page.getByLabel('Field type').selectOption('Flag');
+      await press('Add');
+    } else {
+      await page.getByText('add it to the schema first').waitFor();
+      await page.getByRole('link', { name: schema.name }).click();
+      await press('Add field');
+      await field(page, 'Name of value').fill('new-checkout');
+      await page.getByLabel('Type of new-checkout').selectOption('Flag');
+      await press('Publish');
+      await eventually(async () => (await world.asAdmin('get', `/v1/schemas/${schema.id}`)).body.version === 2);
+      await user.navigate(`/projects/${project.id}/configs/env`);
+      await press('Add new-checkout');
+      await page.getByRole('switch', { name: /new-checkout/ }).check();
+    }
+    await field(page, 'Always on for').fill('acme');
+    await press('Review');
+    await page.locator('.cm-merge-b .cm-changedLine', { hasText: 'new-checkout' }).waitFor();
+    expect(await page.locator('.cm-changedLine', { hasText: 'DEBUG' }).count()).toBe(0);
+    await page.getByRole('dialog').getByRole('button', { name: 'Back' }).click();
+    await publish(page);
+
+    const config = await connect({ urls: [world.url], apiKey: project.apiKey, app: 'shop', signals: false });
+    try {
+      const ids = Array.from({ length: 2_000 }, (_, n) => `user-${n}`);
+      const enabledShare = () => ids.filter((id) => config.isEnabled('env/new-checkout', id)).length / ids.length;
+      await eventually(() => config.isEnabled('env/new-checkout', 'acme'));
+      expect(enabledShare()).toBe(0);
+
+      await field(page, 'Percent of users').fill('10');
+      await press('Review');
+      await press('Roll out in stages');
+      await page.getByText('No instance of shop counts requests').waitFor();
+      await page.getByText('Reverts by itself if instances crash or reject the change.').waitFor();
+      await press('Back');
+      await page.getByRole('dialog').getByRole('button', { name: 'Back' }).click();
+      await publish(page);
+      await eventually(() => enabledShare() > 0);
+      expect(Math.abs(enabledShare() - 0.1)).toBeLessThan(0.02);
+      expect(config.isEnabled('env/new-checkout', 'acme')).toBe(true);
+    } finally {
+      await config.close();
+    }
+    expect(user.browserErrors).toEqual([]);
+  });
 
   it('gets a customer and a higher percentage, which a reviewer approves', async () => {
     const project = await world.aProject();

@@ -9,6 +9,7 @@ import { parseJson } from '../../json/json-tree';
 import { maskDocuments } from '../../json/masked-json';
 import { formatSecretReferences } from '../../json/secret-references';
 import { textChangeOf } from '../../json/text-values';
+import { alignTrailingCommas } from '../../json/trailing-commas';
 import { useIsPlainData } from '../../ui/plain-data-context';
 import { ChangeList } from '../../ui/change-list';
 import { RevealButton } from '../../ui/masked-values';
@@ -69,8 +70,13 @@ function JsonDiff({ configKey, labels: [beforeLabel, afterLabel], ...texts }: Di
     [isRevealed, texts.before, texts.after, configKey],
   );
   const hasMasks = shownBefore !== texts.before || shownAfter !== texts.after;
-  const before = formatSecretReferences(shownBefore, isPlainData);
-  const after = formatSecretReferences(shownAfter, isPlainData);
+  const { before, after } = useMemo(
+    () => ({
+      before: formatSecretReferences(alignTrailingCommas(shownBefore, texts.before, texts.after), isPlainData),
+      after: formatSecretReferences(alignTrailingCommas(shownAfter, texts.after, texts.before), isPlainData),
+    }),
+    [shownBefore, shownAfter, texts.before, texts.after, isPlainData],
+  );
   const container = useRef<HTMLDivElement>(null);
   const isNarrow = useMediaQuery('(max-width: 48em)', false, { getInitialValueInEffect: false });
   useEffect(() => {

@@ -1,4 +1,4 @@
-import { pointerOf } from '@config-guardian/values';
+import { flagSchema, jsonText, pointerOf } from '@config-guardian/values';
 import type { TextEdit } from '../../json/json-edits';
 import { combineEdits, insertItem, removeValue, renameField, setValue, swapItems } from '../../json/json-edits';
 import type { Path, JsonNode } from '../../json/json-tree';
@@ -87,6 +87,7 @@ const initialKeywords: Readonly<Record<RuleKind, readonly (readonly [keyword: st
   whole: [['type', '"integer"']],
   number: [['type', '"number"']],
   switch: [['type', '"boolean"']],
+  flag: Object.entries(flagSchema).map(([keyword, value]) => [keyword, jsonText(value)]),
   choice: [['enum', '[""]']],
   group: [
     ['type', '"object"'],

@@ -1,3 +1,5 @@
+import { flagSchema, isSameJsonValue } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
 import type { Path, JsonNode } from '../../json/json-tree';
 import { itemsOf, kindOf, fieldOf, fieldsOf, textOf, valueOf } from '../../json/json-tree';
 
@@ -10,6 +12,7 @@ export const kindNames = {
   whole: 'Integer',
   number: 'Number',
   switch: 'Boolean',
+  flag: 'Flag',
   choice: 'Enum',
   group: 'Object',
   list: 'List',
@@ -102,6 +105,7 @@ export const editableKeywords: Readonly<Record<RuleKind, readonly string[]>> = {
   whole: ['minimum', 'maximum', 'format'],
   number: ['minimum', 'maximum', 'format'],
   switch: [],
+  flag: ['properties', 'required', 'additionalProperties'],
   choice: ['enum'],
   group: ['properties', 'required', 'additionalProperties'],
   list: ['items', 'minItems', 'maxItems', 'uniqueItems'],
@@ -150,10 +154,18 @@ function locateConstraints(json: JsonNode, path: Path): Pick<Rule, 'constraintsP
 
 const isNull = (branch: JsonNode): boolean => fieldOf(branch, 'type')?.node.value === 'null';
 
+/** A flag's schema that has been edited is shown as an object, so that no constraint is hidden. */
+const isFlagSchema = (constraints: JsonNode): boolean =>
+  Object.entries(flagSchema).every(([keyword, expected]) => {
+    const value = fieldOf(constraints, keyword);
+    return value !== undefined && isSameJsonValue(valueOf(value) as JsonValue, expected);
+  });
+
 function ruleKindOf(constraints: JsonNode): RuleKind | undefined {
   if (kindOf(constraints) === 'boolean') return constraints.node.value === true ? 'any' : undefined;
   if (kindOf(constraints) !== 'object') return undefined;
   if (fieldOf(constraints, '$ref')) return referencedDefinition(constraints) === undefined ? undefined : 'shared';
+  if (isFlagSchema(constraints)) return 'flag';
   const [choices, type] = [fieldOf(constraints, 'enum'), fieldOf(constraints, 'type')];
   if (choices) return itemsOf(choices).every((choice) => kindOf(choice) === 'string') ? 'choice' : undefined;
   if (type) {

@@ -25,6 +25,9 @@ const pageSize = 600;
 /** Placeholder value for a field that is not in the text yet. */
 const placeholder: JsonNode = { node: { type: 'string', value: '', offset: 0, length: 2 }, source: '""' };
 
+/** It is on for no users until the editor adds some. */
+const newFlag = '{"$flag":{"enabled":true,"allow":[],"percent":0}}';
+
 /** Renders the fields of an object, starting with those the schema defines, in schema order. */
 export function ObjectFields({ path, label, json, subschema, isRemovable, kinds }: TypedFieldProps) {
   const [visibleCount, setVisibleCount] = useState(pageSize);
@@ -186,10 +189,12 @@ interface NewFieldProps {
 function NewField({ path, subschema, existingNames }: NewFieldProps) {
   const { edit, isReadOnly, justAdded } = useForm();
   const [name, setName] = useState<string>();
-  const [kind, setKind] = useState<Kind>();
+  const [kind, setKind] = useState<Kind | 'flag'>();
   const { additionalProperties, unevaluatedProperties, patternProperties } = keywordsOf(subschema);
   const forbidsAdditionalFields = (additionalProperties ?? unevaluatedProperties) === false && !patternProperties;
-  if (isReadOnly || forbidsAdditionalFields) return null;
+  if (isReadOnly) return null;
+  if (forbidsAdditionalFields)
+    return path.length === 0 && <span className="hint">For another field or flag, add it to the schema first.</span>;
   if (name === undefined)
     return (
       <button type="button" className="add" onClick={() => setName('')}>
@@ -204,7 +209,8 @@ function NewField({ path, subschema, existingNames }: NewFieldProps) {
     const fieldPath = [...path, name];
     justAdded.pointer = pointerOf(fieldPath);
     justAdded.untypedPointer = kind === undefined ? justAdded.pointer : undefined;
-    const initial = initialValue(fieldSchema, { kind: allowed.length > 0 ? undefined : kind, isForm: true });
+    const chosenKind = allowed.length > 0 ? undefined : kind;
+    const initial = chosenKind === 'flag' ? newFlag : initialValue(fieldSchema, { kind: chosenKind, isForm: true });
     edit((text) => setValue(text, fieldPath, initial));
     setName(undefined);
     setKind(undefined);
@@ -223,10 +229,10 @@ function NewField({ path, subschema, existingNames }: NewFieldProps) {
         <select
           aria-label="Field type"
           value={kind ?? ''}
-          onChange={({ currentTarget }) => setKind((currentTarget.value || undefined) as Kind | undefined)}
+          onChange={({ currentTarget }) => setKind((currentTarget.value || undefined) as Kind | 'flag' | undefined)}
         >
           <option value="">Auto-detect</option>
-          {Object.entries(kindNames).map(([value, label]) => (
+          {Object.entries({ ...kindNames, flag: 'Flag' }).map(([value, label]) => (
             <option key={value} value={value}>
               {label}
             </option>
