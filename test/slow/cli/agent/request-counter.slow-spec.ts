@@ -50,6 +50,7 @@ async function expectHalt(commandFor: (port: number) => readonly string[]): Prom
     code: 1,
     err: expect.stringMatching(/responses.*fail|fail.*(responses|requests)/),
   });
+  expect((await rollout).err).not.toContain('cannot halt this rollout');
   await eventually('the old value is back', async () => (await requestPath(port, '/work'))?.startsWith('200'));
   expect(agent.err).not.toContain('--count-requests:');
   await agent.stop();
