@@ -68,9 +68,13 @@ export const knownFamilies: readonly Family[] = [
   // Micrometer
   httpServer('http_server_requests_seconds'),
   httpClient('http_client_requests_seconds_count'),
-  // OpenTelemetry's stable conventions, and the earlier ones
+  // OpenTelemetry's stable conventions
   httpServer('http_server_request_duration_seconds'),
   httpClient('http_client_request_duration_seconds_count'),
+  // The exporter for Node omits the unit, which is seconds too.
+  httpServer('http_server_request_duration'),
+  httpClient('http_client_request_duration_count'),
+  // OpenTelemetry's earlier conventions
   httpServer('http_server_duration_milliseconds'),
   httpClient('http_client_duration_milliseconds_count'),
   // prometheus-flask-exporter and django-prometheus

@@ -65,6 +65,13 @@ describe('the metrics of a service', () => {
     'flask-3workers-multiproc': { ...idle, responses: count(6, 6) },
     'go-grpc-middleware': { ...idle, probes: count(4, 4) },
     'go-otelhttp': { ...idle, responses: count(3, 3), calls: count(13, 3) },
+    // Each response took about 100 ms. The page has no route label, and so no probes.
+    'node-opentelemetry': {
+      responses: count(6, 2),
+      refusals: count(4, 1),
+      latency: latency(3, 311.3),
+      calls: count(6, 2),
+    },
     'spring.before': idle,
     spring: {
       ...idle,

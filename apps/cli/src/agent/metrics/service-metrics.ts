@@ -25,7 +25,8 @@ const missingPageGraceMs = 60_000;
 
 const noFamilyProblem =
   'The page has no known request metrics. Check the URL, or name a counter and its bad series, as in ' +
-  `--outcome 'api_requests_total{code=~"5.."}'`;
+  `--outcome 'api_requests_total{code=~"5.."}'. ` +
+  "Under gunicorn, OpenTelemetry's page belongs to the master and has no requests: use --count-requests instead.";
 const describeJumps = ({ counter }: Family): string =>
   `${counter} goes up and down. It must be a counter that covers all worker processes. ` +
   'For gunicorn or uvicorn, use multiprocess mode (PROMETHEUS_MULTIPROC_DIR).';
