@@ -69,6 +69,15 @@ describeUnless(skipReason, 'the standalone cg binary, without Node installed', (
     });
   });
 
+  it('has the request counter', async () => {
+    shell.write('key', project.apiKey);
+    const service = [process.execPath, '-e', 'require("node:http").createServer().listen(0, "127.0.0.1")'];
+    const args = ['agent', '--api-key-file', 'key', '--app', 'shop', '--count-requests', '--', ...service];
+    const agent = Supervisor.start(shell, args);
+    await agent.waitForOutput('Counting the requests of the service.');
+    expect(await agent.stop()).toBe(0);
+  });
+
   it('forwards SIGUSR1 without opening a debugger, and stops every process of a service', async () => {
     const run = Supervisor.start(shell, ['run', 'app', '--', 'sh', '-c', `${server} fork; exit $?`]);
     await run.waitForOutput('worker has');

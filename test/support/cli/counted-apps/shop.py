@@ -1,4 +1,6 @@
-"""A WSGI and an ASGI app that know nothing of Config Guardian."""
+"""A WSGI and an ASGI app that know nothing of Config Guardian. Python 3.8 must be able to run them."""
+
+from __future__ import annotations
 
 import os
 import signal

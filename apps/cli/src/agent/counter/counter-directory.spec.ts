@@ -74,6 +74,11 @@ it('keeps NODE_OPTIONS and PYTHONPATH, and leaves the files for processes that o
   expect(fs.readdirSync(directory)).toEqual(['node', 'python']);
 });
 
+it("injects nothing into a service that uses Node's permission model", () => {
+  const environment = { NODE_OPTIONS: '--permission --allow-fs-read=/app' };
+  expect(createCounter([root]).prepareStart(environment)).toEqual(environment);
+});
+
 it('injects nothing and warns if no directory is suitable', () => {
   const lines: string[] = [];
   expect(createCounter([join(root, 'missing')], lines).prepareStart({ PORT: '80' })).toEqual({ PORT: '80' });

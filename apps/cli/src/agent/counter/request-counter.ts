@@ -8,12 +8,18 @@ import { CounterSocket } from './counter-socket';
 
 const repairIntervalMs = 10_000;
 
-type Service = Omit<CountedService, 'now' | 'log'> & { readonly log: AgentLog };
+/** Before Node 24, the permission model denies access to a `--require` file, and Node then exits. */
+const permissionFlag = /(^|\s)--(experimental-)?permission(\s|$)/;
+
+interface Service extends Omit<CountedService, 'now'> {
+  readonly log: AgentLog;
+  readonly command?: readonly string[] | undefined;
+}
 
 /** Returns undefined unless the agent has to count the requests itself. */
 export function createRequestCounter(settings: AgentSettings, service: Service): RequestCounter | undefined {
   if (!settings.countsRequests) return undefined;
-  if (!settings.metrics) return new RequestCounter(bundledFiles, service);
+  if (!settings.metrics) return new RequestCounter(bundledFiles, { ...service, command: settings.service });
   service.log.info('Requests are counted with --metrics, so --count-requests loads nothing into the service.');
   return undefined;
 }
@@ -21,17 +27,15 @@ export function createRequestCounter(settings: AgentSettings, service: Service):
 /** Implements `--count-requests`: loads a counter into each start of a Node or Python service, and listens to it. */
 export class RequestCounter {
   readonly counts: CountedRequests;
-  readonly #log: AgentLog;
   #socket: CounterSocket | undefined;
   #repairTimer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly files: CounterFiles,
-    service: Service,
+    private readonly service: Service,
     private readonly parents = defaultParents(),
   ) {
     this.counts = new CountedRequests({ ...service, now: () => performance.now() });
-    this.#log = service.log;
   }
 
   /** Returns the environment for a new start of the service. It is unchanged if the counter cannot be provided. */
@@ -39,10 +43,12 @@ export class RequestCounter {
     this.close();
     this.counts.onStarted();
     try {
+      const options = [environment['NODE_OPTIONS'], ...(this.service.command ?? [])].join(' ');
+      if (permissionFlag.test(options)) throw new Error("Node's permission model would deny access to it");
       const socket = new CounterSocket(provideDirectory(this.files, this.parents), this.counts);
       this.#socket = socket;
       this.#repairTimer = setInterval(() => this.#repair(socket), repairIntervalMs);
-      this.#log.warnIfNew('counter', []);
+      this.service.log.warnIfNew('counter', []);
       return withCounter(environment, socket);
     } catch (error) {
       this.#warn('The service starts without a counter', error as Error);
@@ -66,7 +72,7 @@ export class RequestCounter {
   }
 
   #warn(consequence: string, { message }: Error): void {
-    this.#log.warnIfNew('counter', [`--count-requests: ${consequence}: ${message}.`]);
+    this.service.log.warnIfNew('counter', [`--count-requests: ${consequence}: ${message}.`]);
   }
 }
 

@@ -2,8 +2,8 @@
 // loads the counter only into one that serves HTTP. Every version of Node must be able to parse this file.
 'use strict';
 
-/** These channels exist since Node 18, 20.16 and 22.17. The listener's channel reveals a server that is still idle. */
 const requestChannels = ['http.server.request.start', 'http2.server.stream.start'];
+/** It reveals a server that is still idle. Node 18 lacks it. */
 const listenChannel = 'tracing:net.server.listen:asyncEnd';
 
 /** @param {() => void} action */
