@@ -267,7 +267,8 @@ class Session implements ConfigSession {
     this.#requireManual('reportFailed');
     if (this.#applied.problem === reason) return;
     this.#applied.problem = reason;
-    this.settings.warn(`The latest changes are not applied: ${reason}`);
+    // The agent logs its reasons itself, because some are part of every start.
+    if (!this.runtime.service) this.settings.warn(`The latest changes are not applied: ${reason}`);
     this.reports.scheduleReport();
     this.#health.update();
   }

@@ -126,6 +126,7 @@ class Agent {
       projects: this.#projects,
       service: this.#service,
       health: this.#health,
+      log,
       isReloadDone: (sequence) => this.#reloads.isDone(sequence),
       hasTriedCandidates: () => this.#triedCandidates.length > 0,
     });

@@ -1,8 +1,9 @@
 // Decides what the agent reports to the cluster: that the values are applied, or why they are not. It reports only
 // values that the service really has: written, reloaded and healthy, where that applies. agent.ts defines the terms.
+import type { AgentLog } from './agent-log';
 import type { HealthCheck } from './health-check';
 import type { Service } from './service';
-import type { Probe } from './service-probe';
+import { hasErrorStatus, type Probe } from './service-probe';
 import type { LogPositions, WatchedProjects } from './watched-projects';
 
 /** Values that are written to the files but not yet reported as applied. */
@@ -20,6 +21,7 @@ interface Parts {
   readonly projects: WatchedProjects;
   readonly service: Service | undefined;
   readonly health: HealthCheck | undefined;
+  readonly log: AgentLog;
   isReloadDone(sequence: number): boolean;
   hasTriedCandidates(): boolean;
 }
@@ -83,10 +85,16 @@ export class AppliedReports {
       !this.#appliedPositions || this.#unreportedWrites.some(({ reloadedAt }) => reloadedAt !== undefined);
     if (this.hasRejection || (!isWaiting && !this.parts.hasTriedCandidates())) return;
     this.#reportFailure(failure);
+    // No service responds while it starts or stops. `--health-timeout` warns if that lasts.
+    const isBetweenRuns = this.parts.health?.isStarting === true || this.parts.service?.isRunning === false;
+    if (hasErrorStatus(probe) || !isBetweenRuns) this.#warn(failure);
   }
 
   onFailedStart(exitCode: number): void {
-    if (!this.hasRejection) this.#reportFailure(`the service exits with code ${exitCode} while it starts`);
+    if (this.hasRejection) return;
+    const failure = `the service exits with code ${exitCode} while it starts`;
+    this.#reportFailure(failure);
+    this.#warn(failure);
   }
 
   /** The next good probe withdraws the failure. */
@@ -99,10 +107,17 @@ export class AppliedReports {
     this.#appliedPositions = positions;
     this.#hasReportedFailure = false;
     this.parts.projects.reportApplied(positions);
+    if (!this.hasRejection) this.parts.log.warnIfNew('applied', []);
     this.#reportRejection();
   }
 
   #reportRejection(): void {
-    if (this.#rejection !== undefined) this.parts.projects.reportFailure(this.#rejection);
+    if (this.#rejection === undefined) return;
+    this.parts.projects.reportFailure(this.#rejection);
+    this.#warn(this.#rejection);
+  }
+
+  #warn(failure: string): void {
+    this.parts.log.warnIfNew('applied', [`The latest changes are not applied: ${failure}`]);
   }
 }

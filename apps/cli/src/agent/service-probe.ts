@@ -23,6 +23,10 @@ export const isPortClosed = (error: string): boolean => error === 'ECONNREFUSED'
 
 export const isGood = ({ error, readyError }: Probe): boolean => error === undefined && readyError === undefined;
 
+/** Whether the service has responded, but not with success. */
+export const hasErrorStatus = ({ error, readyError }: Probe): boolean =>
+  (error ?? readyError)?.startsWith('HTTP ') ?? false;
+
 export async function probeService({ url, readyUrl }: Pick<HealthSettings, 'url' | 'readyUrl'>): Promise<Probe> {
   const startedAt = performance.now();
   const [error, readyError] = await Promise.all([url && findError(url), readyUrl && findError(readyUrl)]);
