@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { readGuide } from '../../../support/docs/guide-reader';
 import { install } from '../../tools/install';
 
-/** The sections of the guide. */
 export type Setup = 'agent' | 'agent and middleware' | 'SDK alone';
 
 export interface ShopApp {
@@ -13,6 +12,8 @@ export interface ShopApp {
   write(setup: Setup, parent: string): Promise<string>;
   /** The command that serves the app on port 8000, without the agent. */
   readonly command: string;
+  /** The agent's `--health` option, and the command after it. */
+  readonly behindAgent: string;
 }
 
 const sources = join(__dirname, 'apps');
@@ -41,9 +42,13 @@ function replaceLine(path: string, line: string, replacement: string): void {
   writeFileSync(path, text.replace(line, replacement));
 }
 
+const importSdk = 'from config_guardian import connect\n';
+
 export const django: ShopApp = {
   name: 'Django',
   command: 'gunicorn --bind 127.0.0.1:8000 --workers 2 shop.wsgi',
+  behindAgent:
+    "--health http://127.0.0.1:8000/admin/login/ -- sh -c 'python manage.py migrate --check && gunicorn --bind 127.0.0.1:8000 shop.wsgi'",
   async write(setup, parent) {
     const folder = mkdtempSync(join(parent, 'django-'));
     cpSync(join(await installFrameworks(), 'shop'), folder, { recursive: true });
@@ -53,7 +58,10 @@ export const django: ShopApp = {
     appendFileSync(join(folder, 'shop/settings.py'), `${env}\n${readSource('django_settings.py')}`);
     if (setup === 'agent') return folder;
 
-    const middleware = documented(`shop/wsgi.py, ${setup === 'SDK alone' ? 'without' : 'behind'} the agent`);
+    const middleware =
+      setup === 'SDK alone'
+        ? documented('shop/wsgi.py, without the agent')
+        : `${importSdk}application = connect().wsgi(get_wsgi_application())`;
     replaceLine(join(folder, 'shop/wsgi.py'), 'application = get_wsgi_application()', middleware);
     return folder;
   },
@@ -62,11 +70,12 @@ export const django: ShopApp = {
 export const fastApi: ShopApp = {
   name: 'FastAPI',
   command: 'uvicorn --port 8000 --no-access-log main:app',
+  behindAgent: '--health http://127.0.0.1:8000/health -- uvicorn --port 8000 main:app',
   async write(setup, parent) {
     const folder = mkdtempSync(join(parent, 'fastapi-'));
     const main = join(folder, 'main.py');
     writeFileSync(main, readSource('main.py'));
-    if (setup === 'agent and middleware') appendFileSync(main, documented('main.py, behind the agent'));
+    if (setup === 'agent and middleware') appendFileSync(main, `${importSdk}app.add_middleware(connect().asgi)\n`);
     if (setup === 'SDK alone') {
       const settings =
         'from config_guardian import connect\nconfig = connect()\nsettings = Settings(**config.get("env"))';

@@ -95,8 +95,8 @@ export class Shop {
       CG_API_KEY_FILE: 'api.key',
       CG_APP: 'shop',
     };
-    const command =
-      setup === 'SDK alone' ? app.command : documented(app.name).replace('--app', '--instance "$CG_INSTANCE" --app');
+    const agent = 'cg agent --api-key-file api.key --instance "$CG_INSTANCE" --app shop --keys env --cache-dir cache';
+    const command = setup === 'SDK alone' ? app.command : `${agent} --restart ${app.behindAgent}`;
     const work: typeof visit = async (...args) => (this.hasCustomers ? visit(...args) : undefined);
     const service = { script: supervise(command, cronJob), work };
     while (this.instances.length < instanceCount)
