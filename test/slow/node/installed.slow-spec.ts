@@ -43,8 +43,9 @@ describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the package', () => {
     expect(paths).toEqual(expect.arrayContaining(required));
     const allowedPaths =
       /^(LICENSE|NOTICE|\.env\.example|package\.json|(.*\/)?[A-Z]+\.md|deploy\/systemd\/.*|deploy\/(alertmanager\.yml|haproxy\.cfg)|docs\/.*|examples\/.*|helm\/.*|openapi\/.*|dist\/.*\.js|dist\/(console|downloads)\/.*|dist\/(libs\/client|apps\/cli)\/.*)$/;
+    // `helm test` runs the chart's own tests for users.
     const isTestCode = (path: string): boolean =>
-      !path.endsWith('.md') && /\bspec\b|\btest(ing|s)?[/.]|simulated/.test(path);
+      !/\.md$|^helm\/config-guardian\/templates\//.test(path) && /\bspec\b|\btest(ing|s)?[/.]|simulated/.test(path);
     expect(paths.filter((path) => !allowedPaths.test(path) || isTestCode(path))).toEqual([]);
   });
 
