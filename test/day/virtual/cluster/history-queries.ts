@@ -23,6 +23,11 @@ const limitOf = (sql: string): number => Number(/LIMIT (\d+)/.exec(sql)?.[1]);
 const revisionsOf = (tables: HistoryTables, key: string): readonly ConfigRevisionEntity[] =>
   tables.of(ConfigRevisionEntity).filter((revision) => revision.key === key);
 
+const contentsOf = (tables: HistoryTables, { key, content, expectedVersion }: RequestItemEntity) => ({
+  candidate: content,
+  original: revisionsOf(tables, key).find(({ version }) => version === expectedVersion)?.content ?? null,
+});
+
 /** Groups the revisions by the log entry that wrote them, oldest first. */
 function toChanges(revisions: readonly ConfigRevisionEntity[]) {
   const indexes = [...new Set(revisions.map(({ modIndex }) => modIndex))].sort((a, b) => a - b);
@@ -91,15 +96,20 @@ const rolloutQueries: readonly KnownQuery[] = [
         .map(({ index, patch = null, guards = null }) => ({ index, patch, guards })),
   },
   {
+    marker: 'SELECT item.key, item.content AS candidate',
+    answer: (tables, [index]: [number]) =>
+      tables
+        .of(RequestItemEntity)
+        .filter((item) => item.index === index)
+        .map((item) => ({ key: item.key, ...contentsOf(tables, item), isRemoved: false })),
+  },
+  {
     marker: 'AS original FROM request_items',
     answer: (tables, [index, , key]: [number, unknown, string]) =>
       tables
         .of(RequestItemEntity)
         .filter((item) => item.index === index && item.key === key)
-        .map(({ content, expectedVersion }) => ({
-          candidate: content,
-          original: revisionsOf(tables, key).find(({ version }) => version === expectedVersion)?.content ?? null,
-        })),
+        .map((item) => contentsOf(tables, item)),
   },
 ];
 
