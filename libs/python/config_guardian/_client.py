@@ -5,7 +5,7 @@ import json
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from . import _settings as options
 from ._clock import Clock
@@ -22,8 +22,6 @@ from ._store import Slot, Source, Store
 from ._wire import Config
 from ._workers import find_pool, is_child, is_server_worker
 
-T = TypeVar("T")
-
 MAX_WAIT = 600
 
 
@@ -39,7 +37,7 @@ class Status:
     """The configs that no node can decrypt. They keep their last values."""
 
 
-class Binding(Generic[T]):
+class Binding[T]:
     """A config that is parsed once for each change. Create it with `Client.bind`."""
 
     def __init__(self, slot: Slot, store: Store, lifecycle: Lifecycle) -> None:
@@ -114,7 +112,7 @@ class Client:
             self._lifecycle.ensure_running()
         return self._flags.is_enabled(path, "" if id is None else str(id))
 
-    def bind(self, key: str, parse: Callable[[Any], T]) -> Binding[T]:
+    def bind[T](self, key: str, parse: Callable[[Any], T]) -> Binding[T]:
         """Parses a config now and after each change. Call it once, at startup: a binding lasts as long as the client.
 
         If `parse` raises, a candidate is rejected, and a published value leaves the last good one in place. Raises a
@@ -139,7 +137,7 @@ class Client:
         self._lifecycle.expect_responses()
         return AsgiMiddleware(app, self._lifecycle, factory=self.asgi)
 
-    def track(self, session: T) -> T:
+    def track[T](self, session: T) -> T:
         """Counts the calls of a `requests.Session`, `httpx.Client` or `httpx.AsyncClient`, and returns it."""
         track_calls(session, self._lifecycle)
         return session
@@ -164,7 +162,7 @@ class Client:
 class SettableClient(Client):
     """Configs whose values a test can set."""
 
-    def track(self, session: T) -> T:
+    def track[T](self, session: T) -> T:
         """Returns the session unchanged."""
         return session
 

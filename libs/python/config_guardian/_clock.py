@@ -153,14 +153,10 @@ class Job:
                 self.schedule(1)
 
     def _note_failed_start(self, error: RuntimeError) -> None:
-        """The process is at its limit of threads, or its main thread has returned. One that exits is gone soon."""
+        """The process is at its limit of threads, or is exiting. In that case it is gone before the error is logged."""
         self._failed_starts += 1
         if self._failed_starts == FAILED_STARTS_BEFORE_ERROR:
-            log.error(
-                "Cannot start a thread (%s), so reports to the cluster have stopped. On Python 3.12.0 to 3.12.2, "
-                "join your threads before the main thread returns, or upgrade. Otherwise raise the limit on threads.",
-                error,
-            )
+            log.error("Cannot start a thread (%s), so reports have stopped. Raise the limit on threads.", error)
 
     def _run(self) -> None:
         while self._take_request():

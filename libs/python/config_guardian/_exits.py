@@ -5,7 +5,6 @@ instance is listed as lost, which counts against a recent change.
 """
 
 import atexit
-import gc
 import sys
 import time
 import traceback
@@ -28,7 +27,7 @@ def call_at_exit(action: Callable[[bool], object], pid: int) -> None:
     started_at = time.monotonic()
     frames = _find_running_frames()
     importing = {module for module, function in frames if function == "<module>" and module in sys.modules}
-    # Newer Pythons run a child's exit hooks after handling its exception. Only this frame then has the exit code.
+    # Python runs a child's exit hooks after handling its exception. Only this frame then has the exit code.
     bootstrap = frames.get(("multiprocessing.process", "_bootstrap"))
 
     def has_failed_to_load() -> bool:
@@ -40,7 +39,7 @@ def call_at_exit(action: Callable[[bool], object], pid: int) -> None:
 
     def on_exit() -> None:
         is_interactive = hasattr(sys, "ps1")
-        uncaught = None if is_interactive else getattr(sys, "last_value", None)
+        uncaught = None if is_interactive else getattr(sys, "last_exc", None)
         child_exit = SystemExit(bootstrap.f_locals.get("exitcode")) if bootstrap else None
         being_handled = sys.exc_info()[1]
         has_crashed = is_crash(uncaught) or is_crash(being_handled) or is_crash(child_exit)
@@ -61,18 +60,7 @@ def call_at_exit(action: Callable[[bool], object], pid: int) -> None:
 def _find_running_frames() -> dict[tuple[object, str], FrameType]:
     """Returns the stack frames of all threads, by the names of their module and function."""
     frames: dict[tuple[object, str], FrameType] = {}
-    for top_frame in _find_top_frames():
+    for top_frame in sys._current_frames().values():
         for frame, _line in traceback.walk_stack(top_frame):
             frames[frame.f_globals.get("__name__"), frame.f_code.co_name] = frame
     return frames
-
-
-def _find_top_frames() -> list[FrameType]:
-    """Pauses the garbage collector, which can deadlock Python 3.11 in `_current_frames` (CPython issue 106883)."""
-    was_enabled = gc.isenabled()
-    gc.disable()
-    try:
-        return list(sys._current_frames().values())
-    finally:
-        if was_enabled:
-            gc.enable()

@@ -22,7 +22,7 @@ RESUME_DELAY = 5
 # While `forked`, the session still belongs to the parent. While `suspended`, an ASGI lifespan has ended it.
 State = Literal["running", "forked", "suspended", "closed"]
 
-_open: set["Lifecycle"] = set()
+_open: set[Lifecycle] = set()
 
 
 class Lifecycle:

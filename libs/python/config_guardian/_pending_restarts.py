@@ -41,7 +41,7 @@ class PendingRestarts:
         self._reported_at = clock.now()
         self._ticker = Ticker(clock, CHECK_INTERVAL, self._check)
 
-    def start(self, parent: "PendingRestarts | None") -> None:
+    def start(self, parent: PendingRestarts | None) -> None:
         """`parent` is set in a forked worker, which runs with the values that its parent read, and so is as old."""
         if parent:
             self._started_at = parent._started_at

@@ -55,7 +55,7 @@ class Rollouts:
         store.on_candidate_read = reports.job.schedule
         store.on_candidate_failed = self._reject
 
-    def inherit(self, parent: "Rollouts", keeps_candidates: bool) -> None:
+    def inherit(self, parent: Rollouts, keeps_candidates: bool) -> None:
         """Keeps the candidates of the parent process after a fork, so that a new worker's first requests use them too.
 
         `keeps_candidates` is false for a child that takes no part in rollouts.

@@ -83,7 +83,7 @@ class Session:
             self._fall_back(read)
         return False
 
-    def start(self, previous: "Session | None" = None) -> None:
+    def start(self, previous: Session | None = None) -> None:
         self._store.on_applied = self._on_applied
         self._store.on_changed = self._save_missed_changes
         if not self.takes_part:
@@ -102,11 +102,11 @@ class Session:
         if self.takes_part and self._settings.rollouts:
             self._clock.wait(self._settled, min(MAX_CANDIDATE_WAIT, deadline - self._clock.now()))
 
-    def create_successor(self, is_forked: bool, takes_part: bool) -> "Session":
+    def create_successor(self, is_forked: bool, takes_part: bool) -> Session:
         pool = Pool(self._reporter.client_id, self._reporter.warm_up_started_at) if is_forked else self._pool
         return Session(self._settings, self._store, Clock(), pool, takes_part)
 
-    def resume(self, previous: "Session") -> None:
+    def resume(self, previous: Session) -> None:
         """Continues with the values of the previous session, which may have been in the middle of an update."""
         with self._store.updating():
             self.start(previous)
@@ -123,7 +123,7 @@ class Session:
             try:
                 start_thread("close", leave)
             except RuntimeError:
-                # Python 3.12 starts no threads in exit handlers.
+                # The process is at its limit of threads.
                 leave()
             if self._cache:
                 self._cache.close()

@@ -42,11 +42,11 @@ class ProcessCase(unittest.TestCase):
     def write_module(self, name: str, source: str) -> None:
         (self.directory / f"{name}.py").write_text(PRELUDE + dedent(source))
 
-    def start(self, script: str, python: str = sys.executable) -> "subprocess.Popen[str]":
+    def start(self, script: str) -> subprocess.Popen[str]:
         self.write_module("script", script)
-        return self.start_command(python, "script.py")
+        return self.start_command(sys.executable, "script.py")
 
-    def start_command(self, *command: str) -> "subprocess.Popen[str]":
+    def start_command(self, *command: str) -> subprocess.Popen[str]:
         process = subprocess.Popen(
             command,
             cwd=self.directory,
@@ -60,16 +60,16 @@ class ProcessCase(unittest.TestCase):
         self.addCleanup(self._kill_with_children, process)
         return process
 
-    def wait_for_line(self, process: "subprocess.Popen[str]") -> None:
+    def wait_for_line(self, process: subprocess.Popen[str]) -> None:
         assert process.stdout
         self.assertTrue(process.stdout.readline(), "The process ended early.")
 
-    def finish(self, process: "subprocess.Popen[str]", code: int = 0, timeout: float = TIMEOUT) -> str:
+    def finish(self, process: subprocess.Popen[str], code: int = 0, timeout: float = TIMEOUT) -> str:
         """Returns what the process wrote to stdout and stderr."""
         output, errors = process.communicate(timeout=timeout)
         self.assertEqual(process.returncode, code, errors)
         return output + errors
 
-    def _kill_with_children(self, process: "subprocess.Popen[str]") -> None:
+    def _kill_with_children(self, process: subprocess.Popen[str]) -> None:
         with process, suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)

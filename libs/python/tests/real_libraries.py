@@ -4,7 +4,6 @@ import os
 import signal
 import subprocess
 import sys
-import unittest
 
 from .process_case import EXIT_ON_SIGTERM, ProcessCase
 from .scripted_node import TIMEOUT, ScriptedNode, until
@@ -47,7 +46,7 @@ class PoolTest(LibraryCase):
 
 
 class GunicornTest(LibraryCase):
-    def serve(self, *arguments: str) -> "subprocess.Popen[str]":
+    def serve(self, *arguments: str) -> subprocess.Popen[str]:
         return self.start_command("gunicorn", "--bind", "unix:app.sock", "--timeout", "120", *arguments)
 
     def test_a_worker_whose_import_fails_says_no_goodbye(self) -> None:
@@ -124,7 +123,7 @@ class UvicornTest(LibraryCase):
 
 
 class CeleryTest(LibraryCase):
-    def start_worker(self) -> "subprocess.Popen[str]":
+    def start_worker(self) -> subprocess.Popen[str]:
         flags = ("--concurrency", "2", "--without-gossip", "--without-mingle")
         return self.start_command("celery", "--broker", "memory://", "--app", "app", "worker", *flags)
 
@@ -183,7 +182,7 @@ class RqTest(LibraryCase):
 
 
 class UwsgiTest(LibraryCase):
-    def serve(self, *flags: str) -> "subprocess.Popen[str]":
+    def serve(self, *flags: str) -> subprocess.Popen[str]:
         self.write_module("app", "application = connect().wsgi(lambda *_: []); open(f'loaded-{os.getpid()}', 'w')")
         common = ("--master", "--enable-threads", "--processes", "2", "--die-on-term", "--socket", "app.sock")
         return self.start_command("uwsgi", *common, "--virtualenv", sys.prefix, "--module", "app", *flags)
@@ -279,24 +278,3 @@ class DjangoTest(LibraryCase):
         self.assertIn("set CG_URL", self.finish(self.start_command(*command), 1))
         self.env["IMAGE_BUILD"] = "1"
         self.finish(self.start_command(*command))
-
-
-@unittest.skipUnless("PYTHON_3_12_1" in os.environ, "PYTHON_3_12_1 does not name that interpreter")
-class EarlyPython312Test(LibraryCase):
-    def test_a_service_whose_main_thread_has_returned_logs_the_fix(self) -> None:
-        script = """
-            import logging, threading
-            logging.basicConfig(filename="service.log")
-            config = connect()
-            def work():
-                threading.main_thread().join()
-                print(flush=True)
-                until(lambda: "join your threads" in open("service.log").read())
-                print("logged")
-            threading.Thread(target=work).start()
-        """
-        process = self.start(script, os.environ["PYTHON_3_12_1"])
-        self.wait_for_line(process)
-        self.node.publish("second")
-        self.assertIn("logged", self.finish(process))
-        self.assertEqual(len(self.node.goodbyes), 1)

@@ -188,24 +188,6 @@ class InheritedReadsTest(ProcessCase):
 
 
 class ExitTest(ProcessCase):
-    def test_registering_the_exit_hook_survives_a_garbage_collection(self) -> None:
-        script = """
-            import gc, threading
-            from config_guardian._exits import call_at_exit
-            def register() -> None:
-                call_at_exit(lambda has_crashed: None, os.getpid())
-            # One of these thresholds starts a collection while Python lists the frames of all threads.
-            for threshold in range(1, 40):
-                gc.collect()
-                gc.set_threshold(threshold)
-                garbage = [threading.local()]
-                garbage.append(garbage)
-                del garbage
-                register()
-            assert gc.isenabled()
-        """
-        self.finish(self.start(script))
-
     def count_goodbyes(self, script: str, code: int = 0) -> int:
         self.finish(self.start(script), code)
         return len(self.node.goodbyes)
@@ -322,7 +304,7 @@ class FrozenValuesTest(ProcessCase):
         with patch("threading.Thread.start", side_effect=RuntimeError), self.assertLogs("config_guardian") as logs:
             Job("test", clock, lambda: None).schedule()
             clock.advance(10)
-        self.assertEqual(["main thread" in line for line in logs.output], [True])
+        self.assertEqual(["limit on threads" in line for line in logs.output], [True])
 
     def test_a_process_that_outlives_its_lifespan_connects_again(self) -> None:
         self.config._lifecycle.suspend()

@@ -2,7 +2,6 @@
 
 import json
 import os
-from typing import TypeVar
 
 from config_guardian_client import models
 from config_guardian_client.api.audit import verify_audit
@@ -25,11 +24,10 @@ from config_guardian_client.api.rollouts import finish_rollout, start_rollout
 from config_guardian_client.api.schemas import create_schema
 from connection import connect
 
-Result = TypeVar("Result")
 client = connect(os.environ["CG_URL"], os.environ["CG_TOKEN"])
 
 
-def ok(result: Result | models.ProblemDto) -> Result:
+def ok[Result](result: Result | models.ProblemDto) -> Result:
     if isinstance(result, models.ProblemDto):
         raise RuntimeError(result.to_dict())
     return result
