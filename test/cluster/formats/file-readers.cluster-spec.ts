@@ -5,8 +5,8 @@ import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { readConfigFile, renderConfigFile } from '../../../apps/cli/src/files/file-formats';
 import { flatObjects, propertiesTexts, tomlFiles } from '../../properties/formats/generated-files';
 import { cases } from '../../support/runner/cases';
-import { itUnless } from '../../support/runner/skip-reasons';
-import { compareWithTomllib, readWithJava, withoutJdk, withoutTomllib } from './reference-readers';
+import { itUnless, withoutTools } from '../../support/runner/skip-reasons';
+import { compareWithTomllib, readWithJava, withoutJdk } from './reference-readers';
 
 const sortedFields = (object: JsonObject | null | undefined) =>
   object && Object.entries(object).sort(([a], [b]) => (a < b ? -1 : 1));
@@ -63,7 +63,7 @@ describe('java.util.Properties', () => {
   });
 });
 
-itUnless(withoutTomllib, 'tomllib agrees with the values of read, written and edited TOML files', () => {
+itUnless(withoutTools('python3'), 'tomllib agrees with the values of read, written and edited TOML files', () => {
   const files = fc.sample(tomlFiles, cases(2_000)).flatMap(({ text, changed }) => [
     { text, value: readConfigFile('-', Buffer.from(text), 'toml').value },
     { text: renderConfigFile('toml', changed).toString(), value: changed },

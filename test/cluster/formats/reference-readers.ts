@@ -9,10 +9,6 @@ const succeeds = (program: string, ...args: string[]): boolean =>
 
 export const withoutJdk: SkipReason = succeeds('javac', '-version') ? undefined : 'A JDK is not installed';
 
-export const withoutTomllib: SkipReason = succeeds('python3', '-c', 'import tomllib')
-  ? undefined
-  : 'Python 3.11 or later is not installed';
-
 const options = { encoding: 'utf8', maxBuffer: 2 ** 30 } as const;
 
 /** Reads each file with `java.util.Properties`. Null stands for a file that Java rejects. */
