@@ -27,8 +27,8 @@ func (c *Client) decodeConfig(key, text string, target any) error {
 func decode(text string, target any) error {
 	err := decodeExactly(text, target)
 	// JSON Schema takes 3.0 and 1e3 for integers, but encoding/json does not.
-	var mismatch *json.UnmarshalTypeError
-	if errors.As(err, &mismatch) && strings.HasPrefix(mismatch.Value, "number") {
+	mismatch, isMismatch := errors.AsType[*json.UnmarshalTypeError](err)
+	if isMismatch && strings.HasPrefix(mismatch.Value, "number") {
 		return decodeExactly(stringOrNumber.ReplaceAllStringFunc(text, toPlainInteger), target)
 	}
 	return err

@@ -1,3 +1,3 @@
 module config-guardian.invalid/guardian
 
-go 1.25
+go 1.27

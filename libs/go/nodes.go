@@ -237,8 +237,8 @@ func (p problem) Error() string { return p.message }
 func (p problem) hasNodeStatus(status int) bool { return p.code != "" && p.status == status }
 
 // problemOf returns the zero problem if nothing responded.
-func problemOf(err error) (p problem) {
-	errors.As(err, &p)
+func problemOf(err error) problem {
+	p, _ := errors.AsType[problem](err)
 	return p
 }
 

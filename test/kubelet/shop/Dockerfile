@@ -1,5 +1,5 @@
 # The user's image in the kubelet tests: docker build --tag config-guardian-shop:test test/kubelet/shop
-FROM golang:1.26 AS build
+FROM golang:1.27 AS build
 WORKDIR /src
 COPY . .
 RUN CGO_ENABLED=0 go build -o /shop .

@@ -86,8 +86,7 @@ func find(fields []field, name string) (match field, exists bool) {
 func fieldsOf(target reflect.Type) (fields []field) {
 	structs := []reflect.Type{target}
 	for next := 0; next < len(structs); next++ {
-		for i := range structs[next].NumField() {
-			f := structs[next].Field(i)
+		for f := range structs[next].Fields() {
 			tag := f.Tag.Get("json")
 			name, _, _ := strings.Cut(tag, ",")
 			embedded := embeddedStruct(f)

@@ -74,8 +74,7 @@ func toCompactJSON(text string) (string, error) {
 	if strings.TrimSpace(text) == "" {
 		return "", errors.New("the file is empty. Write {} for no overrides")
 	}
-	var syntax *json.SyntaxError
-	if errors.As(json.Unmarshal([]byte(text), new(json.RawMessage)), &syntax) {
+	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal([]byte(text), new(json.RawMessage))); ok {
 		return "", fmt.Errorf("invalid JSON at or before line %d", 1+strings.Count(text[:syntax.Offset], "\n"))
 	}
 	var compact bytes.Buffer

@@ -1,6 +1,6 @@
 module shop
 
-go 1.25
+go 1.27
 
 require config-guardian.invalid/guardian v0.0.0
 
