@@ -3,13 +3,12 @@
 set -e
 cd libs/java
 classes=../../node_modules/.cache/conformance/java-driver
-annotations=../../node_modules/.cache/conformance/jspecify-1.0.0.jar
+annotations=../../node_modules/.cache/conformance/jspecify-1.0.1.jar
 [ -f $annotations ] ||
-  mvn -q -B dependency:copy -Dartifact=org.jspecify:jspecify:1.0.0 -DoutputDirectory="$(dirname $annotations)" >&2
+  mvn -q -B dependency:copy -Dartifact=org.jspecify:jspecify:1.0.1 -DoutputDirectory="$(dirname $annotations)" >&2
 if [ ! -f $classes/compiled ] || [ -n "$(find src -newer $classes/compiled)" ]; then
   rm -rf $classes
-  # The next run may use these classes with an older JDK.
-  javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 17 -encoding UTF-8 -cp $annotations -d $classes \
+  javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp $annotations -d $classes \
     -sourcepath src/main/java:src/test/java src/test/java/invalid/configguardian/ConformanceDriver.java >&2
   touch $classes/compiled
 fi

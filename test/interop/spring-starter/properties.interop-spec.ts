@@ -276,8 +276,6 @@ describeUnless(withoutTools('flock', 'mvn'), 'the Spring Boot starter', () => {
     const count = async (): Promise<{ threads: number; sockets: number }> => {
       await eventually("the SDK's threads have ended", async (seen) => {
         await wait(1_000);
-        // The HTTP client of Java 17 has no close method, and ends its threads only when it is collected.
-        await launcher.send('collect-garbage');
         return !/^(config-guardian|HttpClient)-/m.test(seen(await launcher.send('threads')));
       });
       const folder = `/proc/${launcher.program.pid}`;

@@ -14,10 +14,7 @@ import { describeUnless, withoutTools } from '../../support/runner/skip-reasons'
 /** The first build downloads Spring Boot and Maven's plugins. */
 const buildTimeoutMs = 15 * 60_000;
 
-/**
- * Maven 3.8 does not lock its local repository, and the SDK's own tests use the default one at the same time. A separate
- * one also keeps this build of the starter out of the developer's repository.
- */
+/** A separate repository keeps this build of the starter out of the developer's one. */
 const mavenRepository = join(cache, 'maven-repository');
 
 describeUnless(

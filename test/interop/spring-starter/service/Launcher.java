@@ -55,9 +55,6 @@ public class Launcher {
       case "/close":
         contexts.remove(arguments[0]).close();
         return "";
-      case "/collect-garbage":
-        System.gc();
-        return "";
       case "/threads":
         return Thread.getAllStackTraces().keySet().stream().map(Thread::getName).collect(Collectors.joining("\n"));
       default:

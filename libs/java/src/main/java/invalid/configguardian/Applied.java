@@ -75,13 +75,12 @@ final class Applied {
     all.putAll(handlerFailures);
     return all.entrySet().stream()
         .skip(Math.max(0, all.size() - MAX_FAILURES))
-        .map(
-            failure ->
-                Map.of(
-                    "key",
-                    failure.getKey(),
-                    "kind",
-                    failure.getValue().name().toLowerCase(Locale.ROOT)))
+        .map(failure ->
+            Map.of(
+                "key",
+                failure.getKey(),
+                "kind",
+                failure.getValue().name().toLowerCase(Locale.ROOT)))
         .toList();
   }
 }

@@ -162,11 +162,9 @@ final class Attachment {
     // The handler may still run a candidate that was withdrawn.
     if (hasCrashed || !changedKeys.stream().allMatch(key -> isRunning(key, lastGood))) {
       tryToApply(withLastGood(heldBack), changedKeys)
-          .ifPresent(
-              last ->
-                  log.warn(
-                      "Cannot return to the last good values. Restart the service. "
-                          + last.reason()));
+          .ifPresent(last ->
+              log.warn(
+                  "Cannot return to the last good values. Restart the service. " + last.reason()));
     }
   }
 
@@ -241,6 +239,6 @@ final class Attachment {
   }
 
   private static void putOrRemove(Map<String, String> texts, String key, String text) {
-    texts.compute(key, (unused, previous) -> text);
+    texts.compute(key, (_, previous) -> text);
   }
 }

@@ -47,16 +47,15 @@ final class Background {
   /** Returns a future that is complete once the task has ended in any way. */
   CompletableFuture<Void> submit(Task task) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    execute(
-        () -> {
-          try {
-            task.run();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          } finally {
-            ended.complete(null);
-          }
-        });
+    execute(() -> {
+      try {
+        task.run();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } finally {
+        ended.complete(null);
+      }
+    });
     return ended;
   }
 

@@ -91,11 +91,10 @@ final class Binding<T> implements Live<T> {
   @Override
   public Subscription onChange(Listener<? super T> listener) {
     Registration registration = new Registration(Objects.requireNonNull(listener));
-    store.update(
-        () -> {
-          registrations.add(registration);
-          usage.listenerCount.incrementAndGet();
-        });
+    store.update(() -> {
+      registrations.add(registration);
+      usage.listenerCount.incrementAndGet();
+    });
     return registration;
   }
 

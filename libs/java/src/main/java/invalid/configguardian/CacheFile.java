@@ -188,10 +188,7 @@ final class CacheFile {
   private void replaceFile(String text) throws IOException {
     String suffix = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 12);
     Path temporary = path.resolveSibling(path.getFileName() + "." + suffix + ".new");
-    // Java 17 refuses to create a directory whose path is a symbolic link to one.
-    if (!Files.isDirectory(temporary.getParent())) {
-      Files.createDirectories(temporary.getParent());
-    }
+    Files.createDirectories(temporary.getParent());
     ignoreInGit(temporary.getParent());
     createPrivateFile(temporary);
     try {

@@ -29,7 +29,7 @@ interface Clock {
     CountDownLatch done = new CountDownLatch(timeoutMs > 0 ? 1 : 0);
     Timer timer = schedule(timeoutMs, done::countDown);
     try {
-      var unused = future.whenComplete((result, failure) -> done.countDown());
+      var _ = future.whenComplete((result, failure) -> done.countDown());
       done.await();
     } finally {
       timer.cancel();

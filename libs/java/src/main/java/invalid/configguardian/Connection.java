@@ -122,7 +122,7 @@ final class Connection {
     if (turns.isPresent() && restarter.isEmpty()) {
       background.every(READINESS_INTERVAL_MS, () -> checkReadiness(service));
       restarter = Optional.of(new Restarter(session, turns.get(), startedWith, service));
-      var unused = background.submit(restarter.get()::run);
+      var _ = background.submit(restarter.get()::run);
     }
   }
 
@@ -226,6 +226,6 @@ final class Connection {
     reporters.window().leave();
     reporters.rollouts().offered().forEach(TrialReporter::pause);
     store.close();
-    session.transport.release();
+    session.transport.close();
   }
 }

@@ -153,14 +153,13 @@ final class Dispatcher {
 
   private synchronized void enqueue(Runnable task) {
     unfinishedTasks++;
-    executor.execute(
-        () -> {
-          try {
-            task.run();
-          } finally {
-            finishTask();
-          }
-        });
+    executor.execute(() -> {
+      try {
+        task.run();
+      } finally {
+        finishTask();
+      }
+    });
   }
 
   private synchronized void finishTask() {
@@ -205,14 +204,13 @@ final class Dispatcher {
   void blame(String key, Values values, String problem) {
     log.warn("A listener of " + key + " failed. " + problem);
     Trial trial = values.trial(key);
-    store.update(
-        () -> {
-          Values current = store.values();
-          if (trial != null && trial.equals(current.trial(key))) {
-            trial.reject(key + ": A listener failed. " + problem);
-          } else if (trial == null || values.text(key).equals(current.publishedText(key))) {
-            store.applied.fail(key, Applied.Failure.LISTENER);
-          }
-        });
+    store.update(() -> {
+      Values current = store.values();
+      if (trial != null && trial.equals(current.trial(key))) {
+        trial.reject(key + ": A listener failed. " + problem);
+      } else if (trial == null || values.text(key).equals(current.publishedText(key))) {
+        store.applied.fail(key, Applied.Failure.LISTENER);
+      }
+    });
   }
 }

@@ -74,7 +74,7 @@ final class Exchange extends InputStream {
     // Responses arrive as events, because the future needs the common pool, which may be busy.
     CompletableFuture<?> result = client.sendAsync(request, exchange::receiveHead);
     exchange.pending = result;
-    var unused = result.whenComplete((response, failure) -> exchange.receiveResult(failure));
+    var _ = result.whenComplete((response, failure) -> exchange.receiveResult(failure));
     try {
       exchange.awaitEvent(limits.headersTimeoutMs());
       return exchange;
@@ -122,26 +122,21 @@ final class Exchange extends InputStream {
   @Override
   public void close() {
     if (!isReceived) {
-      // Canceling the subscription would close it too, but Java 17 then counts the request as
-      // pending forever, and never ends the HTTP client's threads and idle connections.
       pending.cancel(true);
     }
   }
 
   private void awaitEvent(long maxWaitMs) throws IOException {
-    long timeoutMs = Math.max(0, Math.min(maxWaitMs, limits.deadlineMs() - clock.nowMs()));
-    Event event = take(timeoutMs);
-    if (event instanceof Head head) {
-      response = head.response();
-    } else if (event instanceof Data data) {
-      data.buffers().stream().filter(ByteBuffer::hasRemaining).forEach(unread::add);
-      subscription.join().request(1);
-    } else if (event instanceof End) {
-      isAtEnd = true;
-    } else if (event instanceof Failure failure) {
-      throw new IOException(failure.cause());
-    } else {
-      throw new SilenceException(timeoutMs);
+    long timeoutMs = Math.clamp(limits.deadlineMs() - clock.nowMs(), 0, maxWaitMs);
+    switch (take(timeoutMs)) {
+      case Head head -> response = head.response();
+      case Data data -> {
+        data.buffers().stream().filter(ByteBuffer::hasRemaining).forEach(unread::add);
+        subscription.join().request(1);
+      }
+      case End _ -> isAtEnd = true;
+      case Failure failure -> throw new IOException(failure.cause());
+      case Timeout _ -> throw new SilenceException(timeoutMs);
     }
   }
 

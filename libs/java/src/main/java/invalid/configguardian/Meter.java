@@ -167,7 +167,7 @@ final class Meter {
   private Outcome findOutcome(String name) {
     synchronized (this) {
       if (outcomes.containsKey(name) || (outcomes.size() < MAX_OUTCOMES && isOutcomeName(name))) {
-        return outcomes.computeIfAbsent(name, unused -> new Outcome());
+        return outcomes.computeIfAbsent(name, _ -> new Outcome());
       }
     }
     String rule =

@@ -79,20 +79,18 @@ final class Overrides {
   /** Validates the patches against the first values, and logs what they change. */
   void check(Values values, Log log) {
     List<String> paths = new ArrayList<>();
-    patches.forEach(
-        (key, patch) -> {
-          Config config = values.config(key);
-          if (config == null) {
-            log.warn(file + " overrides " + key + ", but no such config is loaded.");
-            return;
-          }
-          Json value = Json.parse(config.original());
-          if (!fits(patch, value)) {
-            throw invalid(
-                file, key + " is not an object, so give its whole value instead of fields");
-          }
-          describe(key, patch, value, paths);
-        });
+    patches.forEach((key, patch) -> {
+      Config config = values.config(key);
+      if (config == null) {
+        log.warn(file + " overrides " + key + ", but no such config is loaded.");
+        return;
+      }
+      Json value = Json.parse(config.original());
+      if (!fits(patch, value)) {
+        throw invalid(file, key + " is not an object, so give its whole value instead of fields");
+      }
+      describe(key, patch, value, paths);
+    });
     if (this != NONE) {
       log.warn("Using the local overrides in " + file + ": " + String.join(", ", paths));
     }

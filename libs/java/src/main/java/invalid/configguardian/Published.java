@@ -55,10 +55,9 @@ record Published(
   boolean hasContentsOf(Listing listing) {
     return listing.items().size() == configs.size()
         && listing.items().stream()
-            .allMatch(
-                item ->
-                    configs.containsKey(item.key())
-                        && configs.get(item.key()).original().equals(item.content()));
+            .allMatch(item ->
+                configs.containsKey(item.key())
+                    && configs.get(item.key()).original().equals(item.content()));
   }
 
   Published changedTo(Map<String, Config> changed, long changeIndex) {

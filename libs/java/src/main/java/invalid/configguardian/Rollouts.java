@@ -113,15 +113,12 @@ final class Rollouts {
   private TrialReporter findOrCreateReporter(Rollout rollout, List<TrialReporter> previous) {
     TrialReporter reporter =
         Stream.concat(previous.stream(), ended.stream())
-            .filter(
-                known ->
-                    known.trial.rolloutId.equals(rollout.id())
-                        && known.trial.attempt == rollout.attempt())
+            .filter(known ->
+                known.trial.rolloutId.equals(rollout.id())
+                    && known.trial.attempt == rollout.attempt())
             .findFirst()
-            .orElseGet(
-                () ->
-                    new TrialReporter(
-                        session, rollout, rollout.periods().map(this::startCounting)));
+            .orElseGet(() ->
+                new TrialReporter(session, rollout, rollout.periods().map(this::startCounting)));
     reporter.update(rollout);
     return reporter;
   }

@@ -60,9 +60,8 @@ record Sample(
     }
     if (!outcomes.isEmpty()) {
       Map<String, Object> byName = new TreeMap<>();
-      outcomes.forEach(
-          (name, count) ->
-              byName.put(name, count.since(first.outcomes.getOrDefault(name, Count.ZERO))));
+      outcomes.forEach((name, count) ->
+          byName.put(name, count.since(first.outcomes.getOrDefault(name, Count.ZERO))));
       period.put("outcomes", byName);
     }
     return Json.from(period);

@@ -87,10 +87,8 @@ final class Settings {
     }
     return path(options.apiKeyFile, "CG_API_KEY_FILE")
         .map(file -> Credentials.ofFile(file, log))
-        .orElseThrow(
-            () ->
-                invalidOption(
-                    "Set CG_API_KEY, CG_API_KEY_FILE, or the option apiKey or apiKeyFile."));
+        .orElseThrow(() ->
+            invalidOption("Set CG_API_KEY, CG_API_KEY_FILE, or the option apiKey or apiKeyFile."));
   }
 
   Transport newTransport(Clock clock) {

@@ -184,11 +184,10 @@ final class Store {
 
   /** Applies one log entry, unless the values already include it. */
   void applyChanges(long index, List<Item> items) {
-    updatePublished(
-        published ->
-            index <= published.index()
-                ? published
-                : published.changedTo(withItems(published.configs(), items), index));
+    updatePublished(published ->
+        index <= published.index()
+            ? published
+            : published.changedTo(withItems(published.configs(), items), index));
   }
 
   void updatePublished(UnaryOperator<Published> change) {
@@ -197,11 +196,10 @@ final class Store {
 
   /** Replaces all offers. */
   void offer(long index, List<Offer> newOffers) {
-    update(
-        () -> {
-          offers = newOffers;
-          nextPublished = nextPublished.advancedTo(index);
-        });
+    update(() -> {
+      offers = newOffers;
+      nextPublished = nextPublished.advancedTo(index);
+    });
   }
 
   /** Withdraws the candidates of trials that have ended. */

@@ -3,7 +3,6 @@ package invalid.configguardian;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
@@ -33,20 +31,20 @@ final class Transport {
       }
       return usesDefaultContext ? SSLContext.getDefault() : tls.get().toContext();
     }
-  }
 
-  /**
-   * An HTTP client of Java 17 cannot be closed, and keeps its threads until it is collected. All
-   * connections of the process share their clients, so that reopening one adds no thread.
-   */
-  private static final Map<Route, WeakReference<HttpClient>> SHARED_CLIENTS = new HashMap<>();
+    boolean replaces(Route other) {
+      return tls.isPresent() && other.tls.isPresent() && proxy.equals(other.proxy);
+    }
+  }
 
   private final Tls.PemFiles pemFiles;
   private final Clock clock;
   private final Map<String, Optional<URI>> proxyByNode = new HashMap<>();
 
-  /** These references keep the shared clients from being collected between requests. */
-  private final Map<String, HttpClient> clientByNode = new ConcurrentHashMap<>();
+  /** Nodes with the same route share a client. */
+  private final Map<Route, HttpClient> clientByRoute = new HashMap<>();
+
+  private boolean isClosed;
 
   /**
    * The JVM creates its default TLS context only once, so using it would freeze a trust store that
@@ -62,8 +60,9 @@ final class Transport {
     for (String node : nodes) {
       proxyByNode.put(node, proxies.find(URI.create(node)));
       try {
-        clientByNode.put(node, findClient(node));
+        findClient(node);
       } catch (IOException e) {
+        close();
         throw GuardianException.invalidOption(e.getMessage() + ".");
       }
     }
@@ -90,19 +89,17 @@ final class Transport {
 
   private Exchange start(String node, HttpRequest request, Exchange.Limits limits)
       throws IOException {
-    HttpClient client = findClient(node);
-    // A request that races with release() must not keep the client alive.
-    clientByNode.replace(node, client);
-    return Exchange.start(client, request, limits, clock);
+    return Exchange.start(findClient(node), request, limits, clock);
   }
 
   private static boolean isTlsFailure(Throwable failure) {
     return failure instanceof SSLException || (failure != null && isTlsFailure(failure.getCause()));
   }
 
-  /** Lets the JVM end the threads and idle connections that no other client uses. */
-  void release() {
-    clientByNode.clear();
+  /** Ends all threads and connections. Unlike {@link HttpClient#close}, it does not block. */
+  synchronized void close() {
+    isClosed = true;
+    clientByRoute.values().forEach(HttpClient::shutdownNow);
   }
 
   private HttpClient findClient(String node) throws IOException {
@@ -113,7 +110,7 @@ final class Transport {
     try {
       Optional<Tls> tls =
           node.startsWith("https:") ? Optional.of(pemFiles.read()) : Optional.empty();
-      return sharedClient(
+      return clientFor(
           new Route(tls, usesDefaultContext && tls.filter(Tls::isEmpty).isPresent(), proxy));
     } catch (GeneralSecurityException | IOException e) {
       String problem = e instanceof IOException ? e.toString() : e.getMessage();
@@ -121,14 +118,18 @@ final class Transport {
     }
   }
 
-  private static synchronized HttpClient sharedClient(Route route)
+  private synchronized HttpClient clientFor(Route route)
       throws GeneralSecurityException, IOException {
-    SHARED_CLIENTS.values().removeIf(reference -> reference.refersTo(null));
-    WeakReference<HttpClient> shared = SHARED_CLIENTS.get(route);
-    HttpClient client = shared == null ? null : shared.get();
+    HttpClient client = clientByRoute.get(route);
     if (client == null) {
       client = createClient(route);
-      SHARED_CLIENTS.put(route, new WeakReference<>(client));
+      // Requests may still use a client with earlier TLS settings. It ends when it is collected.
+      clientByRoute.keySet().removeIf(route::replaces);
+      clientByRoute.put(route, client);
+    }
+    if (isClosed) {
+      // A request that races with close() fails, and leaves no thread behind.
+      client.shutdownNow();
     }
     return client;
   }

@@ -159,9 +159,8 @@ final class TrialReporter {
     // The unread keys are the pending configs, whose new values the service uses only after a
     // restart. A minimum age of 0 includes those that have only just become pending.
     Session.putUnlessEmpty(report, "unreadKeys", session.unreadKeys(keys, 0));
-    counters.ifPresent(
-        work ->
-            report.put("counters", Map.of("before", work.before(), "since", work.since().get())));
+    counters.ifPresent(work ->
+        report.put("counters", Map.of("before", work.before(), "since", work.since().get())));
     return report;
   }
 }

@@ -113,11 +113,10 @@ final class TurnRequests {
     Map<String, Object> report = describe(startedWith);
     report.putAll(result);
     report.put("serviceUptimeMs", session.uptimeMs());
-    onNextNode(
-        node -> {
-          session.nodes.post(node, "/v1/watch/turns/results", report, RESULT_TIMEOUT_MS);
-          return node;
-        });
+    onNextNode(node -> {
+      session.nodes.post(node, "/v1/watch/turns/results", report, RESULT_TIMEOUT_MS);
+      return node;
+    });
   }
 
   private interface Request<T> {

@@ -84,7 +84,7 @@ final class Usages {
   }
 
   Usage of(String key) {
-    return byKey.computeIfAbsent(key, unused -> new Usage());
+    return byKey.computeIfAbsent(key, _ -> new Usage());
   }
 
   void noteRead(String key, Reading reading) {
@@ -149,7 +149,7 @@ final class Usages {
     List<String> pendingKeys = new ArrayList<>();
     for (String key : keys) {
       Optional<Pending> pending = findPending(key, state, nowMs);
-      pendingByKey.compute(key, (unused, previous) -> pending.orElse(null));
+      pendingByKey.compute(key, (_, previous) -> pending.orElse(null));
       if (pending.isPresent() && Math.max(0, nowMs - pending.get().sinceMs()) >= minAgeMs) {
         pendingKeys.add(key);
       }

@@ -106,7 +106,7 @@ final class Watcher {
     etag = Optional.empty();
     keylessNodeInRound = Optional.empty();
     nodesRejectingKey.clear();
-    var unused = defaultsCheck.checkPermitted();
+    var _ = defaultsCheck.checkPermitted();
   }
 
   private long poll() throws NodeException {
@@ -122,7 +122,7 @@ final class Watcher {
           published -> published.advancedTo(read.index()).confirmedAt(read.currentAtMs()));
       reporters.applied().request();
     }
-    var unused = defaultsCheck.checkPermitted();
+    var _ = defaultsCheck.checkPermitted();
     if (hasPolled) {
       warnOncePerOutage(
           "Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead.");

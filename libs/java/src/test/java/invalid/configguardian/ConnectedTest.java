@@ -31,17 +31,16 @@ abstract class ConnectedTest {
 
   Guardian connect(Consumer<Options> configure) {
     Guardian client =
-        Guardian.connect(
-            options -> {
-              options
-                  .urls(node.url())
-                  .apiKey(FakeNode.API_KEY)
-                  .app("shop")
-                  .logger(logger)
-                  .variables(name -> null);
-              options.clock = clock;
-              configure.accept(options);
-            });
+        Guardian.connect(options -> {
+          options
+              .urls(node.url())
+              .apiKey(FakeNode.API_KEY)
+              .app("shop")
+              .logger(logger)
+              .variables(name -> null);
+          options.clock = clock;
+          configure.accept(options);
+        });
     clients.add(client);
     return client;
   }
@@ -55,18 +54,17 @@ abstract class ConnectedTest {
 
   /** Does the same while the clock advances. */
   void advanceUntilReported(String route, String field, String json) {
-    eventually(
-        () -> {
-          passSecond();
-          assertReport(route, field, json);
-        });
+    eventually(() -> {
+      passSecond();
+      assertReport(route, field, json);
+    });
   }
 
   /** Advances the clock, and waits for the last client, so that its stream never looks silent. */
   void passSecond() {
     clock.advance(1000);
     long index = node.publish(Map.of());
-    Guardian client = clients.get(clients.size() - 1);
+    Guardian client = clients.getLast();
     eventually(() -> assertThat(client.status().index()).isEqualTo(index));
   }
 

@@ -24,14 +24,13 @@ class ConnectionTest extends ConnectedTest {
     record Pair(long first, long second) {}
     node.publish(Map.of("a", "[0,0]", "b", "0"));
     Guardian client =
-        Guardian.connect(
-            options ->
-                options
-                    .urls(node.url())
-                    .apiKey(FakeNode.API_KEY)
-                    .app("shop")
-                    .defaultValue("a", "[-1,-1]")
-                    .defaultValue("b", "-1"));
+        Guardian.connect(options ->
+            options
+                .urls(node.url())
+                .apiKey(FakeNode.API_KEY)
+                .app("shop")
+                .defaultValue("a", "[-1,-1]")
+                .defaultValue("b", "-1"));
     Live<Pair> a =
         client.bind(
             "a",
@@ -76,19 +75,17 @@ class ConnectionTest extends ConnectedTest {
     client.bind("a", Integer::valueOf);
     client
         .bind("b", json -> json)
-        .onChange(
-            (before, after) -> {
-              if (after.equals(SECRET)) {
-                throw new IllegalStateException("Cannot connect with " + after);
-              }
-            });
+        .onChange((before, after) -> {
+          if (after.equals(SECRET)) {
+            throw new IllegalStateException("Cannot connect with " + after);
+          }
+        });
 
     for (String key : List.of("a", "b")) {
       node.offer(Map.of(key, SECRET));
-      eventually(
-          () ->
-              assertThat(node.lastReport("health").get("reason").toString())
-                  .startsWith("\"" + key + ": "));
+      eventually(() ->
+          assertThat(node.lastReport("health").get("reason").toString())
+              .startsWith("\"" + key + ": "));
     }
     node.withdraw();
     publish(Map.of("a", SECRET, "b", SECRET));
@@ -117,11 +114,10 @@ class ConnectionTest extends ConnectedTest {
     CountDownLatch released = new CountDownLatch(1);
     AtomicBoolean isCalled = new AtomicBoolean();
     Live<String> a = client.bind("a", json -> json);
-    a.onChange(
-        (before, after) -> {
-          isCalled.set(true);
-          released.await();
-        });
+    a.onChange((before, after) -> {
+      isCalled.set(true);
+      released.await();
+    });
     node.offer(Map.of("a", "2"));
     eventually(() -> assertThat(isCalled).isTrue());
 

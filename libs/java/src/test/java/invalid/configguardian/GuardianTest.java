@@ -134,31 +134,23 @@ class GuardianTest {
       node.setSilent(true);
       ManualClock clock = new ManualClock();
       CompletableFuture<Guardian> connecting =
-          CompletableFuture.supplyAsync(
-              () ->
-                  Guardian.connect(
-                      options -> {
-                        options
-                            .urls(node.url())
-                            .apiKey(FakeNode.API_KEY)
-                            .app("shop")
-                            .optional(true);
-                        options.logger(new RecordingLogger()).clock = clock;
-                      }));
-      eventually(
-          () -> {
-            clock.advance(1000);
-            assertThat(connecting).isDone();
-          });
+          CompletableFuture.supplyAsync(() ->
+              Guardian.connect(options -> {
+                options.urls(node.url()).apiKey(FakeNode.API_KEY).app("shop").optional(true);
+                options.logger(new RecordingLogger()).clock = clock;
+              }));
+      eventually(() -> {
+        clock.advance(1000);
+        assertThat(connecting).isDone();
+      });
       Guardian client = connecting.join();
       assertThat(client.status().source()).isEqualTo(Source.DEFAULTS);
 
       node.setSilent(false);
-      eventually(
-          () -> {
-            clock.advance(1000);
-            assertThat(client.integration().snapshot().texts()).containsEntry("port", "80");
-          });
+      eventually(() -> {
+        clock.advance(1000);
+        assertThat(client.integration().snapshot().texts()).containsEntry("port", "80");
+      });
       client.abort();
     }
   }

@@ -38,12 +38,11 @@ class HostTest extends ConnectedTest {
       System.clearProperty("jdk.httpclient.allowRestrictedHeaders");
     }
 
-    eventually(
-        () ->
-            assertThat(logger.messages())
-                .singleElement()
-                .asString()
-                .endsWith("-Djdk.httpclient.allowRestrictedHeaders=host"));
+    eventually(() ->
+        assertThat(logger.messages())
+            .singleElement()
+            .asString()
+            .endsWith("-Djdk.httpclient.allowRestrictedHeaders=host"));
   }
 
   @Test
@@ -80,15 +79,14 @@ class HostTest extends ConnectedTest {
   }
 
   private static void connectTo(String url) {
-    Guardian.connect(
-            options ->
-                options
-                    .urls(url)
-                    .apiKey(FakeNode.API_KEY)
-                    .app("shop")
-                    .rollouts(false)
-                    .waitFor(Duration.ofMinutes(1))
-                    .variables(name -> null))
+    Guardian.connect(options ->
+            options
+                .urls(url)
+                .apiKey(FakeNode.API_KEY)
+                .app("shop")
+                .rollouts(false)
+                .waitFor(Duration.ofMinutes(1))
+                .variables(name -> null))
         .abort();
   }
 
@@ -110,8 +108,9 @@ class HostTest extends ConnectedTest {
   /** The node has a self-signed certificate, and responds to everything with an empty project. */
   private HttpsServer startHttpsNode(String name) throws Exception {
     String options =
-        "-genkeypair -keyalg EC -dname CN=%s -ext SAN=ip:127.0.0.1 -keystore %s.p12 -storepass %s";
-    runJdkTool("keytool", List.of(options.formatted(name, name, PASSWORD).split(" ", -1)));
+        "-genkeypair -keyalg EC -dname CN=%s -ext SAN=ip:127.0.0.1 -keystore %s.p12 -storepass %s"
+            .formatted(name, name, PASSWORD);
+    runJdkTool("keytool", List.of(options.split(" ", -1)));
     HttpsServer server =
         HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(contextOf(folder.resolve(name + ".p12"))));

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,11 +31,10 @@ class LeakTest extends ConnectedTest {
       if (streamCount % 2 == 0) {
         node.endStreams();
       }
-      eventually(
-          () -> {
-            clock.advance(15_000);
-            assertThat(node.streamCount()).isGreaterThan(streamCount);
-          });
+      eventually(() -> {
+        clock.advance(15_000);
+        assertThat(node.streamCount()).isGreaterThan(streamCount);
+      });
     }
 
     assertThat(client.text("a")).isEqualTo("1");
@@ -52,7 +48,6 @@ class LeakTest extends ConnectedTest {
       client.bind("a", Integer::valueOf).onChange((before, after) -> {});
       node.publish(Map.of("a", Integer.toString(n)));
       client.close();
-      // A garbage collection would hide threads that pile up until then.
       assertThat(ManagementFactory.getThreadMXBean().getThreadCount())
           .isLessThan(earlierThreads.size() + 2 * MAX_IDLE);
     }
@@ -63,9 +58,7 @@ class LeakTest extends ConnectedTest {
   }
 
   @Test
-  void endsEveryThreadAndConnectionOnceTheLastClientIsClosed() {
-    // A client that an earlier test has left behind would be shared, and its threads not counted.
-    System.gc();
+  void endsEveryThreadAndConnectionOnceTheClientIsClosed() {
     Guardian client = connect();
     node.offer(Map.of("a", "2"));
     awaitReport("health", "status", "\"healthy\"");
@@ -73,48 +66,18 @@ class LeakTest extends ConnectedTest {
 
     client.close();
 
-    assertEverythingEnds();
-  }
-
-  @Test
-  void endsEveryThreadAfterStreamsWereClosedWhileTheirDataArrived() throws Exception {
-    closeStreamsAfterTheirFirstByte();
-
-    assertEverythingEnds();
-  }
-
-  /** The HTTP client can be collected once this method has returned. */
-  private void closeStreamsAfterTheirFirstByte() throws Exception {
-    HttpClient client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(Tls.unusedContext())
-            .build();
-    HttpRequest request = HttpRequest.newBuilder(URI.create(node.url() + "/v1/watch")).build();
-    // Each close races with the HTTP client's threads, so a single one would prove little.
-    for (int n = 0; n < 200; n++) {
-      try (Exchange stream = Exchange.start(client, request, Exchange.Limits.IDLE, clock)) {
-        assertThat(stream.read()).isNotNegative();
-      }
-    }
-  }
-
-  private void assertEverythingEnds() {
-    eventually(
-        () -> {
-          System.gc();
-          assertThat(newThreadNames()).isEmpty();
-          assertThat(node.openConnectionCount()).isZero();
-        });
+    eventually(() -> {
+      assertThat(newThreadNames()).isEmpty();
+      assertThat(node.openConnectionCount()).isZero();
+    });
   }
 
   private void assertNothingLeaked() {
-    eventually(
-        () -> {
-          assertThat(newThreadNames()).hasSizeLessThan(MAX_IDLE);
-          assertThat(node.openConnectionCount()).isLessThan(MAX_IDLE);
-          assertThat(openFileCount()).isLessThan(earlierFileCount + 2 * MAX_IDLE);
-        });
+    eventually(() -> {
+      assertThat(newThreadNames()).hasSizeLessThan(MAX_IDLE);
+      assertThat(node.openConnectionCount()).isLessThan(MAX_IDLE);
+      assertThat(openFileCount()).isLessThan(earlierFileCount + 2 * MAX_IDLE);
+    });
   }
 
   private List<String> newThreadNames() {

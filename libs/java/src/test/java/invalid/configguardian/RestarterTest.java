@@ -91,11 +91,10 @@ class RestarterTest extends ConnectedTest {
   }
 
   private void advanceUntil(Runnable assertions) {
-    eventually(
-        () -> {
-          passSecond();
-          assertions.run();
-        });
+    eventually(() -> {
+      passSecond();
+      assertions.run();
+    });
   }
 
   private void advanceUntilCalls(String... calls) {
@@ -149,7 +148,7 @@ class RestarterTest extends ConnectedTest {
 
     advanceUntilReported("turns/results", "result", "\"healthy\"");
     awaitReport("turns/results", "index", "1");
-    Json candidate = node.lastReport("turns/results").get("candidates").asList().get(0);
+    Json candidate = node.lastReport("turns/results").get("candidates").asList().getFirst();
     assertThat(candidate).isEqualTo(Json.parse("{\"key\":\"a\",\"rollout\":\"r\",\"attempt\":1}"));
   }
 
@@ -177,11 +176,10 @@ class RestarterTest extends ConnectedTest {
     int earlierReports = node.reports("applied").size();
 
     node.endStreams();
-    eventually(
-        () -> {
-          clock.advance(1000);
-          assertThat(node.reports("applied")).hasSizeGreaterThan(earlierReports);
-        });
+    eventually(() -> {
+      clock.advance(1000);
+      assertThat(node.reports("applied")).hasSizeGreaterThan(earlierReports);
+    });
     awaitReport("applied", "unready", "true");
   }
 
@@ -205,11 +203,10 @@ class RestarterTest extends ConnectedTest {
     service.isReady = false;
     // The waiting ask would time out only after 30 s.
     long changedAtMs = clock.nowMs();
-    eventually(
-        () -> {
-          clock.advance(clock.nowMs() - changedAtMs < 10_000 ? 200 : 0);
-          assertThat(node.lastReport("turns").get("unready").isTrue()).isTrue();
-        });
+    eventually(() -> {
+      clock.advance(clock.nowMs() - changedAtMs < 10_000 ? 200 : 0);
+      assertThat(node.lastReport("turns").get("unready").isTrue()).isTrue();
+    });
     awaitReport("applied", "unready", "true");
   }
 
@@ -240,11 +237,10 @@ class RestarterTest extends ConnectedTest {
     // The node responds to neither request, so each has to time out.
     clock.advance(500);
     awaitReport("applied", "leaving", "true");
-    eventually(
-        () -> {
-          clock.advance(1000);
-          assertThat(closing.isAlive()).isFalse();
-        });
+    eventually(() -> {
+      clock.advance(1000);
+      assertThat(closing.isAlive()).isFalse();
+    });
   }
 
   @Test
@@ -317,11 +313,10 @@ class RestarterTest extends ConnectedTest {
     assertThat(service.calls).containsExactly("refuse", "accept");
 
     node.publish(Map.of("a", "1"));
-    advanceUntil(
-        () ->
-            assertThat(node.reports("turns/results"))
-                .extracting(report -> report.get("result").asString())
-                .endsWith("skipped", "skipped"));
+    advanceUntil(() ->
+        assertThat(node.reports("turns/results"))
+            .extracting(report -> report.get("result").asString())
+            .endsWith("skipped", "skipped"));
   }
 
   @Test

@@ -18,22 +18,19 @@ public sealed interface Json {
 
   /** Converts maps with string keys, collections, strings, numbers, booleans and null. */
   static Json from(Object value) {
-    if (value == null) {
-      return new Null();
-    } else if (value instanceof Json json) {
-      return json;
-    } else if (value instanceof String text) {
-      return new Str(text);
-    } else if (value instanceof Boolean flag) {
-      return new Bool(flag);
-    } else if (value instanceof Number number) {
-      return new Num(number.toString());
-    } else if (value instanceof Collection<?> items) {
-      return new Arr(items.stream().map(Json::from).toList());
-    }
-    Map<String, Json> fields = new LinkedHashMap<>();
-    ((Map<?, ?>) value).forEach((name, field) -> fields.put((String) name, from(field)));
-    return new Obj(fields);
+    return switch (value) {
+      case null -> new Null();
+      case Json json -> json;
+      case String text -> new Str(text);
+      case Boolean flag -> new Bool(flag);
+      case Number number -> new Num(number.toString());
+      case Collection<?> items -> new Arr(items.stream().map(Json::from).toList());
+      default -> {
+        Map<String, Json> fields = new LinkedHashMap<>();
+        ((Map<?, ?>) value).forEach((name, field) -> fields.put((String) name, from(field)));
+        yield new Obj(fields);
+      }
+    };
   }
 
   /** Returns a field of this object, or {@link Null} if it is missing. */

@@ -35,7 +35,7 @@ final class BindingFailureAnalyzer implements FailureAnalyzer, Ordered {
       if (cause instanceof PlaceholderResolutionException unresolvable
           && unresolvable.getValues().size() > 1) {
         List<String> values = unresolvable.getValues();
-        String expression = values.get(values.size() - 1);
+        String expression = values.getLast();
         return analysisOf("the value of " + expression + " has an unresolvable placeholder");
       }
     }

@@ -17,7 +17,7 @@ final class BindingFailures {
 
   static String describe(Throwable failure) {
     List<Throwable> causes = causesOf(failure);
-    String problem = causes.get(causes.size() - 1).getClass().getSimpleName();
+    String problem = causes.getLast().getClass().getSimpleName();
     String property = null;
     for (Throwable cause : causes) {
       if (cause instanceof BindValidationException invalid) {

@@ -69,7 +69,7 @@ final class ConfigSelection {
 
   /** Included profiles follow the requested ones, and the members of a group follow the group. */
   private Set<String> expand(List<String> requested) {
-    if (requested.get(0).equals("default") && "false".equals(valueOf(EXPAND_DEFAULT_PROFILE))) {
+    if (requested.getFirst().equals("default") && "false".equals(valueOf(EXPAND_DEFAULT_PROFILE))) {
       return new LinkedHashSet<>(requested);
     }
     Set<String> active = new LinkedHashSet<>();

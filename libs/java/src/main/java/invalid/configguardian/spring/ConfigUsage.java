@@ -75,9 +75,8 @@ final class ConfigUsage {
     List<PropertyBinding> all = bindings.get();
     boolean hasLiveProperty =
         values.propertiesOf(key).keySet().stream()
-            .anyMatch(
-                name ->
-                    !needsRestart(name, all) && all.stream().anyMatch(it -> it.dependsOn(name)));
+            .anyMatch(name ->
+                !needsRestart(name, all) && all.stream().anyMatch(it -> it.dependsOn(name)));
     return hasLiveProperty ? Use.LIVE : Use.STARTUP;
   }
 

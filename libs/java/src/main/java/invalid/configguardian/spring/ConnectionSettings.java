@@ -97,17 +97,16 @@ final class ConnectionSettings {
           "The import guardian: has no node. Set CG_URL, or set cg.url next to the import."
               + " A profile's properties are loaded too late for an import outside that profile.");
     }
-    return Guardian.connect(
-        options -> {
-          options.variables(this::variable).optional(isOptional).logger(new CommonsLogger(log));
-          options.cacheAfterAttach();
-          binder.bind("cg.cache-file", String.class).map(Path::of).ifBound(options::cacheFile);
-          binder.bind("cg.wait", Duration.class).ifBound(options::waitFor);
-          binder.bind("cg.rollouts", Boolean.class).ifBound(options::rollouts);
-          if (values.containsKey("cg.max-unavailable")) {
-            options.restartInTurns(values.get("cg.max-unavailable"), unreadyFor());
-          }
-        });
+    return Guardian.connect(options -> {
+      options.variables(this::variable).optional(isOptional).logger(new CommonsLogger(log));
+      options.cacheAfterAttach();
+      binder.bind("cg.cache-file", String.class).map(Path::of).ifBound(options::cacheFile);
+      binder.bind("cg.wait", Duration.class).ifBound(options::waitFor);
+      binder.bind("cg.rollouts", Boolean.class).ifBound(options::rollouts);
+      if (values.containsKey("cg.max-unavailable")) {
+        options.restartInTurns(values.get("cg.max-unavailable"), unreadyFor());
+      }
+    });
   }
 
   /** Spring's default unit would turn a plain 10 into milliseconds, and so drain nothing. */

@@ -24,8 +24,8 @@ record CountingHttpHandler(HttpHandler next, RequestCounter counter) implements 
     }
     counted.watchStatus(() -> response.isCommitted() ? statusOf(response) : 0);
     return Mono.defer(() -> next.handle(request, response))
-        .doOnSuccess(unused -> counted.end(statusOf(response)))
-        .doOnError(unused -> counted.end(HttpStatus.INTERNAL_SERVER_ERROR.value()))
+        .doOnSuccess(_ -> counted.end(statusOf(response)))
+        .doOnError(_ -> counted.end(HttpStatus.INTERNAL_SERVER_ERROR.value()))
         .doOnCancel(counted::abandon);
   }
 

@@ -63,23 +63,21 @@ final class GuardianLifecycle implements ApplicationListener<ApplicationEvent>, 
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     // The events of child contexts arrive here too.
-    if (event instanceof ApplicationStartedEvent started) {
-      if (started.getApplicationContext() == context) {
-        followChanges();
-      }
-    } else if (event instanceof ApplicationReadyEvent ready) {
-      if (ready.getApplicationContext() == context) {
-        isReady = true;
-      }
-    } else if (event instanceof AvailabilityChangeEvent<?> change) {
+    switch (event) {
+      case ApplicationStartedEvent started when context.equals(started.getApplicationContext()) ->
+          followChanges();
+      case ApplicationReadyEvent ready when context.equals(ready.getApplicationContext()) ->
+          isReady = true;
       // Spring Boot sends this after the last listener of ApplicationReadyEvent has returned.
-      if (isReady && change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
+      case AvailabilityChangeEvent<?> change
+          when isReady && change.getState() == ReadinessState.ACCEPTING_TRAFFIC -> {
         configs.reads().setStartingThread(null);
         RestartableContext service = new RestartableContext(context, program, () -> isClosing);
         configs.guardian().integration().ready(service);
       }
-    } else if (event instanceof ContextClosedEvent closed) {
-      isClosing |= closed.getApplicationContext() == context;
+      case ContextClosedEvent closed when context.equals(closed.getApplicationContext()) ->
+          isClosing = true;
+      default -> {}
     }
   }
 

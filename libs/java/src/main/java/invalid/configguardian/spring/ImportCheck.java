@@ -47,10 +47,11 @@ final class ImportCheck {
           "spring.config.import lists guardian: more than once. " + HOW_TO_LIST_NODES);
     }
     Binder binder = new Binder(localSources, placeholders);
-    ConnectionSettings effective = new ConnectionSettings(binder, imports.get(0));
+    ConnectionSettings effective = new ConnectionSettings(binder, imports.getFirst());
     List<String> ignored = new ArrayList<>(effective.differencesFrom(used));
     // A value with ${random.uuid} differs at every read.
-    ignored.removeAll(effective.differencesFrom(new ConnectionSettings(binder, imports.get(0))));
+    ignored.removeAll(
+        effective.differencesFrom(new ConnectionSettings(binder, imports.getFirst())));
     if (!ignored.isEmpty() && (used.hasUrl() || effective.hasUrl())) {
       throw new IllegalStateException(describeIgnored(ignored));
     }

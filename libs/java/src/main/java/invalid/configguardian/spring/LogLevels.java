@@ -83,13 +83,12 @@ final class LogLevels implements PropertyBinding {
         system.setLogLevel(logger, originals.remove(logger).orElse(null));
       }
     }
-    next.forEach(
-        (logger, level) -> {
-          if (level != levels.get(logger)) {
-            originals.computeIfAbsent(logger, this::configuredLevel);
-            system.setLogLevel(logger, level);
-          }
-        });
+    next.forEach((logger, level) -> {
+      if (level != levels.get(logger)) {
+        originals.computeIfAbsent(logger, this::configuredLevel);
+        system.setLogLevel(logger, level);
+      }
+    });
     levels = next;
   }
 

@@ -125,7 +125,7 @@ final class PropertiesBean implements PropertyBinding {
    * Each injection point has its own view, so that a read through one does not count for another.
    */
   Live<Object> liveFor(InjectionPoint point) {
-    return lives.computeIfAbsent(point, unused -> new LiveProperties(this, reads, startup));
+    return lives.computeIfAbsent(point, _ -> new LiveProperties(this, reads, startup));
   }
 
   boolean hasViews() {

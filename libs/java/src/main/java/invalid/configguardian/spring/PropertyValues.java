@@ -25,12 +25,12 @@ final class PropertyValues {
   }
 
   Map<String, Object> propertiesOf(String key) {
-    return properties.computeIfAbsent(key, unused -> FlatProperties.of(texts.get(key)));
+    return properties.computeIfAbsent(key, _ -> FlatProperties.of(texts.get(key)));
   }
 
   /** Spring Boot asks for the names at every lookup, so the array is shared. */
   String[] namesOf(String key) {
-    return names.computeIfAbsent(key, unused -> propertiesOf(key).keySet().toArray(String[]::new));
+    return names.computeIfAbsent(key, _ -> propertiesOf(key).keySet().toArray(String[]::new));
   }
 
   List<String> changedKeys(PropertyValues next, Collection<String> keys) {

@@ -15,6 +15,7 @@ record ProxyPostProcessor(
     ConfigurableListableBeanFactory beanFactory, BindingCollector collector, boolean isEnabled)
     implements BeanPostProcessor {
   @Override
+  @SuppressWarnings("ReferenceEquality") // A copy of the bean may be equal to it.
   public Object postProcessAfterInitialization(Object bean, String beanName) {
     PropertiesBean properties = collector.propertiesBeanInCreation(beanName);
     if (properties == null || !properties.properties().type().isInstance(bean)) {

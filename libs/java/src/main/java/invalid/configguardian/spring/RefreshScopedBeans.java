@@ -39,7 +39,7 @@ final class RefreshScopedBeans
   }
 
   void install() {
-    context.addBeanFactoryPostProcessor(unused -> targetNames = findTargetNames());
+    context.addBeanFactoryPostProcessor(_ -> targetNames = findTargetNames());
     context.addApplicationListener(this);
     reads.setScopedReader(this::currentReader);
   }
@@ -77,7 +77,7 @@ final class RefreshScopedBeans
   /** Follows the calls of the scoped proxies from now on. No post-processor ever sees those. */
   @Override
   public void onApplicationEvent(ContextRefreshedEvent event) {
-    if (event.getApplicationContext() != context) {
+    if (!context.equals(event.getApplicationContext())) {
       return;
     }
     // So far, only a call from startup code can have created a bean.

@@ -98,13 +98,12 @@ class CountingTest {
     serve("/", (request, response) -> request.startAsync(request, response))
         .getAsyncContext()
         .complete();
-    assertThatThrownBy(
-            () ->
-                serve(
-                    "/",
-                    (request, response) -> {
-                      throw failure;
-                    }))
+    assertThatThrownBy(() ->
+            serve(
+                "/",
+                (request, response) -> {
+                  throw failure;
+                }))
         .isSameAs(failure);
 
     assertCounts("responses", 4, 1);
@@ -177,12 +176,11 @@ class CountingTest {
           }
         };
     RestTemplate template =
-        new RestTemplate(
-            (uri, method) -> {
-              MockClientHttpRequest request = new MockClientHttpRequest(method, uri);
-              request.setResponse(new MockClientHttpResponse(silentBody, HttpStatus.OK));
-              return request;
-            });
+        new RestTemplate((uri, method) -> {
+          MockClientHttpRequest request = new MockClientHttpRequest(method, uri);
+          request.setResponse(new MockClientHttpResponse(silentBody, HttpStatus.OK));
+          return request;
+        });
     template.setObservationRegistry(registry);
 
     assertThatThrownBy(() -> template.getForObject("/orders", String.class))

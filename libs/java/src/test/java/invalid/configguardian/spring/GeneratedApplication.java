@@ -21,6 +21,7 @@ record GeneratedApplication(int seed, List<GeneratedFeature> features) {
   /** Spring Boot itself looks up {@code trace}. */
   private static final List<String> PREFIXES = List.of("trace", "a", "b", "c", "d", "e");
 
+  @SuppressWarnings("InlineFormatString") // It is too long to be read inside a method.
   private static final String TEMPLATE =
       """
       package seed%d;

@@ -123,7 +123,7 @@ class GeneratedBeansTest {
     }
 
     private void step(TestApplication app) {
-      Map<String, Object> current = acceptedConfigs.get(acceptedConfigs.size() - 1);
+      Map<String, Object> current = acceptedConfigs.getLast();
       switch (random.nextInt(8)) {
         case 0 -> change(app, pick(acceptedConfigs, random));
         case 1 -> change(app, with(edit(current, 2), anyPrefix() + ".size", "many"));

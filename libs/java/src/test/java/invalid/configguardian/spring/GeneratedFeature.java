@@ -218,14 +218,14 @@ record GeneratedFeature(
           default -> "";
         };
     return """
-        @Component("%s")
-        static class Reader implements Supplier<String>%s {
-          private volatile String copy;
-          %s
-          %s
-          public String get() { return %s; }
-        }
-        """
+    @Component("%s")
+    static class Reader implements Supplier<String>%s {
+      private volatile String copy;
+      %s
+      %s
+      public String get() { return %s; }
+    }
+    """
         .formatted(
             readerBeanName(),
             supertype,
@@ -244,12 +244,12 @@ record GeneratedFeature(
             ? "new Holder(it.size, Cipher.decrypt(it.secret), it.hosts, it.retry)"
             : "Cipher.decryptField(it)";
     return """
-        static class Decryptor implements BeanPostProcessor {
-          public Object postProcess%sInitialization(Object bean, String name) {
-            return bean instanceof %s it ? %s : bean;
-          }
-        }
-        """
+    static class Decryptor implements BeanPostProcessor {
+      public Object postProcess%sInitialization(Object bean, String name) {
+        return bean instanceof %s it ? %s : bean;
+      }
+    }
+    """
         .formatted(
             modifier == Modifier.BEFORE_INITIALIZATION ? "Before" : "After", type, decrypted);
   }

@@ -342,13 +342,12 @@ class LivePropertiesTest {
   void restoresThePreviousValuesIfAListenerThrows(CapturedOutput output) {
     List<Integer> seen = new ArrayList<>();
     Live.Subscription subscription =
-        shop.checkout.onChange(
-            (before, after) -> {
-              seen.add(after.items());
-              if (after.items() == 13) {
-                throw new IllegalStateException("Unlucky 987654");
-              }
-            });
+        shop.checkout.onChange((before, after) -> {
+          seen.add(after.items());
+          if (after.items() == 13) {
+            throw new IllegalStateException("Unlucky 987654");
+          }
+        });
     app.set("{'checkout.items': 13, 'retries': 9}");
     subscription.cancel();
 
@@ -363,14 +362,13 @@ class LivePropertiesTest {
     app.set("{'checkout': {'items': 1, 'mirror': 1}}");
     AtomicBoolean isDone = new AtomicBoolean();
     CompletableFuture<Void> reader =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!isDone.get()) {
-                Checkout checkout = shop.checkout.get();
-                assertThat(checkout.items()).isPositive().isEqualTo(checkout.mirror());
-                Thread.onSpinWait();
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!isDone.get()) {
+            Checkout checkout = shop.checkout.get();
+            assertThat(checkout.items()).isPositive().isEqualTo(checkout.mirror());
+            Thread.onSpinWait();
+          }
+        });
     try {
       for (int n = 2; n <= CHANGES; n++) {
         app.set("{'checkout': {'items': %d, 'mirror': %d}}".formatted(n, n));

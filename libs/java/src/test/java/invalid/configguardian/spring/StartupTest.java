@@ -85,10 +85,9 @@ class StartupTest {
 
   @Test
   void failsWithoutAUrlIfTheImportIsRequired() {
-    assertThatThrownBy(
-            () ->
-                TestApplication.application(Application.class)
-                    .run("--spring.config.import=guardian:", "--cg.url="))
+    assertThatThrownBy(() ->
+            TestApplication.application(Application.class)
+                .run("--spring.config.import=guardian:", "--cg.url="))
         .hasMessageContaining("CG_URL");
   }
 
@@ -200,12 +199,7 @@ class StartupTest {
               () -> TestApplication.application(Application.class).run(argumentsFor(node)))
           .isInstanceOf(RuntimeException.class);
 
-      eventually(
-          () -> {
-            // The JDK's HTTP client closes its idle connections only when it is collected.
-            System.gc();
-            assertThat(node.openConnectionCount()).isZero();
-          });
+      eventually(() -> assertThat(node.openConnectionCount()).isZero());
       assertThat(node.reports("applied").toString()).doesNotContain("leaving");
     }
   }

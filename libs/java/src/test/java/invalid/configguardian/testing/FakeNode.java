@@ -60,7 +60,7 @@ public final class FakeNode implements AutoCloseable {
 
   /** Changes configs atomically, and returns the index. A null text deletes its config. */
   public synchronized long publish(Map<String, String> jsonByKey) {
-    jsonByKey.forEach((key, json) -> configs.compute(key, (unused, previous) -> json));
+    jsonByKey.forEach((key, json) -> configs.compute(key, (_, previous) -> json));
     index++;
     broadcast("id: " + index + "\nevent: changes\ndata: " + items(jsonByKey) + "\n\n");
     return index;
@@ -76,7 +76,8 @@ public final class FakeNode implements AutoCloseable {
     rollouts =
         """
         [{"id":"r","attempt":%d,"everyone":true,"cuts":[],"reportMs":200,\
-        "counters":{"warmUpMs":0,"beforeMs":10000},"candidates":%s}]"""
+        "counters":{"warmUpMs":0,"beforeMs":10000},"candidates":%s}]\
+        """
             .formatted(++attempt, items(jsonByKey));
     broadcast(candidatesEvent());
   }
@@ -92,7 +93,8 @@ public final class FakeNode implements AutoCloseable {
     window =
         """
         {"id":%d,"ageMs":0,"change":{"index":%d,"ageMs":0},"keys":%s,"reportMs":200,\
-        "counters":{"warmUpMs":0,"beforeMs":10000,"recentMs":2000}}"""
+        "counters":{"warmUpMs":0,"beforeMs":10000,"recentMs":2000}}\
+        """
             .formatted(++attempt, index, Json.from(List.of(keys)));
     broadcast(healthEvent());
   }
@@ -247,12 +249,11 @@ public final class FakeNode implements AutoCloseable {
 
   private static String items(Map<String, String> jsonByKey) {
     List<Map<String, Object>> items = new ArrayList<>();
-    jsonByKey.forEach(
-        (key, json) ->
-            items.add(
-                json == null
-                    ? Map.of("key", key, "deleted", true)
-                    : Map.of("key", key, "version", 1, "content", Json.parse(json))));
+    jsonByKey.forEach((key, json) ->
+        items.add(
+            json == null
+                ? Map.of("key", key, "deleted", true)
+                : Map.of("key", key, "version", 1, "content", Json.parse(json))));
     return Json.from(items).toString();
   }
 
