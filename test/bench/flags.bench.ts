@@ -71,7 +71,7 @@ async function buildProbes(folder: string): Promise<readonly Probe[]> {
   const pip = 'python3 -m venv venv; venv/bin/pip install --quiet -r requirements.txt';
   const python = await install('python-sdk-bench', pip, resolve('test/bench/python-sdk'));
   execFileSync('go', ['build', '-o', join(folder, 'probe'), './flags'], { cwd: 'test/bench/go-sdk' });
-  const maven = 'mvn -q -B dependency:copy -Dartifact=org.jspecify:jspecify:1.0.0 -DoutputDirectory=.';
+  const maven = 'mvn -q -B dependency:copy -Dartifact=org.jspecify:jspecify:1.0.1 -DoutputDirectory=.';
   const annotations = await install('jspecify', maven);
   const javaPaths = ['-cp', `${annotations}/*`, '-d', folder, '-sourcepath', 'libs/java/src/main/java'];
   execFileSync('javac', [...javaPaths, 'test/bench/flags/Probe.java']);

@@ -11,7 +11,7 @@ import { median, printTable } from './load-run';
 /**
  * Compares what the starter and Spring Cloud Config's client add to the startup of a Spring MVC service, with new JVMs
  * that take turns. Needs Java and Maven.
- * `npm run bench -- spring-starter [--rounds 7 --boot 4.2.0]`
+ * `npm run bench -- spring-starter [--rounds 7 --boot 4.2.1]`
  */
 const { values: options } = parseArgs({
   options: { rounds: { type: 'string', default: '7' }, boot: { type: 'string', default: springVersions[1].boot } },

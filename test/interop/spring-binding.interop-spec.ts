@@ -18,7 +18,7 @@ import { startSpringConfigServer, withoutJava } from './tools/spring-config-serv
 
 jest.setTimeout(15 * 60_000);
 
-const serverVersions = ['4.3.1', '5.1.0'] as const;
+const serverVersions = ['4.3.1', '5.1.1'] as const;
 const [firstCheckout] = serverVersions;
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 

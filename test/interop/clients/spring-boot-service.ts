@@ -6,7 +6,7 @@ import { Program, tryGet } from '../tools/program';
 
 export const springVersions = [
   { boot: '3.5.16', cloud: '2025.0.0' },
-  { boot: '4.2.0', cloud: '2026.0.0' },
+  { boot: '4.2.1', cloud: '2026.0.1' },
 ] as const;
 export type SpringVersion = (typeof springVersions)[number];
 

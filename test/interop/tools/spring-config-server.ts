@@ -11,7 +11,7 @@ export const withoutJava = withoutTools('java', 'javac', 'mvn', 'flock');
 const dependencyVersions = {
   '4.3.0': ['-Dboot=3.5.16', '-Dcloud=2025.0.0'],
   '4.3.1': ['-Dboot=3.5.16', '-Dcloud=2025.0.0'],
-  '5.1.0': ['-Dboot=4.2.0', '-Dcloud=2026.0.0'],
+  '5.1.1': ['-Dboot=4.2.1', '-Dcloud=2026.0.1'],
 } as const;
 
 export interface SpringConfigServerOptions {

@@ -7,7 +7,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot</artifactId>
-      <version>3.4.5</version>
+      <version>4.2.1</version>
     </dependency>
   </dependencies>
 </project>
