@@ -38,7 +38,6 @@ jobs:
             languages,
             services,
             spring,
-            sdks,
             generated,
             kubernetes,
           ]
@@ -51,7 +50,6 @@ jobs:
           - { part: days-4, node: '20.19' }
           - { part: day-mutants, node: '20.19' }
           - { part: real-days, node: '20.19' }
-          - { part: sdks, node: '20.19' }
           - { part: generated, node: '20.19' }
           - { part: kubernetes, node: '20.19' }
     steps:
@@ -63,6 +61,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - uses: actions/setup-python@v5
+        with:
+          python-version: '3.15'
       - uses: actions/setup-go@v5
         with:
           go-version: stable
@@ -70,7 +71,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       # .ci/install and the interop tests get Helm, Consul and other tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
