@@ -15,7 +15,7 @@ interface Outcome {
 }
 
 /** A current release, and an older one whose handling of the preface a wrapped writer can break. */
-const netVersions = ['v0.30.0', 'v0.60.0'];
+const netVersions = ['v0.30.0', 'v0.65.0'];
 const buildTimeoutMs = 10 * 60_000;
 
 async function build(netVersion: string): Promise<string> {
