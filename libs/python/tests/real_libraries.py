@@ -4,6 +4,7 @@ import os
 import signal
 import subprocess
 import sys
+import unittest
 
 from .process_case import EXIT_ON_SIGTERM, ProcessCase
 from .scripted_node import TIMEOUT, ScriptedNode, until
@@ -181,6 +182,7 @@ class RqTest(LibraryCase):
         self.assertEqual(self.node.participants, [])
 
 
+@unittest.skipUnless(os.path.exists(f"{sys.prefix}/bin/uwsgi"), "uWSGI has a separate environment")
 class UwsgiTest(LibraryCase):
     def serve(self, *flags: str) -> subprocess.Popen[str]:
         self.write_module("app", "application = connect().wsgi(lambda *_: []); open(f'loaded-{os.getpid()}', 'w')")
@@ -212,7 +214,8 @@ class DatadogTest(LibraryCase):
             self.env[f"DD_{feature}_ENABLED"] = "false"
 
     def terminate(self, *lines: str) -> int:
-        process = self.start("; ".join([*lines, "print(flush=True)", "time.sleep(600)"]))
+        # If a signal arrives just before a sleep begins, Python runs its handler only after that sleep.
+        process = self.start("\n".join([*lines, "print(flush=True)", "for _ in range(6000): time.sleep(0.1)"]))
         self.wait_for_line(process)
         process.terminate()
         return process.wait(60)
