@@ -51,9 +51,9 @@ describe('an agent with a fallback file', () => {
   let projects: WatchedProjects;
   let onChange: () => void;
 
-  /** `once` shortens the wait for a node to `waitMs`. */
-  async function connect(waitMs: number): Promise<void> {
-    const settings = { app: 'shop', instance: undefined, cacheDir: join(folder, 'cache'), tls: {}, once: true, waitMs };
+  /** `once` shortens the wait for a node to `waitMs`, but such an agent follows no changes. */
+  async function connect(waitMs: number, once = true): Promise<void> {
+    const settings = { app: 'shop', instance: undefined, cacheDir: join(folder, 'cache'), tls: {}, once, waitMs };
     projects = new WatchedProjects({ ...settings, projects: [projectWith(response, node.url)] }, log(), () =>
       onChange(),
     );
@@ -71,7 +71,7 @@ describe('an agent with a fallback file', () => {
 
   it("starts from it during an outage, and takes a node's values even if their index is lower", async () => {
     node.mode = 'stopping';
-    await connect(100);
+    await connect(100, false);
     expect([projects.keys(), projects.get('app')?.text]).toEqual([['app'], '{"id":9223372036854775809}']);
     expect(projects.status).toEqual({ source: 'cache', index: 0, ageMs: Infinity });
     expect(lines).toContainEqual(expect.stringMatching(/^warning: Started with the values in \S+configs.json/));
