@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 # test/image parses this file, and nightly runs every command that does not need a container.
-# Releases pin the digests: --build-arg NODE_IMAGE=node:24-bookworm-slim@sha256:...
-ARG NODE_IMAGE=node:24-bookworm-slim
+# Releases pin the digests: --build-arg NODE_IMAGE=node:26-bookworm-slim@sha256:...
+ARG NODE_IMAGE=node:26-bookworm-slim
 ARG MICROMAMBA_IMAGE=mambaorg/micromamba:2-debian12-slim
 ARG BUSYBOX_IMAGE=busybox:1-musl
 

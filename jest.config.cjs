@@ -39,8 +39,12 @@ const esmOnly = [
   '@exodus',
   'p-queue',
   'p-timeout',
-  'd3-array',
-  'internmap',
+  'cockatiel',
+  'commander',
+  'eventsource-parser',
+  'fast-check',
+  'kubernetes-models',
+  '@kubernetes-models',
 ];
 const shared = {
   // A shared id gives all projects one transform cache.

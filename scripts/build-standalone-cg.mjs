@@ -5,7 +5,6 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,18 +13,16 @@ import { buildPortable } from './build-portable-cg.mjs';
 import { bundleCommandLine } from './bundle-cli.mjs';
 
 /** The same major version as in the container image. */
-const majorVersion = 24;
+const majorVersion = 26;
 /** The `strip` program for each architecture. */
 const stripPrograms = { x64: 'x86_64-linux-gnu-strip', arm64: 'aarch64-linux-gnu-strip' };
-/** A sentinel string in `node` that is flipped to signal the presence of a blob. */
-const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const bundleDirectory = join(root, 'dist', 'apps', 'cli');
 const { values, positionals: requested } = parseArgs({ options: { out: { type: 'string' } }, allowPositionals: true });
 const outputDirectory = values.out ?? join(root, 'dist', 'standalone');
 
-/** Returns the program's stdout. Its stderr is shown only on failure, because postject prints harmless warnings. */
+/** Returns the program's stdout. Its stderr is shown only on failure. */
 function run(program, ...args) {
   try {
     return execFileSync(program, args, {
@@ -72,11 +69,12 @@ function unpackNode(architecture, version, folder) {
   return join(folder, 'package');
 }
 
-function createBlob(node, isNative, folder) {
-  const blob = join(folder, 'note');
+/** Has `hostNode` write `output`, a copy of `executable` that runs cg. */
+function embedBundle(hostNode, { executable, output, isNative }, folder) {
   const settings = {
     main: join(bundleDirectory, 'cg.js'),
-    output: blob,
+    executable,
+    output,
     disableExperimentalSEAWarning: true,
     // The code cache works only on the architecture that generates it.
     useCodeCache: isNative,
@@ -84,19 +82,17 @@ function createBlob(node, isNative, folder) {
     execArgvExtension: 'none',
   };
   writeFileSync(join(folder, 'settings.json'), JSON.stringify(settings));
-  run(node, '--experimental-sea-config', join(folder, 'settings.json'));
-  return blob;
+  run(hostNode, '--build-sea', join(folder, 'settings.json'));
 }
 
 /** Returns the directory with the executable and its licences. */
 function buildStandalone(architecture, hostNode, folder) {
   const contents = join(folder, 'contents');
   mkdirSync(contents);
-  const program = join(contents, 'cg');
-  run(stripPrograms[architecture], '-o', program, join(folder, 'package', 'bin', 'node'));
-  const blob = createBlob(join(hostNode, 'bin', 'node'), architecture === process.arch, folder);
-  const postject = createRequire(import.meta.url).resolve('postject/dist/cli.js');
-  run(process.execPath, postject, program, 'NODE_SEA_BLOB', blob, '--sentinel-fuse', fuse);
+  const executable = join(folder, 'stripped-node');
+  run(stripPrograms[architecture], '-o', executable, join(folder, 'package', 'bin', 'node'));
+  const target = { executable, output: join(contents, 'cg'), isNative: architecture === process.arch };
+  embedBundle(join(hostNode, 'bin', 'node'), target, folder);
   const licences = [
     ['cg', join(bundleDirectory, 'LICENSE')],
     ['Packages in cg', join(bundleDirectory, 'LICENSES.txt')],

@@ -9,7 +9,6 @@ concurrency:
   group: ci-${{ github.event_name == 'pull_request' && github.ref || github.sha }}
   cancel-in-progress: true
 jobs:
-  # Starts on the oldest supported Node. .ci/run installs the newest one for the full test suite.
   gate:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -20,11 +19,11 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: '20.19'
+          node-version: '26'
           cache: npm
       - uses: actions/setup-python@v5
         with:
-          python-version: '3.13'
+          python-version: '3.15'
       - uses: actions/setup-go@v5
         with:
           go-version: stable
@@ -32,7 +31,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       # .ci/install gets Helm and other test tools from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
@@ -47,7 +46,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: '20.19'
+          node-version: '26'
           cache: npm
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/install && npm ci --no-audit --no-fund && npm run test:cluster:short
@@ -91,7 +90,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: '24'
+          node-version: '26'
           cache: npm
       - uses: azure/setup-helm@v4
         with:
@@ -131,5 +130,5 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: '24'
+          node-version: '26'
       - run: npm audit --omit=dev --audit-level=high

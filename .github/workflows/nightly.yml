@@ -41,17 +41,6 @@ jobs:
             generated,
             kubernetes,
           ]
-        node: ['20.19', '24']
-        exclude:
-          - { part: simulators, node: '20.19' }
-          - { part: days-1, node: '20.19' }
-          - { part: days-2, node: '20.19' }
-          - { part: days-3, node: '20.19' }
-          - { part: days-4, node: '20.19' }
-          - { part: day-mutants, node: '20.19' }
-          - { part: real-days, node: '20.19' }
-          - { part: generated, node: '20.19' }
-          - { part: kubernetes, node: '20.19' }
     steps:
       - uses: actions/checkout@v4
         with:
@@ -59,7 +48,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: ${{ matrix.node }}
+          node-version: '26'
           cache: npm
       - uses: actions/setup-python@v5
         with:

@@ -42,7 +42,7 @@ jobs:
       - if: steps.release.outputs.pr
         uses: actions/setup-node@v4
         with:
-          node-version: '24'
+          node-version: '26'
           cache: npm
       - if: steps.release.outputs.pr
         uses: azure/setup-helm@v4
@@ -109,12 +109,12 @@ jobs:
           cache-to: type=gha,mode=max
       - uses: actions/setup-node@v4
         with:
-          node-version: '24'
+          node-version: '26'
           cache: npm
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - uses: azure/setup-helm@v4
         with:

@@ -11,11 +11,11 @@ import { memoryMb } from './process-memory';
 
 /**
  * Measures a node's memory under minutes of updates and streams, with the heap limits that Node uses in a pod of the
- * Helm chart. Run it with Node 24, as in the image: `npm run bench -- pod [updates streams]`
+ * Helm chart. Run it with `npm run bench -- pod [updates streams]`
  */
 const [updateCount = '130000', streams = '50'] = process.argv.slice(2);
 
-/** Node 24's defaults in a 1 GiB container: 512 MiB for the old generation and 48 MiB for the young generation. */
+/** Node's defaults in a 1 GiB container: 512 MiB for the old generation and 48 MiB for the young generation. */
 const podHeapFlags = '--max-old-space-size=512 --max-semi-space-size=16';
 const stepSeconds = 10;
 

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { documentedUrl } from '../support/docs/documented-session';
 import { InstalledPackage } from '../support/node/installed-package';
 import { describeUnless, withoutTools } from '../support/runner/skip-reasons';
-import { findNodeBinary, supportedReleases } from '../support/common/node-release';
 import { WatchFixture } from '../support/delivery/watch-fixture';
 import { aWorld } from '../support/node/world';
 
@@ -62,18 +61,13 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapter packages, each installe
     );
     const type = (command: string): Promise<string> =>
       folder.run(`export API_KEY=${fixture.project.apiKey}\n${command}`);
-    const runOnEachNode = async (program: string): Promise<readonly string[]> => {
-      const outputs: string[] = [];
-      for (const release of supportedReleases)
-        outputs.push(await type(`timeout 250 ${await findNodeBinary(release, folder)} ${program}`));
-      return outputs;
-    };
-    return { type, runOnEachNode };
+    const run = (program: string): Promise<string> => type(`timeout 250 node ${program}`);
+    return { type, run };
   }
 
   it('nestjs: the example from the guide compiles, runs, and exits when it is closed', async () => {
     const [, example = ''] = /^```ts nest\n(.*?)^```/ms.exec(guide) ?? [];
-    const { type, runOnEachNode } = await installAdapter('nestjs', {
+    const { type, run } = await installAdapter('nestjs', {
       'tsconfig.json': tsconfig,
       'app.module.ts': example,
       'main.ts': `import 'reflect-metadata';
@@ -101,9 +95,9 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapter packages, each installe
         await app.close();`,
     });
     expect(await type(`node ${root}/node_modules/typescript-7/bin/tsc -p .`)).toBe('');
-    expect(await runOnEachNode('main.js')).toEqual(['true false\n', 'true false\n']);
+    expect(await run('main.js')).toBe('true false\n');
     const moduleOutput = "{ currencies: [ 'EUR' ] }\n";
-    expect(await runOnEachNode('module.mjs')).toEqual([moduleOutput, moduleOutput]);
+    expect(await run('module.mjs')).toBe(moduleOutput);
   });
 
   it('openfeature: evaluates flags from ES modules and CommonJS, and lets the process exit', async () => {
@@ -119,14 +113,13 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapter packages, each installe
         await OpenFeature.close();
       };
       void main();`;
-    const { type, runOnEachNode } = await installAdapter('openfeature', {
+    const { type, run } = await installAdapter('openfeature', {
       'tsconfig.json': tsconfig,
       'module.mts': program,
       'common.ts': program,
     });
     expect(await type(`node ${root}/node_modules/typescript-7/bin/tsc -p .`)).toBe('');
     expect(await type('cat common.js')).toContain('require("@config-guardian/openfeature")');
-    for (const program of ['module.mjs', 'common.js'])
-      expect(await runOnEachNode(program)).toEqual(['EUR 1 STATIC\n', 'EUR 1 STATIC\n']);
+    for (const program of ['module.mjs', 'common.js']) expect(await run(program)).toBe('EUR 1 STATIC\n');
   });
 });

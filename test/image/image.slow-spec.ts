@@ -8,9 +8,9 @@ const final = allStages.at(-1)!;
 const [uid = '', gid = ''] = onlyStep(final, 'USER').text.split(':');
 
 describe('the Dockerfile', () => {
-  it('uses a slim Node 24 image, a micromamba image and a BusyBox image, all of which can be pinned', () => {
+  it('uses a slim Node 26 image, a micromamba image and a BusyBox image, all of which can be pinned', () => {
     const text = readFileSync(join(root, 'Dockerfile'), 'utf8');
-    expect(text).toMatch(/^ARG NODE_IMAGE=node:24-\w+-slim(@sha256:[0-9a-f]{64})?$/m);
+    expect(text).toMatch(/^ARG NODE_IMAGE=node:26-\w+-slim(@sha256:[0-9a-f]{64})?$/m);
     expect(text).toMatch(/^ARG MICROMAMBA_IMAGE=mambaorg\/micromamba:2-debian12-slim(@sha256:[0-9a-f]{64})?$/m);
     expect(text).toMatch(/^ARG BUSYBOX_IMAGE=busybox:1-musl(@sha256:[0-9a-f]{64})?$/m);
     const others = allStages.filter(({ image }) => !['${NODE_IMAGE}', 'build', 'scratch'].includes(image));

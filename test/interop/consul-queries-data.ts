@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** The last four sort differently by UTF-8 bytes and by UTF-16 code units. */
 const names = [
@@ -38,7 +38,7 @@ export const foreignKeys = [
 export const staleKeys = ['config/orders', 'config/orders/stale', 'a/stale/x', 'config/deleted/x'];
 
 /** Returns configs, their map, and the keys that a team would have had in Consul instead. */
-export function generateData(seed: number) {
+export async function generateData(seed: number) {
   const configs = new Map<string, unknown>([['doc', 'a: 1\n']]);
   const entries = new Map([['config/doc/data', 'a: 1\n']]);
   const add = (key: string, value: unknown): void => {
@@ -47,7 +47,7 @@ export function generateData(seed: number) {
     else for (const [name, child] of Object.entries(value)) add(`${key}/${name}`, child);
   };
   for (const [n, [config, path]] of Object.entries(folders).entries()) {
-    const children = fc.sample(tree(2), { seed: seed + n, numRuns: names.length });
+    const children = await fc.sample(tree(2), { seed: seed + n, numRuns: names.length });
     const content = Object.fromEntries(names.map((name, at) => [name, children[at]]));
     configs.set(config, content);
     add(path.slice(0, -1), content);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CommandLine } from '../support/cli/command-line';
 import { describeUnless } from '../support/runner/skip-reasons';
 import { Supervisor } from '../support/cli/supervision';
@@ -11,7 +11,7 @@ import { foreignKeys, generateData, queries, staleKeys } from './consul-queries-
 import { type Consul, startConsul, withoutConsul } from './tools/consul';
 
 const seed = Number(process.env['CONSUL_SEED'] ?? Date.now() % 1e9);
-const data = generateData(seed);
+let data: Awaited<ReturnType<typeof generateData>>;
 
 /** Sends the target as it is. `fetch` would resolve dot segments and follow redirects. */
 async function read(url: string, target: string) {
@@ -54,6 +54,7 @@ describeUnless(withoutConsul, `the agent compared with Consul (CONSUL_SEED=${see
   beforeAll(async () => {
     [world, reference, upstream] = [await aWorld(), await startConsul(), await startConsul()];
     fixture = await WatchFixture.forWorld(world);
+    data = await generateData(seed);
     for (const [key, content] of data.configs) await fixture.create(key, content);
     shell.write('key', fixture.project.apiKey);
     shell.write('agent.yaml', JSON.stringify({ consul: '127.0.0.1:0', consulKeys: data.map }));
@@ -67,7 +68,7 @@ describeUnless(withoutConsul, `the agent compared with Consul (CONSUL_SEED=${see
 
   async function compare(url: string, keys: readonly string[]): Promise<void> {
     const statuses: Record<string, number> = {};
-    for (const target of fc.sample(queries(keys), { seed, numRuns: 1_000 })) {
+    for (const target of await fc.sample(queries(keys), { seed, numRuns: 1_000 })) {
       // Consul's development mode always indents, so a query without `pretty` is compared without the indentation.
       const [actual, expected] = [await read(url, target), await read(reference.url, target)];
       const compact = (body: string): string =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../support/runner/cases';
 import { contentShapes, repeated } from '../support/limits/large-contents';
 import type { LargeInput } from '../support/limits/large-requests';
@@ -90,7 +90,7 @@ describe('every operation, with inputs and stored state that are large in two di
     ({ shape, shapeIndex }) => {
       // Each shape draws its own sample from the same seed.
       const samples = fc.tuple(...shapes.map(() => fc.tuple(dimensions, fc.nat(1_000))));
-      const property = fc.asyncProperty(
+      const property = fc.property(
         samples.map((all) => all[shapeIndex]!),
         async ([size, choice]) => {
           const state = await createLargeState(node.client, shape, size);
@@ -106,7 +106,7 @@ describe('every operation, with inputs and stored state that are large in two di
           expect(faults).toEqual([]);
         },
       );
-      return fc.assert(property, { numRuns: casesPerShape, endOnFailure: true, unbiased: true });
+      return fc.assert(property, { numRuns: casesPerShape, endOnFailure: true, plugins: [fc.unbiased()] });
     },
   );
 });

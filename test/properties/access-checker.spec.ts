@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../support/runner/cases';
 import { uses } from './access-checker';
 import { companyRuns } from './company-runs';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { applyEdits, insertItem, removeValue, setValue, swapItems } from '../../apps/console/src/json/json-edits';
 import type { Path } from '../../apps/console/src/json/json-tree';
 import { compact, parseJson, pretty } from '../../apps/console/src/json/json-tree';
@@ -144,7 +144,7 @@ function editsOf(text: string, value: Value, path: Path, added: Value, shape: Fo
 const numRuns = cases(150);
 
 describe('editing JSON text with any formatting', () => {
-  it('produces the intended value', () => {
+  it('produces the intended value', async () => {
     let edits = 0;
     const property = fc.property(values, values, shapes, fc.nat(), (value, added, shape, seed) => {
       const text = write(value, shape);
@@ -157,25 +157,25 @@ describe('editing JSON text with any formatting', () => {
           throw new Error(`${text} became ${edit.text} at /${path.join('/')}`);
       }
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
     expect(edits).toBeGreaterThan(2 * numRuns);
   });
 
-  it('reformats without changing any value', () => {
+  it('reformats without changing any value', async () => {
     const property = fc.property(values, shapes, (value, shape) => {
       const text = write(value, shape);
       expect(compact(pretty(text))).toBe(JSON.stringify(value));
       expect(parseJson(pretty(text)).syntaxErrors).toEqual([]);
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
   });
 
-  it('leaves text with comments unchanged, because it is not JSON', () => {
+  it('leaves text with comments unchanged, because it is not JSON', async () => {
     const property = fc.property(values, shapes, fc.constantFrom('// why\n', '/* why */'), (value, shape, comment) => {
       const text = comment + write([value], shape);
       expect(editsOf(text, [value], [0], 1, shape).map((edit) => edit.text)).toEqual(expect.arrayContaining([text]));
       expect(new Set(editsOf(text, [value], [0], 1, shape).map((edit) => edit.text))).toEqual(new Set([text]));
     });
-    fc.assert(property, { numRuns: cases(20) });
+    await fc.assert(property, { numRuns: cases(20) });
   });
 });

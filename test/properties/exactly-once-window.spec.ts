@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../support/runner/cases';
 import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
@@ -104,10 +104,10 @@ describe('a retried request', () => {
     expect(node.machine.position).toMatchObject({ rowHash: before.rowHash, auditHead: before.auditHead });
   });
 
-  it('is never executed twice, however late either copy is applied', () => {
+  it('is never executed twice, however late either copy is applied', async () => {
     const lateness = fc.nat({ max: 3 * windowLength });
     const outcomes = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(lateness, lateness, (firstAfter, secondAfter) => {
         const log = new MachineWithLog(new StateMachine(createRegistry(), { windowLength }));
         const appendOthers = (n: number): void => {

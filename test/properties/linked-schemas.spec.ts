@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { compileWithAjv } from '../../apps/server/src/content/schemas/validation/ajv-engine';
 import { dialectOf } from '../../apps/server/src/content/schemas/validation/dialect';
@@ -69,7 +69,7 @@ describe('a linked schema', () => {
     const engines = new Set<string>();
     const links = fc.array(aLink, { minLength: 1, maxLength: 4 });
     await fc.assert(
-      fc.asyncProperty(links, fc.constantFrom('string', 'number'), async (chain, lastType) => {
+      fc.property(links, fc.constantFrom('string', 'number'), async (chain, lastType) => {
         const schema = schemaOf(draft, chain, lastType);
         const { engine, resources } = linkSchema({ text: JSON.stringify(schema), sources: [], isTrusted: false });
         engines.add(engine);

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CommittedEntry } from '@config-guardian/raft-node';
 import type { DataSource } from 'typeorm';
 import { Persister } from '../../apps/server/src/storage/consensus/persister/persister';
@@ -135,7 +135,7 @@ describe('random runs against PostgreSQL', () => {
     const dataSource = await openedDataSource(database.url);
     const rows = new PendingRows(dataSource, registry.tables);
     const tables = dataSource.entityMetadatas.map(({ tableName }) => tableName).join(', ');
-    const run = fc.asyncProperty(fc.integer(), bursts(80), async (seed, list) => {
+    const run = fc.property(fc.integer(), bursts(80), async (seed, list) => {
       await dataSource.query(`TRUNCATE ${tables}`);
       const node = new ProposingNode(new StateMachine(createRegistry(), { windowLength }), (changes) =>
         rows.findUnstorable(changes),

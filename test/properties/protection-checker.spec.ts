@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { StateMachine } from '../../apps/server/src/storage/consensus/state-machine';
 import { bytesOf, goldenLines, isEntry } from '../golden/golden-log';
 import { cases } from '../support/runner/cases';

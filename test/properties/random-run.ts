@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
 import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { tokens } from '../../apps/server/src/access/tokens/tokens.table';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { pointerOf } from '@config-guardian/values';
 import { EditedDocument } from '../../apps/console/src/editing/document/edited-document';
 import type { Path } from '../../apps/console/src/json/json-tree';
@@ -66,7 +66,7 @@ const schemas = schemaStoreSchemas().map(({ name, text }) => {
 });
 
 describe('editing a schema in the table view', () => {
-  it('changes only the edited value, and undo restores the exact text', () => {
+  it('changes only the edited value, and undo restores the exact text', async () => {
     const textAndEdit = fc
       .constantFrom(...schemas)
       .chain(({ text, edits }) => fc.tuple(fc.constant(text), fc.constantFrom(...edits)));
@@ -84,7 +84,7 @@ describe('editing a schema in the table view', () => {
       document.undo();
       expect(document.text).toBe(text);
     });
-    fc.assert(property, { numRuns: cases(25) });
+    await fc.assert(property, { numRuns: cases(25) });
     expect(changes).toBeGreaterThan(cases(10));
   });
 });

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
 import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { PendingRows } from '../../apps/server/src/storage/consensus/persister/pending';
@@ -77,7 +77,7 @@ describe('the state machine under random commands', () => {
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
     // Rarely accepted commands may need more rounds with other seeds. Shrinking a failed run would take hours.
     for (let rounds = 0; rounds < 30 && !isComplete(); rounds++) {
-      await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds, endOnFailure: true });
+      await fc.assert(fc.property(bursts(150), run), { numRuns, seed: seed + rounds, endOnFailure: true });
       choices = favorUnaccepted(commands);
     }
     const { rejected, repeated, unstorable } = tally;

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CommandDefinition } from '../../apps/server/src/storage/consensus/command';
 import { commandName } from '../../apps/server/src/storage/consensus/command';
 import { PendingRows } from '../../apps/server/src/storage/consensus/persister/pending';
@@ -35,7 +35,7 @@ describe('the state machine under random commands', () => {
   it('keeps every invariant after every step, and replays the log to the same state', async () => {
     const tally = emptyTally();
     const run = (list: readonly Burst[]) => playCheckedRun(list, rows, tally);
-    await fc.assert(fc.asyncProperty(bursts(60), run), { numRuns, endOnFailure: true });
+    await fc.assert(fc.property(bursts(60), run), { numRuns, endOnFailure: true });
     // The slow test of the same name runs until every command has been accepted.
     expect(Math.min(tally.applied, tally.rejected)).toBeGreaterThan(0);
   });

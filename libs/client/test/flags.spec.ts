@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fromValues } from '../src';
 import { sha256Prefix } from '../src/common/sha256-prefix';
 
@@ -34,11 +34,11 @@ describe('a percentage', () => {
   });
 });
 
-it('hashes as node:crypto does, at every length of the padding and for any character', () => {
+it('hashes as node:crypto does, at every length of the padding and for any character', async () => {
   const expectSameHash = (text: string): void =>
     expect(sha256Prefix(text)).toBe(createHash('sha256').update(text).digest().readUInt32BE());
   for (let length = 0; length < 200; length += 1) expectSameHash('x'.repeat(length));
-  fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 80 }), expectSameHash));
+  await fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 80 }), expectSameHash));
 });
 
 it('treats a numeric ID as its digits', () => {

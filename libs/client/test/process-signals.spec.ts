@@ -8,7 +8,6 @@ import { connect as connectSocket } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 import { finished } from 'node:stream/promises';
 import { eventually } from '../../../test/support/common/eventually';
-import { itUnless, machineLimit } from '../../../test/support/runner/skip-reasons';
 import { NodeRequests } from '../src/http/node-requests';
 import { IncomingRequests } from '../src/signals/incoming-requests';
 import { ProcessSignals } from '../src/signals/process-signals';
@@ -187,9 +186,7 @@ describe('incoming requests', () => {
     expect(await measureRoom()).toBe(room);
   });
 
-  const withoutChannels =
-    Number.parseInt(process.versions.node) < 24 ? machineLimit('its channels need Node 24') : undefined;
-  itUnless(withoutChannels, 'include HTTP/2, with the status of gRPC in headers or trailers', async () => {
+  it('include HTTP/2, with the status of gRPC in headers or trailers', async () => {
     const http2Server = createHttp2Server();
     const session = connect(await listen(http2Server));
     const handle = async (handler: (stream: ServerHttp2Stream) => void, path = '/'): Promise<void> => {
@@ -218,7 +215,7 @@ describe('incoming requests', () => {
     });
   });
 
-  itUnless(withoutChannels, 'fail if an error breaks off the body of an HTTP/2 response', async () => {
+  it('fail if an error breaks off the body of an HTTP/2 response', async () => {
     const http2Server = createHttp2Server();
     const session = connect(await listen(http2Server));
     const call = session.request().on('error', ignore);
@@ -232,7 +229,7 @@ describe('incoming requests', () => {
     expect(signals.read().responses).toEqual({ all: 1, bad: 1 });
   });
 
-  itUnless(withoutChannels, 'fail after gRPC metadata only if the caller cancels at its deadline', async () => {
+  it('fail after gRPC metadata only if the caller cancels at its deadline', async () => {
     const http2Server = createHttp2Server();
     const session = connect(await listen(http2Server));
     const failures: unknown[] = [];

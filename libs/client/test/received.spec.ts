@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EventParser } from '../src/http/event-parser';
 import type { StreamBlock } from '../src/http/event-parser';
 import { ConfigValue } from '../src/common/config-value';
@@ -8,8 +8,8 @@ import { parseChanges, parseConfig, parseProject } from '../src/values/received-
 const spaced = (value: unknown): string => JSON.stringify(value, null, 2);
 
 describe('response parsing', () => {
-  it('extracts any content unchanged', () => {
-    fc.assert(
+  it('extracts any content unchanged', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ minLength: 1 }), fc.jsonValue())),
         fc.boolean(),
@@ -49,7 +49,7 @@ describe('response parsing', () => {
     '{"index":1,"items":[{"key":"k","version":1,"content":{x}}]}',
   ])('rejects %j as a project', (text) => expect(() => parseProject(text)).toThrow(SyntaxError));
 
-  it('parses an event stream identically however it is split into chunks', () => {
+  it('parses an event stream identically however it is split into chunks', async () => {
     const text =
       ': hi\nretry: 1\nid: 7\n\nid: 8\nevent: change\ndata: {"ключ":"é🎈"}\n\nage: 3\r\nid: 9\r\n\r\ndata: a\ndata:b\n\nid: 10\n';
     const expected = [
@@ -59,7 +59,7 @@ describe('response parsing', () => {
       { data: 'a\nb' },
     ];
     const bytes = Buffer.from(text);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(bytes.length)), (cuts) => {
         const blocks: StreamBlock[] = [];
         const parser = new EventParser((block) => void blocks.push(block));

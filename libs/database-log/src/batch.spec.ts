@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseBatch, packCommands, unpackCommands } from './batch';
 
 describe('batch encoding', () => {
-  it('round-trips any commands', () => {
-    fc.assert(
+  it('round-trips any commands', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 })), (commands) => {
         const unpacked = unpackCommands(packCommands(commands));
         expect(unpacked.map((command) => Buffer.from(command))).toEqual(

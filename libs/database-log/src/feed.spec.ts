@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Batch } from './batch';
 import { Feed, StateReloadRequired } from './feed';
 
@@ -19,10 +19,10 @@ function aFeed(index: number): { readonly feed: Feed; readonly delivered: [numbe
 }
 
 describe('Feed', () => {
-  it('delivers every index once and in order, whichever replica appended it and however often it is fetched', () => {
+  it('delivers every index once and in order, whichever replica appended it and however often it is fetched', async () => {
     const steps = fc.array(fc.record({ isOwn: fc.boolean(), from: fc.nat(40), count: fc.nat(9) }), { maxLength: 30 });
     const lengths = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(lengths, fc.nat(3), steps, (batchLengths, offset, actions) => {
         const log = aLog(batchLengths);
         const end = log.at(-1)?.last ?? 0;

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { configuration, entrySize, MemoryStorage } from '@config-guardian/raft';
 import type { Entry } from '@config-guardian/raft';
 import { cases } from '../../../test/support/runner/cases';
@@ -31,9 +31,9 @@ const ascending = fc.array(fc.nat(3), { minLength: 1, maxLength: 12 }).map((step
 });
 
 describe('RaftLog', () => {
-  it('returns the same slice wherever the storage ends and the unstable tail begins', () => {
+  it('returns the same slice wherever the storage ends and the unstable tail begins', async () => {
     const inputs = fc.tuple(ascending, fc.nat(12), fc.nat(12), fc.nat(12), fc.nat(200));
-    fc.assert(
+    await fc.assert(
       fc.property(inputs, ([terms, durable, from, length, maxSize]) => {
         const allEntries = terms.map((term, at) => command(at + 1, term));
         const lo = Math.min(from, terms.length - 1) + 1;
@@ -51,8 +51,8 @@ describe('RaftLog', () => {
     );
   });
 
-  it('finds the last matching position through conflict hints, with at most one probe per term', () => {
-    fc.assert(
+  it('finds the last matching position through conflict hints, with at most one probe per term', async () => {
+    await fc.assert(
       fc.property(ascending, ascending, fc.nat(12), (leaderTerms, followerTerms, shared) => {
         const common = leaderTerms.slice(0, shared);
         const divergent = followerTerms.map((term) => term + (common.at(-1) ?? 0));
@@ -81,11 +81,11 @@ describe('RaftLog', () => {
 });
 
 describe('Inflights', () => {
-  it('tracks unacknowledged messages and bytes through any order of sends and acknowledgements', () => {
+  it('tracks unacknowledged messages and bytes through any order of sends and acknowledgements', async () => {
     const actions = fc.array(fc.oneof(fc.record({ send: fc.nat(50) }), fc.record({ ack: fc.nat(40) })), {
       maxLength: 80,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 300 }), actions, (msgs, bytes, steps) => {
         const window = new Inflights(msgs, bytes);
         let model: { index: number; size: number }[] = [];

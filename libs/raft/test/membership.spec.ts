@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { configuration, isJoint, membersOf } from '@config-guardian/raft';
 import type { Configuration, MemberChange, MembershipChange } from '@config-guardian/raft';
 import { applyChange, leaveJoint } from '../src/membership';
@@ -35,8 +35,8 @@ const overlap = (one: Configuration, other: Configuration) =>
   quorumsOf(one).every((set) => quorumsOf(other).every((otherSet) => set.some((member) => otherSet.includes(member))));
 
 describe('membership changes', () => {
-  it("produces only configurations whose quorums all overlap with the previous one's", () => {
-    fc.assert(
+  it("produces only configurations whose quorums all overlap with the previous one's", async () => {
+    await fc.assert(
       fc.property(startConfiguration, change, (from, requested) => {
         const next = applyChange(from, requested);
         if ('ok' in next) return;
@@ -47,8 +47,8 @@ describe('membership changes', () => {
     );
   });
 
-  it('reaches the same members through a joint configuration as directly', () => {
-    fc.assert(
+  it('reaches the same members through a joint configuration as directly', async () => {
+    await fc.assert(
       fc.property(startConfiguration, change, (from, requested) => {
         const direct = applyChange(from, { ...requested, transition: 'auto' });
         const joint = applyChange(from, { ...requested, transition: 'joint' });
@@ -59,8 +59,8 @@ describe('membership changes', () => {
     );
   });
 
-  it('never makes a member both a voter and a learner', () => {
-    fc.assert(
+  it('never makes a member both a voter and a learner', async () => {
+    await fc.assert(
       fc.property(startConfiguration, change, (from, requested) => {
         const next = applyChange(from, requested);
         if ('ok' in next) return;

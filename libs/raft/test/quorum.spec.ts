@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../test/support/runner/cases';
 import { jointIndex, jointVote, majorityIndex, majorityOf, majorityVote } from '../src/quorum';
 
@@ -27,8 +27,8 @@ function couldWin(members: readonly string[], castVotes: ReadonlyMap<string, boo
 }
 
 describe('quorum arithmetic against brute force, up to seven voters', () => {
-  it('finds the highest index that some majority has acknowledged', () => {
-    fc.assert(
+  it('finds the highest index that some majority has acknowledged', async () => {
+    await fc.assert(
       fc.property(voters, acks, (members, byMember) => {
         const index = majorityIndex(members, ackOf(byMember));
         const isAcked = (at: number) => someMajority(members, (member) => ackOf(byMember)(member) >= at);
@@ -39,8 +39,8 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('commits in a joint configuration only what a majority of each half has acknowledged', () => {
-    fc.assert(
+  it('commits in a joint configuration only what a majority of each half has acknowledged', async () => {
+    await fc.assert(
       fc.property(voters, half, acks, (incoming, outgoing, byMember) => {
         const index = jointIndex({ voters: incoming, outgoing }, ackOf(byMember));
         const isAcked = (at: number) =>
@@ -52,8 +52,8 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('wins with a majority in every half, loses once that is impossible, and is pending otherwise', () => {
-    fc.assert(
+  it('wins with a majority in every half, loses once that is impossible, and is pending otherwise', async () => {
+    await fc.assert(
       fc.property(voters, half, votes, (incoming, outgoing, castVotes) => {
         const halves = [incoming, outgoing];
         const won = halves.every((members) => someMajority(members, (member) => castVotes.get(member) === true));
@@ -66,8 +66,8 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('ignores acknowledgements and votes from non-voters', () => {
-    fc.assert(
+  it('ignores acknowledgements and votes from non-voters', async () => {
+    await fc.assert(
       fc.property(voters, acks, votes, (members, byMember, castVotes) => {
         const voterAcks = Object.fromEntries(Object.entries(byMember).filter(([member]) => members.includes(member)));
         expect(majorityIndex(members, ackOf(byMember))).toBe(majorityIndex(members, ackOf(voterAcks)));
@@ -77,8 +77,8 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('never lets two disjoint sets of voters both form a majority', () => {
-    fc.assert(
+  it('never lets two disjoint sets of voters both form a majority', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 7 }), (size) => {
         expect(majorityOf(size) * 2).toBeGreaterThan(size);
         expect(majorityOf(size)).toBeLessThanOrEqual(size);

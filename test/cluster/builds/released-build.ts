@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SkipReason } from '../../support/runner/skip-reasons';
 
@@ -30,13 +30,33 @@ export function withoutRelease(name: ReleasedBuild): SkipReason {
   }
 }
 
-/** Extracts the release's source into the directory, links this checkout's dependencies, and returns its path. */
+function extract(name: ReleasedBuild, directory: string, ...paths: readonly string[]): void {
+  const archive = execFileSync('git', ['archive', releasedBuilds[name].commit, ...paths], { maxBuffer: 2 ** 28 });
+  execFileSync('tar', ['-x', '-C', directory], { input: archive });
+}
+
+/** Installs the packages that the previous release has locked, once, and returns their folder. Older releases run on them too. */
+function installReleasedPackages(): string {
+  const cache = join(process.cwd(), 'node_modules', '.cache', 'config-guardian');
+  const installed = join(cache, `release-${previousRelease}`);
+  if (!existsSync(installed)) {
+    mkdirSync(cache, { recursive: true });
+    const draft = mkdtempSync(join(cache, 'draft-'));
+    extract(previousRelease, draft, 'package.json', 'package-lock.json', 'scripts');
+    execFileSync('npm', ['ci', '--no-audit', '--no-fund'], { cwd: draft, stdio: 'pipe' });
+    // Another test may have finished first.
+    if (existsSync(installed)) rmSync(draft, { recursive: true });
+    else renameSync(draft, installed);
+  }
+  return join(installed, 'node_modules');
+}
+
+/** Extracts the release's source into the directory, links its dependencies, and returns its path. */
 export function checkOutRelease(name: ReleasedBuild, directory: string): string {
   const checkout = join(directory, name);
   mkdirSync(checkout);
-  const archive = execFileSync('git', ['archive', releasedBuilds[name].commit], { maxBuffer: 2 ** 28 });
-  execFileSync('tar', ['-x', '-C', checkout], { input: archive });
-  symlinkSync(join(process.cwd(), 'node_modules'), join(checkout, 'node_modules'));
+  extract(name, checkout);
+  symlinkSync(installReleasedPackages(), join(checkout, 'node_modules'));
   return checkout;
 }
 

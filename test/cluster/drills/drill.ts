@@ -22,7 +22,6 @@ export interface Drill {
   readonly description: string;
   /** Drills overlap unless they share an app. */
   readonly apps: readonly App[];
-  readonly skipReason?: string | undefined;
   run(deployment: Deployment): Promise<DrillResult>;
 }
 

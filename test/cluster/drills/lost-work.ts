@@ -19,7 +19,6 @@ interface LostWork {
   readonly status?: number;
   readonly reason: RegExp;
   readonly maxHaltMs: number;
-  readonly skipReason?: string | undefined;
 }
 
 const behindNginx = (surroundings: Surroundings): Promise<void> => surroundings.startNginx();
@@ -140,7 +139,6 @@ const changes: readonly LostWork[] = [
     status: 13,
     reason: failedResponses,
     maxHaltMs: maxFastHaltMs,
-    skipReason: Number.parseInt(process.versions.node) < 24 ? 'counting gRPC needs Node 24' : undefined,
   },
   {
     app: 'overload',
@@ -154,11 +152,10 @@ const changes: readonly LostWork[] = [
   },
 ];
 
-const toDrill = ({ app, description, skipReason, ...work }: LostWork): Drill => ({
+const toDrill = ({ app, description, ...work }: LostWork): Drill => ({
   name: app,
   description,
   apps: [app],
-  skipReason,
   async run(deployment) {
     const surroundings = new Surroundings(deployment, app);
     try {

@@ -157,8 +157,7 @@ async function main(): Promise<boolean> {
   ];
   const allDrills = batches.flatMap((batch) => batch.drills);
   const selected = select(allDrills, names);
-  for (const { name, skipReason } of selected) if (skipReason) printProgress(`NOT CHECKED: ${name}: ${skipReason}`);
-  const isIncluded = (drill: Drill): boolean => selected.includes(drill) && !drill.skipReason;
+  const isIncluded = (drill: Drill): boolean => selected.includes(drill);
   return runDrills(batches.map((batch) => ({ ...batch, drills: batch.drills.filter(isIncluded) })));
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { JsonObject } from '@config-guardian/values';
 import { decodeProperties, FileFormatError, readProperties } from '@config-guardian/values/formats';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
@@ -40,8 +40,8 @@ describe('java.util.Properties', () => {
     .map(([text, encoding]) => Buffer.from(text, encoding))
     .filter((bytes) => !bytes.includes(0));
 
-  itUnless(withoutJdk, 'reads and rejects the same files as the console and cg', () => {
-    const samples = fc.sample(files, cases(10_000));
+  itUnless(withoutJdk, 'reads and rejects the same files as the console and cg', async () => {
+    const samples = await fc.sample(files, { numRuns: cases(10_000) });
     expectJavaToRead(
       samples.map((bytes) => ({ bytes, value: orNull(() => readProperties(decodeProperties(bytes).text).value) })),
     );
@@ -53,18 +53,20 @@ describe('java.util.Properties', () => {
     expectJavaToRead(accepted);
   });
 
-  itUnless(withoutJdk, 'reads written and edited files as intended', () => {
-    const samples = fc.sample(fc.tuple(files, flatObjects), cases(3_000)).flatMap(([bytes, added]) => {
-      const before = orNull(() => readConfigFile('-', bytes, 'properties').value as JsonObject);
-      const value = { ...Object.fromEntries(Object.entries(before ?? {}).slice(1)), ...added };
-      return [{ bytes: renderConfigFile('properties', value, before ? bytes : undefined), value }];
-    });
+  itUnless(withoutJdk, 'reads written and edited files as intended', async () => {
+    const samples = (await fc.sample(fc.tuple(files, flatObjects), { numRuns: cases(3_000) })).flatMap(
+      ([bytes, added]) => {
+        const before = orNull(() => readConfigFile('-', bytes, 'properties').value as JsonObject);
+        const value = { ...Object.fromEntries(Object.entries(before ?? {}).slice(1)), ...added };
+        return [{ bytes: renderConfigFile('properties', value, before ? bytes : undefined), value }];
+      },
+    );
     expectJavaToRead(samples);
   });
 });
 
-itUnless(withoutTools('python3'), 'tomllib agrees with the values of read, written and edited TOML files', () => {
-  const files = fc.sample(tomlFiles, cases(2_000)).flatMap(({ text, changed }) => [
+itUnless(withoutTools('python3'), 'tomllib agrees with the values of read, written and edited TOML files', async () => {
+  const files = (await fc.sample(tomlFiles, { numRuns: cases(2_000) })).flatMap(({ text, changed }) => [
     { text, value: readConfigFile('-', Buffer.from(text), 'toml').value },
     { text: renderConfigFile('toml', changed).toString(), value: changed },
     { text: renderConfigFile('toml', changed, Buffer.from(text)).toString(), value: changed },

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { execFileSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { outputFormats } from '../../../apps/cli/src/files/output-formats';
 import { jsonValues } from '../../properties/formats/generated-values';
 import { trickyStrings, variables } from '../../properties/formats/written-samples';
@@ -11,12 +11,9 @@ import { checkOutRelease, previousRelease, withoutRelease } from '../builds/rele
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const objects = fc.oneof(variables, fc.dictionary(trickyStrings, trickyStrings, { maxKeys: 3 }));
-const inputs = fc.sample(
-  fc.oneof(
-    jsonValues,
-    objects.map((value) => JSON.stringify(value)),
-  ),
-  { seed, numRuns: 10_000 },
+const jsonInputs = fc.oneof(
+  jsonValues,
+  objects.map((value) => JSON.stringify(value)),
 );
 
 /** The release's `cg` is one bundle without exports, so its serializers are bundled separately. */
@@ -48,6 +45,7 @@ describeUnless(withoutRelease(previousRelease), `a value that the agent of ${pre
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it.each(['json', 'env', 'properties', 'yaml'] as const)('has the same bytes as %s', async (format) => {
+    const inputs = await fc.sample(jsonInputs, { seed, numRuns: 10_000 });
     const options = { cwd, input: JSON.stringify(inputs), maxBuffer: 2 ** 28 };
     const released = JSON.parse(
       execFileSync(process.execPath, ['-e', program, format], options).toString(),

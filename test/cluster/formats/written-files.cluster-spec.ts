@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { jsonValues } from '../../properties/formats/generated-values';
 import type { Variables, WrittenSample } from '../../properties/formats/written-samples';
 import {
@@ -13,17 +13,21 @@ import { itUnless, withoutTools } from '../../support/runner/skip-reasons';
 import { RealReaders } from './real-readers';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-const sample = <Value>(values: fc.Arbitrary<Value>, numRuns = 5_000): readonly Value[] =>
+const sample = <Value>(values: fc.Arbitrary<Value>, numRuns = 5_000): Promise<readonly Value[]> =>
   fc.sample(values, { seed, numRuns });
 
-const objectsOf = (names: fc.Arbitrary<string>, maxKeys = 3): readonly Variables[] =>
+const objectsOf = (names: fc.Arbitrary<string>, maxKeys = 3): Promise<readonly Variables[]> =>
   sample(fc.dictionary(names, trickyStrings, { minKeys: 1, maxKeys, noNullPrototype: true }));
-const objects = objectsOf(trickyStrings);
-const documents = [
-  ...objects,
-  ...sample(jsonValues, 2_000).map((json): unknown => ({ root: JSON.parse(json) as unknown })),
-];
-const variableSets = sample(variables);
+let objects: readonly Variables[];
+let documents: readonly unknown[];
+let variableSets: readonly Variables[];
+beforeAll(async () => {
+  objects = await objectsOf(trickyStrings);
+  const roots = await sample(jsonValues, 2_000);
+  documents = [...objects, ...roots.map((json) => ({ root: JSON.parse(json) as unknown }))];
+  variableSets = await sample(variables);
+});
+
 const hasNul = hasValueLike(/\0/);
 const hasNull = (value: unknown): boolean =>
   value === null || (typeof value === 'object' && Object.values(value).some(hasNull));
@@ -84,10 +88,10 @@ describe('properties are read back by', () => {
     expectToRead(writeSamples('properties', objects), (files) => readers.java('properties', files)),
   );
 
-  itUnless(withoutTools('java', 'mvn'), "Spring Boot's Binder, with :spring", () => {
+  itUnless(withoutTools('java', 'mvn'), "Spring Boot's Binder, with :spring", async () => {
     // A name that is already in Spring's notation, such as a[0], is a path and not a map key.
     const names = trickyStrings.filter((name) => /^[^[\]]+$/.test(name));
-    const maps = [...objectsOf(names, 1), { '/api/v1': 'a', '/api/v2': 'b', '/[a-z]+/[[x]]': 'c', 'a.b': 'd' }];
+    const maps = [...(await objectsOf(names, 1)), { '/api/v1': 'a', '/api/v2': 'b', '/[a-z]+/[[x]]': 'c', 'a.b': 'd' }];
     const samples = writeSamples(
       'spring',
       maps.map((map) => ({ map })),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { acceptingRisks } from '../../support/http/accepted-risks';
 import { cases } from '../../support/runner/cases';
 import { EventStream } from '../../support/delivery/event-stream';
@@ -61,7 +61,7 @@ it('preserves the exact notation of any value in every response that includes co
     expect(rollback.text).toContain(`"content":${canonical}`);
   };
   try {
-    await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(4) });
+    await fc.assert(fc.property(jsonTexts, check), { numRuns: cases(4) });
   } finally {
     stream.close();
   }
@@ -80,7 +80,7 @@ it('preserves the exact notation of schema content in every response that includ
     const others = [`/v1/schemas?q=${name}`, `${path}/versions?limit=1`, `${path}/versions/${version}`];
     for (const url of [path, ...others]) expect((await world.asAdmin('get', url).expect(200)).text).toContain(expected);
   };
-  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(2) });
+  await fc.assert(fc.property(jsonTexts, check), { numRuns: cases(2) });
 });
 
 it('preserves the exact notation of any value in changeset, promotion and import diffs', async () => {
@@ -125,7 +125,7 @@ it('preserves the exact notation of any value in changeset, promotion and import
     const undone = await world.asAdmin('post', `${changesetUrl}/revert`).send({ dryRun: true }).expect(200);
     expect(undone.text).toContain(`"before":${canonical}`);
   };
-  await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(2) });
+  await fc.assert(fc.property(jsonTexts, check), { numRuns: cases(2) });
 });
 
 it('accepts 1.0 as an integer field and rejects an integer that it cannot represent', async () => {

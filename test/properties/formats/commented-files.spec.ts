@@ -1,6 +1,6 @@
 import type { JsonValue } from '@config-guardian/values';
 import { isJsonArray, isJsonObject, isSameJsonValue, jsonText, getOwnField } from '@config-guardian/values';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { jsonFile } from '../../../apps/cli/src/files/json-file';
@@ -37,7 +37,7 @@ const { value: values } = fc.letrec<{ value: JsonValue }>((tie) => ({
 }));
 
 describe('editing a file with comments', () => {
-  it('produces the intended JSON value, wherever the comments are', () => {
+  it('produces the intended JSON value, wherever the comments are', async () => {
     const property = fc.property(values, values, values, gaps, (shared, oldPart, newPart, gapTexts) => {
       const [before, after] = [oldPart, newPart].map((one) => ({ a: shared, b: one, c: [shared, one, shared] }));
       for (const [from, to] of [
@@ -49,10 +49,10 @@ describe('editing a file with comments', () => {
         expect([edited, isSameJsonValue(jsonFile.read(edited), to as JsonValue)]).toEqual([edited, true]);
       }
     });
-    fc.assert(property, { numRuns: cases(50) });
+    await fc.assert(property, { numRuns: cases(50) });
   });
 
-  it('produces the intended .env values', () => {
+  it('produces the intended .env values', async () => {
     const texts = fc.string({ unit: fc.constantFrom(...'a1 #=\'"$\n\\'), maxLength: 4 });
     const configs = fc.dictionary(fc.constantFrom('A', 'B', 'C'), texts, { minKeys: 1 });
     const ends = fc.constantFrom('', ' ', ' # why');
@@ -72,6 +72,6 @@ describe('editing a file with comments', () => {
       })();
       if (edited !== undefined) expect(envFile.read(edited)).toEqual({ ...after });
     });
-    fc.assert(property, { numRuns: cases(83) });
+    await fc.assert(property, { numRuns: cases(83) });
   });
 });

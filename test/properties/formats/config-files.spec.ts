@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isSameJsonValue, jsonText, splitLines } from '@config-guardian/values';
 import type { FormatName, JsonObject, JsonValue } from '@config-guardian/values';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
@@ -23,7 +23,7 @@ function expectValue(format: FormatName, bytes: Buffer, expected: JsonValue): vo
   if (!isSameJsonValue(actual, expected)) expect(jsonText(actual)).toBe(jsonText(expected));
 }
 
-const check = <Input>(inputs: fc.Arbitrary<Input>, predicate: (input: Input) => void): void =>
+const check = <Input>(inputs: fc.Arbitrary<Input>, predicate: (input: Input) => void): Promise<void> =>
   fc.assert(fc.property(inputs, predicate), { numRuns: cases(30) });
 
 describe('a TOML file', () => {

@@ -1,5 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { yamlFile } from '../../../apps/cli/src/files/yaml-file';
 import { cases } from '../../support/runner/cases';
@@ -23,12 +23,11 @@ const variations = fc.constantFrom<(text: string) => string>(
   (text) => `# first\n${text}\n`,
 );
 
-itUnless(withoutPyYaml, 'edits YAML so that PyYAML reads the intended value', () => {
+itUnless(withoutPyYaml, 'edits YAML so that PyYAML reads the intended value', async () => {
   const edited: { readonly text: string; readonly value: JsonValue }[] = [];
-  for (const [before, after, shared, applyVariation] of fc.sample(
-    fc.tuple(values, values, values, variations),
-    cases(300),
-  )) {
+  for (const [before, after, shared, applyVariation] of await fc.sample(fc.tuple(values, values, values, variations), {
+    numRuns: cases(300),
+  })) {
     const text = applyVariation(yamlFile.write({ a: before, b: shared }));
     try {
       const value = { a: after, b: (yamlFile.read(text) as { readonly b: JsonValue }).b };

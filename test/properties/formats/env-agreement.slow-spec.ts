@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { cases } from '../../support/runner/cases';
@@ -17,14 +17,17 @@ const values = fc.oneof(
 const variables = fc.dictionary(names, values, { minKeys: 1, maxKeys: 4 });
 
 /** Samples of variables with their .env text. Values that cannot be written are rejected and skipped. */
-const samples = fc.sample(variables, cases(300)).flatMap((value) => {
-  const plainObject = { ...value };
-  try {
-    return [{ value: plainObject, text: envFile.write(plainObject) }];
-  } catch (error) {
-    expect(error).toBeInstanceOf(FormatError);
-    return [];
-  }
+let samples: readonly { readonly value: Record<string, string>; readonly text: string }[];
+beforeAll(async () => {
+  samples = (await fc.sample(variables, { numRuns: cases(300) })).flatMap((value) => {
+    const plainObject = { ...value };
+    try {
+      return [{ value: plainObject, text: envFile.write(plainObject) }];
+    } catch (error) {
+      expect(error).toBeInstanceOf(FormatError);
+      return [];
+    }
+  });
 });
 
 /** CI installs dotenv globally, because the product does not depend on it. */
@@ -37,7 +40,7 @@ describe('variables in a .env file', () => {
     for (const { value, text } of samples) expect([text, parse(text)]).toEqual([text, value]);
   });
 
-  itUnless(withoutDotenv, 'are either read as dotenv reads them or rejected', () => {
+  itUnless(withoutDotenv, 'are either read as dotenv reads them or rejected', async () => {
     const { parse } = jest.requireActual<{ parse: (text: string) => unknown }>(dotenv);
     const part = fc.constantFrom(
       'a',
@@ -66,7 +69,7 @@ describe('variables in a .env file', () => {
       return `A=${quoteChar}${parts.join('')}${quoteChar}\nB=2\n`;
     });
     let acceptedCount = 0;
-    for (const text of fc.sample(lines, cases(2_000))) {
+    for (const text of await fc.sample(lines, { numRuns: cases(2_000) })) {
       let parsed: unknown;
       try {
         parsed = envFile.read(text);

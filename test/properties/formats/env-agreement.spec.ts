@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { parseEnv } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import { cases } from '../../support/runner/cases';
@@ -16,14 +16,17 @@ const values = fc.oneof(
 const variables = fc.dictionary(names, values, { minKeys: 1, maxKeys: 4 });
 
 /** Samples of variables with their .env text. Values that cannot be written are rejected and skipped. */
-const samples = fc.sample(variables, cases(300)).flatMap((value) => {
-  const plainObject = { ...value };
-  try {
-    return [{ value: plainObject, text: envFile.write(plainObject) }];
-  } catch (error) {
-    expect(error).toBeInstanceOf(FormatError);
-    return [];
-  }
+let samples: readonly { readonly value: Record<string, string>; readonly text: string }[];
+beforeAll(async () => {
+  samples = (await fc.sample(variables, { numRuns: cases(300) })).flatMap((value) => {
+    const plainObject = { ...value };
+    try {
+      return [{ value: plainObject, text: envFile.write(plainObject) }];
+    } catch (error) {
+      expect(error).toBeInstanceOf(FormatError);
+      return [];
+    }
+  });
 });
 
 describe('variables in a .env file', () => {

@@ -10,7 +10,7 @@ import {
   UnrepresentableJson,
 } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
 import { fileFormats } from '../../../apps/cli/src/files/file-formats';
 import { parseJson as parseInConsole } from '../../../apps/console/src/json/json-tree';
@@ -32,12 +32,12 @@ describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
   const { read, write } = fileFormats[extension];
   const throughFile = (text: string): JsonValue => read(write(parseStored(text)));
 
-  it('round-trip exactly, including all digits', () => {
+  it('round-trip exactly, including all digits', async () => {
     const property = fc.property(jsonValues, (text) => expect(jsonText(throughFile(text))).toBe(text));
-    fc.assert(property, { numRuns: cases(31) });
+    await fc.assert(property, { numRuns: cases(31) });
   });
 
-  it('diff and merge the same way as the original values', () => {
+  it('diff and merge the same way as the original values', async () => {
     const property = fc.property(versions, ([base = '', mine = '', theirs = '']) => {
       const [before, one, other] = [throughFile(base), throughFile(mine), throughFile(theirs)];
       const { patch } = diffJson(before, one, { maxBytes: Infinity });
@@ -50,7 +50,7 @@ describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
         null;
       expect(isSame(throughFile(jsonText(content)), expected)).toBe(true);
     });
-    fc.assert(property, { numRuns: cases(20) });
+    await fc.assert(property, { numRuns: cases(20) });
   });
 });
 
@@ -114,7 +114,7 @@ describe('a JSON text', () => {
   const withoutBoms = (text: string): string =>
     text.replace(/"(?:[^"\\]|\\.)*"|\ufeff/gs, (match) => (match === '\ufeff' ? ' ' : match));
 
-  it('is either parsed like JSON.parse does or rejected', () => {
+  it('is either parsed like JSON.parse does or rejected', async () => {
     const property = fc.property(fc.oneof(anyText, damaged), (text) => {
       const [parsed, reference] = [
         resultOrError(() => parseJson(text, limits)),
@@ -125,15 +125,15 @@ describe('a JSON text', () => {
       else if (parsed instanceof MalformedJson) expect(reference).toBeInstanceOf(Error);
       else expect(JSON.parse(canonicalText(parsed as JsonValue))).toEqual(reference);
     });
-    fc.assert(property, { numRuns: cases(625) });
+    await fc.assert(property, { numRuns: cases(625) });
   });
 
-  it('is reported as invalid by the console exactly when the server rejects it', () => {
+  it('is reported as invalid by the console exactly when the server rejects it', async () => {
     const property = fc.property(fc.oneof(anyText, damaged), (text) => {
       const parsed = resultOrError(() => parseJson(text, limits));
       if (text.includes('\ufeff') || parsed instanceof UnrepresentableJson) return;
       expect([text, parseInConsole(text).root === undefined]).toEqual([text, parsed instanceof MalformedJson]);
     });
-    fc.assert(property, { numRuns: cases(312) });
+    await fc.assert(property, { numRuns: cases(312) });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { numbers, texts } from './generated-values';

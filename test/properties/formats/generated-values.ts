@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * The inputs on which formats and parsers disagree most: special characters, and strings that look like other types.

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FormatError } from '../../../apps/cli/src/files/file-format';
 import type { OutputFormat } from '../../../apps/cli/src/files/output-formats';
 import { outputFormats } from '../../../apps/cli/src/files/output-formats';

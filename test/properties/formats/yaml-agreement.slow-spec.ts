@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { jsonText, parseStored } from '@config-guardian/values';
 import { readYaml, YamlSyntaxError, yamlText } from '@config-guardian/values/yaml';
 import { parse } from 'yaml';
@@ -7,16 +7,16 @@ import { itUnless } from '../../support/runner/skip-reasons';
 import { jsonValues } from './generated-values';
 import { readWithPyYaml, withoutPyYaml } from './py-yaml';
 
-const samples = (count: number) =>
-  fc.sample(jsonValues, count).map((json) => ({ json, text: yamlText(parseStored(json)) }));
+const samples = async (count: number) =>
+  (await fc.sample(jsonValues, { numRuns: count })).map((json) => ({ json, text: yamlText(parseStored(json)) }));
 
 /** Python has no integer -0. */
 const withoutMinusZero = (value: unknown): unknown =>
   JSON.parse(JSON.stringify(value), (_, each: unknown) => (each === 0 ? 0 : each));
 
 describe('a value in YAML', () => {
-  itUnless(withoutPyYaml, 'is read identically by PyYAML', () => {
-    const all = samples(cases(1_000));
+  itUnless(withoutPyYaml, 'is read identically by PyYAML', async () => {
+    const all = await samples(cases(1_000));
     const readings = readWithPyYaml(all.map(({ text }) => text));
     for (const [index, { json, text }] of all.entries())
       expect([text, withoutMinusZero(readings[index])]).toEqual([text, withoutMinusZero({ value: JSON.parse(json) })]);
@@ -69,9 +69,9 @@ const scalars = fc
 const isAlwaysString = (text: string): boolean => /^\d{4}-\d\d?-\d\d?|^[-+]?\d[\d_]*(?::[0-5]?\d)+/.test(text);
 
 describe('an unquoted scalar', () => {
-  itUnless(withoutPyYaml, 'is either read as YAML 1.1 and 1.2 parsers read it, or rejected', () => {
+  itUnless(withoutPyYaml, 'is either read as YAML 1.1 and 1.2 parsers read it, or rejected', async () => {
     const accepted: { readonly text: string; readonly value: unknown }[] = [];
-    for (const scalar of fc.sample(scalars, cases(2_000))) {
+    for (const scalar of await fc.sample(scalars, { numRuns: cases(2_000) })) {
       const text = `- ${scalar}\n`;
       try {
         accepted.push({ text, value: JSON.parse(jsonText(readYaml(text).value)) });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { setOwnField } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../../apps/server/src/common/problems/rejected';
@@ -132,7 +132,7 @@ describe('Ajv and Hyperjump', () => {
     let compared = 0;
     let accepted = 0;
     await fc.assert(
-      fc.asyncProperty(schemaIn(draft), fc.array(content, { minLength: 4, maxLength: 8 }), async (schema, contents) => {
+      fc.property(schemaIn(draft), fc.array(content, { minLength: 4, maxLength: 8 }), async (schema, contents) => {
         const linked = linkOrUndefined(schema);
         if (linked?.engine !== 'ajv') return;
         const withAjv = compileWithAjv(linked.resources);

@@ -16,8 +16,6 @@ const readme = readFileSync(join(root, 'README.md'), 'utf8');
 const [, install = '', start = ''] =
   /^```sh\n(npm install .*)\n(npx --no -- config-guardian start)\n```$/m.exec(readme) ?? [];
 
-/** Nest 12 depends on these. They declare a newer engine, but work on Node 20, where the tests cover them. */
-const knownOnNode20 = process.version.startsWith('v20.') ? ['file-type', 'nestjs-pino'] : [];
 const parseEngineWarnings = (installOutput: string): readonly string[] =>
   [...installOutput.matchAll(/EBADENGINE +package: '(.*)@/g)].map(([, name = '']) => name).sort();
 
@@ -74,8 +72,8 @@ describeUnless(withoutTools('bash', 'curl', 'jq', 'npm'), 'the package', () => {
     }, 900_000);
     afterAll(() => installed.stop());
 
-    it('installs without unexpected engine or deprecation warnings', () => {
-      expect(parseEngineWarnings(installOutput)).toEqual(knownOnNode20);
+    it('installs without engine or deprecation warnings', () => {
+      expect(parseEngineWarnings(installOutput)).toEqual([]);
       expect(installOutput).not.toMatch(/deprecated|config-guardian@/);
     });
 
@@ -164,9 +162,9 @@ describeUnless(withoutTools('bash', 'npm'), 'npm ci in a checkout', () => {
   const checkout = new InstalledPackage();
   afterAll(() => checkout.remove());
 
-  it('gives no unexpected engine warnings, including for dev dependencies', async () => {
+  it('gives no engine warnings, including for dev dependencies', async () => {
     const installOutput = await checkout.run(`cp ${root}/package.json ${root}/package-lock.json .\nnpm ci --dry-run`);
     expect(installOutput).toMatch(/^add(ed)? /m);
-    expect(knownOnNode20).toEqual(expect.arrayContaining([...parseEngineWarnings(installOutput)]));
+    expect(parseEngineWarnings(installOutput)).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A JSON text as a client may send it, and as every response must return it. */
 export interface JsonSample {
@@ -76,9 +76,9 @@ const { value } = fc.letrec<{ value: JsonSample }>((tie) => {
 export const jsonTexts: fc.Arbitrary<JsonSample> = value;
 
 /** Returns a JSON array of `count` random values, followed by a list of the numbers that JavaScript distorts most. */
-export function manyJsonTexts(count: number): JsonSample {
+export async function manyJsonTexts(count: number): Promise<JsonSample> {
   const lossyNumbers = '[1.0,-0,1E400,9007199254740993,0.1000000000000000055511151231257827]';
-  const items = [...fc.sample(value, count), { sent: lossyNumbers, canonical: lossyNumbers }];
+  const items = [...(await fc.sample(value, { numRuns: count })), { sent: lossyNumbers, canonical: lossyNumbers }];
   return join(
     '[',
     ']',

@@ -29,7 +29,7 @@ function readUntilClosed(socket: Socket): Promise<string> {
   const chunks: Buffer[] = [];
   let failure: Error | undefined;
   return new Promise((resolve, reject) => {
-    socket.on('data', (chunk) => chunks.push(chunk));
+    socket.on('data', (chunk: Buffer) => chunks.push(chunk));
     socket.once('error', (error) => (failure = error));
     // If the server responds before the request is fully sent, a connection reset may follow the response.
     socket.once('close', () =>

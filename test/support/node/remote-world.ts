@@ -115,7 +115,7 @@ export class RemoteWorld {
     { id }: Pick<TestProject, 'id'>,
     key = unique('config'),
   ): Promise<{ key: string; canonical: string }> {
-    const { sent, canonical } = manyJsonTexts(50);
+    const { sent, canonical } = await manyJsonTexts(50);
     const schema = await this.aSchema(true);
     await this.asAdmin('post', `/v1/projects/${id}/configs`)
       .query(acceptingRisks)

@@ -1,5 +1,5 @@
 import { parseEnv } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { withTypesOf } from '@config-guardian/values/formats';
 import { cases } from '../../../../test/support/runner/cases';
 import type { JsonValue } from '@config-guardian/values';
@@ -32,7 +32,7 @@ describe('envFile', () => {
     expect(edited).toBe('API_KEY=k # yours\nHOST=a\nPORT=2 # one\n');
   });
 
-  it('writes files that Node parses to the same values', () => {
+  it('writes files that Node parses to the same values', async () => {
     const names = fc.stringMatching(/^[A-Z_][A-Z0-9_]{0,5}$/);
     const values = fc.string({ unit: fc.constantFrom(...'ab 1#=\'"\\$\n.:') });
     const property = fc.property(fc.dictionary(names, values, { minKeys: 1 }), (input) => {
@@ -46,7 +46,7 @@ describe('envFile', () => {
       expect(envFile.read(written)).toEqual({ ...input });
       expect(parseEnv(written)).toEqual({ ...input });
     });
-    fc.assert(property, { numRuns: cases(300) });
+    await fc.assert(property, { numRuns: cases(300) });
   });
 
   it('restores the type of a value that matches the stored config', () => {

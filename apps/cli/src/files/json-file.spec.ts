@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
@@ -57,7 +57,7 @@ describe('jsonFile', () => {
     expect(edited).toContain(end);
   });
 
-  it('parses to the new value after any edit', () => {
+  it('parses to the new value after any edit', async () => {
     const property = fc.property(fc.jsonValue(), fc.jsonValue(), fc.boolean(), (before, after, isInline) => {
       const written = isInline ? JSON.stringify(before) : jsonFile.write(before as JsonValue);
       const edited = jsonFile.edit(written, after as JsonValue);
@@ -65,7 +65,7 @@ describe('jsonFile', () => {
       // A strict JSON parser accepts it too.
       JSON.parse(edited);
     });
-    fc.assert(property, { numRuns: cases(300) });
+    await fc.assert(property, { numRuns: cases(300) });
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseStored } from '@config-guardian/values';
 import { propertiesText } from './properties-text';
 
@@ -30,9 +30,9 @@ describe('propertiesText', () => {
     );
   });
 
-  it('round-trips any string', () => {
+  it('round-trips any string', async () => {
     const texts = fc.string({ unit: fc.constantFrom(...'ab =:#!\\\n\r\tüé🎈') });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(texts, texts), (input) => {
         expect({ ...parseProperties(propertiesText(input)) }).toEqual({ ...input });
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isSameJsonValue } from '@config-guardian/values';
 import { cases } from '../../../../test/support/runner/cases';
 import type { JsonValue } from '@config-guardian/values';
@@ -138,7 +138,7 @@ describe('yamlFile.edit', () => {
     },
   );
 
-  it('produces the new value and keeps all other lines, for any change', () => {
+  it('produces the new value and keeps all other lines, for any change', async () => {
     const name = fc.constantFrom('a', 'b', 'c', 'no', 'x y', '');
     const { value } = fc.letrec<{ value: JsonValue; some: JsonValue }>((tie) => ({
       some: fc.oneof(fc.constantFrom(1, true, null, 'text', 'a\nb\n', ' ', '#x', '[', 'a: b'), tie('value')),
@@ -166,6 +166,6 @@ describe('yamlFile.edit', () => {
       const both = yamlFile.edit(yamlFile.write({ first: parsed, second: 1 }), { first: parsed, second: after });
       expect(both.startsWith(yamlFile.write({ first: parsed }))).toBe(true);
     });
-    fc.assert(property, { numRuns: cases(50) });
+    await fc.assert(property, { numRuns: cases(50) });
   });
 });

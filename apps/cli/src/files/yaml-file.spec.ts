@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
@@ -53,12 +53,12 @@ describe('yamlFile', () => {
     expect(yamlFile.read(compose)).toMatchObject({ s39: { a: env, b: env, env: [env, env, env] } });
   });
 
-  it('parses to the new value after any edit', () => {
+  it('parses to the new value after any edit', async () => {
     const property = fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
       const edited = yamlFile.edit(yamlFile.write(before as JsonValue), after as JsonValue);
       expect(isSameJsonValue(yamlFile.read(edited), after as JsonValue)).toBe(true);
     });
-    fc.assert(property, { numRuns: cases(100) });
+    await fc.assert(property, { numRuns: cases(100) });
   });
 
   it.each([

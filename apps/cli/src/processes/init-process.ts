@@ -28,8 +28,6 @@ wait $! 2>/dev/null; cg_last=$?
 [ $cg_last = 127 ] || cg_code=$cg_last
 exit $cg_code`;
 
-type Execve = (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => never;
-
 /**
  * PID 1 inherits every orphan in a container and must reap it, but Node can only wait for processes that it spawned. So
  * as PID 1, `cg` replaces itself with a small shell init, which starts `cg` again as its child. In that case this
@@ -37,11 +35,10 @@ type Execve = (file: string, args: readonly string[], env: NodeJS.ProcessEnv) =>
  */
 export function runUnderInit(): void {
   restoreVariables();
-  const { execve } = process as { execve?: Execve };
   if (process.pid !== 1) return;
   // A failed `execve` would abort the process.
   const shell = findInitShell();
-  if (!execve || shell === undefined) return exitOnLostSignal();
+  if (shell === undefined) return exitOnLostSignal();
   const { execPath, execArgv, argv, env } = process;
   const nonShellNames = Object.keys(env).filter((name) => !/^[A-Za-z_]\w*$/.test(name));
   const saved = Object.fromEntries(
@@ -52,7 +49,7 @@ export function runUnderInit(): void {
   const command = [execPath, ...execArgv, ...argv.slice(isStandalone ? 2 : 1)];
   const shellEnv = { ...env, [savedEnvVariable]: JSON.stringify(saved) };
   exitOnLostSignal();
-  execve(shell, ['sh', '-c', initScript, 'cg-init', ...command], shellEnv);
+  process.execve!(shell, ['sh', '-c', initScript, 'cg-init', ...command], shellEnv);
 }
 
 /**
@@ -68,8 +65,7 @@ function exitOnLostSignal(): void {
 /** Returns a warning if `cg` is still PID 1 after `runUnderInit`. */
 export const initWarning = (): string | undefined =>
   process.pid === 1
-    ? 'cg is running as PID 1 and cannot reap orphaned processes, which requires /bin/sh and Node 22.15 or later. ' +
-      'Use an init, such as docker run --init.'
+    ? 'cg is running as PID 1 and cannot reap orphaned processes, which requires /bin/sh. Use an init, such as docker run --init.'
     : undefined;
 
 function restoreVariables(): void {

@@ -21,7 +21,7 @@ export function namedZone(name: string): TimeZone | undefined {
 export function localZone(): TimeZone | undefined {
   const setting = process.env['TZ']?.replace(/^:/, '');
   if (setting === '') return utc;
-  // Node 24 accepts `+03:00` as a name, but Node 20 and the C library do not.
+  // Node accepts `+03:00` as a name, but the C library does not.
   if (setting !== undefined && (/^[+-]/.test(setting) || !offsetsOfZone(setting))) return undefined;
   const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: setting }).resolvedOptions();
   // Despite its declared type, the name is undefined if Node has none for the machine's zone.

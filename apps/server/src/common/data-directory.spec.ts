@@ -30,7 +30,7 @@ describe('prepareDataDirectory', () => {
   });
 
   const invalidPaths: readonly (readonly [string, (parent: string) => string, string])[] = [
-    ['a file', (path) => path, 'ENOTDIR'],
+    ['a file', (path) => path, 'EEXIST'],
     ['below a file', (path) => join(path, 'data'), 'ENOTDIR'],
     ['a dangling symlink', (path) => `${path}-link`, 'ENOENT'],
   ];

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, mkdirSync, openSync, unlinkSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { isDedicatedToNode } from './node-directory';
 import { InvalidSettingError } from './settings/setting';
 
@@ -8,7 +8,7 @@ import { InvalidSettingError } from './settings/setting';
 export function prepareDataDirectory(path: string): void {
   const directory = resolve(path);
   try {
-    makeDirectory(directory);
+    mkdirSync(directory, { recursive: true, mode: 0o700 });
     const probe = join(directory, `.probe-${randomUUID()}`);
     closeSync(openSync(probe, 'wx', 0o600));
     unlinkSync(probe);
@@ -33,18 +33,4 @@ function ownershipAdvice(directory: string): string {
     `The node runs as UID ${uid}. Choose another directory, or run as root: ${command} ${directory} ` +
     "(for a container's bind mount, use the path on the host)"
   );
-}
-
-/**
- * Creates one level at a time, because Node 20's recursive mkdir hangs under a directory that rejects new entries, such
- * as /proc.
- */
-function makeDirectory(directory: string): void {
-  if (existsSync(directory)) return;
-  makeDirectory(dirname(directory));
-  try {
-    mkdirSync(directory, 0o700);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-  }
 }

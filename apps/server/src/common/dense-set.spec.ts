@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Slot } from './dense-set';
 import { DenseSet } from './dense-set';
 
 describe('DenseSet', () => {
-  it('behaves like a Set for any sequence of adds and removes', () => {
+  it('behaves like a Set for any sequence of adds and removes', async () => {
     const steps = fc.array(fc.oneof(fc.constant('add' as const), fc.nat(100)), { maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (operations) => {
         const [set, model, slots] = [new DenseSet<number>(), new Set<number>(), [] as Slot<number>[]];
         for (const step of operations) {

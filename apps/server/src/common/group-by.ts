@@ -1,4 +1,4 @@
-/** Like `Map.groupBy`, which Node 20 lacks. Commands call it in `apply`, so it must not change with a library's version. */
+/** Like `Map.groupBy`, but its type says that no group is empty. Released commands call it in `apply`. */
 export function groupBy<Item, Key>(items: Iterable<Item>, toKey: (item: Item) => Key): Map<Key, [Item, ...Item[]]> {
   const groups = new Map<Key, [Item, ...Item[]]>();
   for (const item of items) {

@@ -44,7 +44,8 @@ export class OutgoingCalls {
 
   /** The listeners for `node:diagnostics_channel`, by channel name. Undici is the library behind `fetch`. */
   readonly subscribers: Subscribers = {
-    // Node 20 has only the second channel, which misses a request whose body is still being written.
+    // The agent's counter also runs on Node 20. That has only the second channel, which misses
+    // a request whose body is still being written.
     'http.client.request.created': ({ request }: { request: ClientRequest }) => this.#onStart(request),
     'http.client.request.start': ({ request }: { request: ClientRequest }) => this.#onStart(request),
     'http.client.response.finish': (message: { request: ClientRequest; response: IncomingMessage }) => {

@@ -1,5 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { kvAnswer, entriesIn } from './answers';
 import { compareConsulKeys, consulEntries } from './entries';
 import { type ConsulMap, parseConsulMap } from './key-map';
@@ -33,9 +33,9 @@ describe('consulEntries', () => {
     expect(lines({ a: '1', b: '{"data":2,"more":3}', c: '4' }, map)).toEqual(['x/data=yaml 1', 'x/more=3']);
   });
 
-  it('orders keys by their UTF-8 bytes', () => {
+  it('orders keys by their UTF-8 bytes', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', '/', 'é', '～', '😀', '😁', '𝒳') });
-    fc.assert(
+    await fc.assert(
       fc.property(key, key, (a, b) => {
         expect(Math.sign(compareConsulKeys(a, b))).toBe(Buffer.compare(Buffer.from(a), Buffer.from(b)));
       }),

@@ -87,8 +87,8 @@ const anyMessage = fc
   .map((fields) => ({ ...envelope, ...fields }) as Message);
 
 describe('message codec', () => {
-  it('round-trips every message', () => {
-    fc.assert(
+  it('round-trips every message', async () => {
+    await fc.assert(
       fc.property(anyMessage, (message) => {
         expect(decodeMessage(encode(message), 'a#1', 'b#2')).toEqual(message);
       }),
@@ -111,8 +111,8 @@ describe('message codec', () => {
     );
   });
 
-  it('rejects truncated messages and trailing bytes, and throws no other kind of error', () => {
-    fc.assert(
+  it('rejects truncated messages and trailing bytes, and throws no other kind of error', async () => {
+    await fc.assert(
       fc.property(anyMessage, fc.double({ min: 0, max: 0.999, noNaN: true }), (message, part) => {
         const bytes = encode(message);
         const endsWithUnsizedData = message.type === 'snapshot';
@@ -125,7 +125,7 @@ describe('message codec', () => {
         }
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           decodeMessage(Buffer.from(bytes), 'a#1', 'b#2');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { jsonText } from '../json/json-text';
 import { parseStored } from '../json/parse-json';
 import { applyPatch } from './apply-patch';
@@ -7,8 +7,8 @@ import { diffJson } from './json-diff';
 
 const apply = (document: string, patch: string) => applyPatch(parseStored(document), parseStored(patch) as PatchStep[]);
 
-it('applies the diff of any two documents', () => {
-  fc.assert(
+it('applies the diff of any two documents', async () => {
+  await fc.assert(
     fc.property(fc.json({ maxDepth: 3 }), fc.json({ maxDepth: 3 }), (from, to) => {
       const { patch } = diffJson(parseStored(from), parseStored(to), { maxBytes: Infinity });
       expect(apply(from, jsonText(patch)).document).toEqual(parseStored(to));

@@ -1,24 +1,27 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases, isNightly } from '../../../../test/support/runner/cases';
 import { alignItems } from './item-alignment';
 
 const sequences = fc.array(fc.nat(12), { maxLength: 30 });
 
 describe('alignItems', () => {
-  it.each([0, 40, 10_000])('consumes both sequences and keeps only equal items, with a budget of %i', (budget) => {
-    fc.assert(
-      fc.property(sequences, sequences, (before, after) => {
-        let [oldIndex, newIndex] = [0, 0];
-        for (const step of alignItems(before, after, budget).steps) {
-          if (step === 'keep') expect(before[oldIndex]).toBe(after[newIndex]);
-          if (step !== 'add') oldIndex++;
-          if (step !== 'remove') newIndex++;
-        }
-        expect([oldIndex, newIndex]).toEqual([before.length, after.length]);
-      }),
-      { numRuns: cases(100) },
-    );
-  });
+  it.each([0, 40, 10_000])(
+    'consumes both sequences and keeps only equal items, with a budget of %i',
+    async (budget) => {
+      await fc.assert(
+        fc.property(sequences, sequences, (before, after) => {
+          let [oldIndex, newIndex] = [0, 0];
+          for (const step of alignItems(before, after, budget).steps) {
+            if (step === 'keep') expect(before[oldIndex]).toBe(after[newIndex]);
+            if (step !== 'add') oldIndex++;
+            if (step !== 'remove') newIndex++;
+          }
+          expect([oldIndex, newIndex]).toEqual([before.length, after.length]);
+        }),
+        { numRuns: cases(100) },
+      );
+    },
+  );
 
   it('keeps the longest common subsequence if the budget allows', () => {
     const { steps } = alignItems([1, 2, 3, 4, 5], [9, 2, 8, 4, 7, 7], 1000);
@@ -41,8 +44,8 @@ describe('alignItems', () => {
     }
   });
 
-  it('never computes more cells than its budget', () => {
-    fc.assert(
+  it('never computes more cells than its budget', async () => {
+    await fc.assert(
       fc.property(sequences, sequences, fc.nat(300), (before, after, budget) => {
         expect(alignItems(before, after, budget).work).toBeLessThanOrEqual(budget);
       }),

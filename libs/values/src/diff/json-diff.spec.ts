@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { applyPatch } from 'rfc6902';
 import { cases } from '../../../../test/support/runner/cases';
 import { canonicalText } from '../json/canonical-text';
@@ -32,9 +32,9 @@ function jsonWith(names: fc.Arbitrary<string>): fc.Arbitrary<JsonValue> {
 }
 
 describe('diffJson', () => {
-  it('returns a patch that turns one document into the other, for any field names', () => {
+  it('returns a patch that turns one document into the other, for any field names', async () => {
     const documents = jsonWith(fc.constantFrom('a', 'b', ...oddNames));
-    fc.assert(
+    await fc.assert(
       fc.property(documents, documents, (from, to) => {
         const patched = applyOwnPatch(from, diffJson(from, to).patch);
         expect(areEqual(patched, to)).toBe(true);
@@ -43,9 +43,9 @@ describe('diffJson', () => {
     );
   });
 
-  it('returns a patch that another implementation applies with the same result', () => {
+  it('returns a patch that another implementation applies with the same result', async () => {
     const documents = jsonWith(fc.constantFrom('a', 'b', 'a/b', '~', '0', ''));
-    fc.assert(
+    await fc.assert(
       fc.property(documents, documents, (from, to) => {
         const holder = { root: copyOf(from) };
         const patch = diffJson(from, to).patch.map((operation) => ({ ...operation, path: `/root${operation.path}` }));
@@ -56,9 +56,9 @@ describe('diffJson', () => {
     );
   });
 
-  it('reports each change at its pointer, with the old and new values', () => {
+  it('reports each change at its pointer, with the old and new values', async () => {
     const documents = jsonWith(fc.constantFrom('a', 'b', ...oddNames));
-    fc.assert(
+    await fc.assert(
       fc.property(documents, documents, (from, to) => {
         for (const { pointer, kind, before, after } of diffJson(from, to).changes) {
           const tokens = tokensOf(pointer) ?? [];
@@ -158,9 +158,9 @@ describe('diffJson', () => {
       expect(patch).toEqual([{ op: 'replace', path: `/${name}`, value: new Array(300).fill(1) }]);
     });
 
-    it('returns a correct patch that fits the byte limit or is a single operation', () => {
+    it('returns a correct patch that fits the byte limit or is a single operation', async () => {
       const documents = jsonWith(fc.constantFrom('a', 'b', 'é'.repeat(50), '"\n/~'.repeat(20)));
-      fc.assert(
+      await fc.assert(
         fc.property(documents, documents, fc.integer({ min: 1, max: 1500 }), (from, to, maxBytes) => {
           const diff = diffJson(from, to, maxBytes);
           expect(areEqual(applyOwnPatch(from, diff.patch), to)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { diffLines, splitLines } from './line-diff';
 
 const text = fc.array(fc.constantFrom('a\n', 'b\n', 'c\r\n', '\n', 'd'), { maxLength: 40, size: 'max' });
@@ -11,8 +11,8 @@ describe('diffLines', () => {
     ]);
   });
 
-  it('returns hunks that turn the old text into the new one', () => {
-    fc.assert(
+  it('returns hunks that turn the old text into the new one', async () => {
+    await fc.assert(
       fc.property(text, text, fc.nat(3), (beforeParts, afterParts, context) => {
         const [before, after] = [beforeParts.join(''), afterParts.join('')];
         const lines = splitLines(before);

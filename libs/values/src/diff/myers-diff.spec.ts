@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { myersDiff } from './myers-diff';
 
@@ -18,7 +18,7 @@ function longestCommon(before: readonly number[], after: readonly number[]): num
 describe('myersDiff', () => {
   const sequences = fc.array(fc.nat(5), { maxLength: 25 });
 
-  it('finds a longest common subsequence', () => {
+  it('finds a longest common subsequence', async () => {
     const property = fc.property(sequences, sequences, (before, after) => {
       const { pairs = [] } = myersDiff(before, after, 100_000);
       expect(pairs).toHaveLength(longestCommon(before, after));
@@ -29,13 +29,13 @@ describe('myersDiff', () => {
         last = pair;
       }
     });
-    fc.assert(property, { numRuns: cases(200) });
+    await fc.assert(property, { numRuns: cases(200) });
   });
 
-  it('gives up before exceeding its work limit', () => {
+  it('gives up before exceeding its work limit', async () => {
     const property = fc.property(sequences, sequences, fc.nat(60), (before, after, maxWork) => {
       expect(myersDiff(before, after, maxWork).work).toBeLessThanOrEqual(maxWork);
     });
-    fc.assert(property, { numRuns: cases(100) });
+    await fc.assert(property, { numRuns: cases(100) });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { applyEdits, invertEdits, textEdits } from './text-edits';
 
@@ -10,8 +10,8 @@ const numbered = Array.from({ length: 20_000 }, (_, n) => `line ${n}\n`);
 it.each([
   ['short texts', '', cases(200)],
   ['texts that are too long to align', numbered.slice(0, 6_000).join(''), cases(20)],
-])('finds edits of whole lines that lead there and back, for %s', (_, middle, numRuns) => {
-  fc.assert(
+])('finds edits of whole lines that lead there and back, for %s', async (_, middle, numRuns) => {
+  await fc.assert(
     fc.property(text, text, text, text, (head, tail, newHead, newTail) => {
       const [before, after] = [head + middle + tail, newHead + middle + newTail];
       const edits = textEdits(before, after);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareDecimals, decimalOf, decimalText, isExactNumber, isMultiple, isIntegerDecimal } from './decimal';
 
 const number = fc
@@ -6,8 +6,8 @@ const number = fc
   .map(([digits, exponent]) => ({ token: `${digits}e${exponent}`, scaled: digits * 10n ** BigInt(exponent + 30) }));
 
 describe('decimals', () => {
-  it('compare like the corresponding scaled integers', () => {
-    fc.assert(
+  it('compare like the corresponding scaled integers', async () => {
+    await fc.assert(
       fc.property(number, number, (one, other) => {
         const expected = one.scaled < other.scaled ? -1 : one.scaled > other.scaled ? 1 : 0;
         expect(Math.sign(compareDecimals(decimalOf(one.token), decimalOf(other.token)))).toBe(expected);
@@ -15,8 +15,8 @@ describe('decimals', () => {
     );
   });
 
-  it('are multiples exactly when the scaled integers are', () => {
-    fc.assert(
+  it('are multiples exactly when the scaled integers are', async () => {
+    await fc.assert(
       fc.property(number, fc.integer({ min: -50, max: 50 }), number, (divisor, factor, other) => {
         fc.pre(divisor.scaled !== 0n);
         const [digits = '', exponent = ''] = divisor.token.split('e');
@@ -28,8 +28,8 @@ describe('decimals', () => {
     );
   });
 
-  it('have one text per value, which parses back to the same value', () => {
-    fc.assert(
+  it('have one text per value, which parses back to the same value', async () => {
+    await fc.assert(
       fc.property(number, ({ token, scaled }) => {
         const text = decimalText(decimalOf(token));
         expect(compareDecimals(decimalOf(text), decimalOf(token))).toBe(0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { canonicalText } from './canonical-text';
 import { RawNumber } from './json-text';
@@ -175,8 +175,8 @@ describe('parseJson', () => {
     expect(errorFor(`[${`"${backslash}ud800",`.repeat(50)}1]`).pointers).toHaveLength(20);
   });
 
-  it('round-trips any output of JSON.stringify to the same canonical text', () => {
-    fc.assert(
+  it('round-trips any output of JSON.stringify to the same canonical text', async () => {
+    await fc.assert(
       fc.property(fc.json({ stringUnit: 'grapheme', maxDepth: 6 }), fc.constantFrom(undefined, 2), (json, space) => {
         const text = JSON.stringify(JSON.parse(json), null, space);
         expect(canonicalText(parseJson(text, limits))).toBe(JSON.stringify(JSON.parse(json)));
@@ -184,7 +184,7 @@ describe('parseJson', () => {
     );
   });
 
-  it('agrees with JSON.parse on what is malformed', () => {
+  it('agrees with JSON.parse on what is malformed', async () => {
     const fragment = fc.constantFrom(
       '{',
       '}',
@@ -205,7 +205,7 @@ describe('parseJson', () => {
       backslash,
       '0',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fragment, { maxLength: 12 }), (fragments) => {
         const text = fragments.join('');
         let accepted = true;
@@ -223,7 +223,7 @@ describe('parseJson', () => {
     );
   });
 
-  it('preserves every digit of every number', () => {
+  it('preserves every digit of every number', async () => {
     const digits = fc.stringMatching(/^[0-9]{1,20}$/);
     const number = fc
       .tuple(
@@ -237,7 +237,7 @@ describe('parseJson', () => {
           sign + whole + (fraction ? `.${fraction}` : '') + (exponent ?? []).join(''),
       );
     const space = fc.constantFrom('', ' ', '\n', '\t ');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(number, space)), (numbers) => {
         const text = `{"all":[${numbers.map(([token, blank]) => blank + token + blank).join(',')}]}`;
         const bare = `{"all":[${numbers.map(([token]) => token).join(',')}]}`;

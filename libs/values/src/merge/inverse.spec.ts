@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { jsonText } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
@@ -74,8 +74,8 @@ const { document } = fc.letrec<{ document: JsonValue }>((tie) => ({
   ),
 }));
 
-it('restores any document, as a whole or leaf by leaf', () => {
-  fc.assert(
+it('restores any document, as a whole or leaf by leaf', async () => {
+  await fc.assert(
     fc.property(document, document, (original, changed) => {
       const inverse = inverseOf(original, changed);
       expect(applyInverse(inverse, changed)).toEqual(original);
@@ -89,8 +89,8 @@ it('restores any document, as a whole or leaf by leaf', () => {
   );
 });
 
-it('never changes a document without restoring something, and reports what it cannot restore', () => {
-  fc.assert(
+it('never changes a document without restoring something, and reports what it cannot restore', async () => {
+  await fc.assert(
     fc.property(document, document, document, (original, changed, current) => {
       const inverse = inverseOf(original, changed);
       const { remaining, overwritten, conflicts } = rebaseInverse(inverse, changed, current);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { jsonText } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
@@ -136,11 +136,11 @@ it('returns to the promoted text, not to the one it replaced', () => {
   expect(applyInverse(inverse, 'A\nb\n')).toBe('a\nB\n');
 });
 
-it('splits an inverse without losing a line, and keeps its edits in order', () => {
+it('splits an inverse without losing a line, and keeps its edits in order', async () => {
   const text = fc
     .array(fc.constantFrom('a\n', 'b\n', 'c\n', '\n', 'd', 'e\r\n'), { maxLength: 8, size: 'max' })
     .map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, (original, changed, current) => {
       const inverse = inverseOf(original, changed);
       expect(applyInverse(inverse, changed)).toBe(original);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { jsonText } from '../json/json-text';
 import type { JsonObject, JsonValue } from '../json/json-value';
@@ -97,8 +97,8 @@ describe('mergeDocuments', () => {
     expect(merge(one, one, other).content).toBe(other);
   });
 
-  it('matches a flat table model', () => {
-    fc.assert(
+  it('matches a flat table model', async () => {
+    await fc.assert(
       fc.property(fixedShapeDocument, fixedShapeDocument, fixedShapeDocument, (base, parent, derived) => {
         const { content, conflicts, agreed } = mergeDocuments({ base, ours: derived, theirs: parent });
         const [baseLeaves, parentLeaves, derivedLeaves] = [base, parent, derived].map((value) => leaves(value));
@@ -129,8 +129,8 @@ describe('mergeDocuments', () => {
     );
   });
 
-  it('is idempotent, and keeps each override until the parent has the same value', () => {
-    fc.assert(
+  it('is idempotent, and keeps each override until the parent has the same value', async () => {
+    await fc.assert(
       fc.property(anyDocument, anyDocument, anyDocument, (base, parent, derived) => {
         const first = mergeDocuments({ base, ours: derived, theirs: parent });
         const second = mergeDocuments({ base: parent, ours: first.content, theirs: parent });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../test/support/runner/cases';
 import { RawNumber } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
@@ -18,7 +18,7 @@ it.each([
   ['{"a":{"$secret":"x"},"b":{"$secret":""}}', '{"a":{"c":1},"b":{"c":1}}'],
 ])('writes the inverse that released nodes store for %s becoming %s', expectSameInverse);
 
-it('writes the inverse that released nodes store for any two contents', () => {
+it('writes the inverse that released nodes store for any two contents', async () => {
   const name = fc.constantFrom('a', 'b', '"\\', '2', '10', '__proto__', '$secret', '$template');
   const { value } = fc.letrec<{ value: JsonValue }>((tie) => ({
     value: fc.oneof(
@@ -29,5 +29,5 @@ it('writes the inverse that released nodes store for any two contents', () => {
     ),
   }));
   const content = fc.option(value, { nil: undefined }).map((each) => serializeOrNull(each) ?? undefined);
-  fc.assert(fc.property(content, content, expectSameInverse), { numRuns: cases(300) });
+  await fc.assert(fc.property(content, content, expectSameInverse), { numRuns: cases(300) });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { shortenPair, truncate } from './excerpts';
 
 const text = fc.string({
@@ -8,8 +8,8 @@ const text = fc.string({
 });
 
 describe('truncate', () => {
-  it('stays within the limit and leaves short text alone', () => {
-    fc.assert(
+  it('stays within the limit and leaves short text alone', async () => {
+    await fc.assert(
       fc.property(text, fc.integer({ min: 1, max: 300 }), (input, maxLength) => {
         const cut = truncate(input, maxLength);
         expect(cut.length <= maxLength && cut.isWellFormed()).toBe(true);
@@ -26,8 +26,8 @@ describe('truncate', () => {
 describe('shortenPair', () => {
   const [x, y] = ['x'.repeat(500), 'y'.repeat(500)];
 
-  it('never makes different values look the same', () => {
-    fc.assert(
+  it('never makes different values look the same', async () => {
+    await fc.assert(
       fc.property(text, text, text, text, (start, one, other, end) => {
         const [left, right] = shortenPair(start + one + end, start + other + end, 120);
         expect(left === right).toBe(one === other);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { jsonText } from '../json/json-text';
 import type { JsonValue } from '../json/json-value';
 import { findShrinking, mayShrink } from './shrinking';
@@ -39,9 +39,9 @@ it('does not parse a write that changes one value', () => {
   expect(mayShrink(jsonText([fields(50), 1, fields(50)]), jsonText([fields(50), 2, fields(50)]))).toBe(false);
 });
 
-it('never skips a list or text that loses a stretch of its entries', () => {
+it('never skips a list or text that loses a stretch of its entries', async () => {
   const entries = fc.array(fc.constantFrom('a', 'n', '\\', ','), { minLength: 10, maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(entries, fc.nat(5), fc.nat(30), fc.boolean(), (before, start, count, isText) => {
       const toValue = (items: readonly string[]): JsonValue => ({ a: isText ? items.join('\n') : items, z: 1 });
       const [oldValue, newValue] = [toValue(before), toValue(before.toSpliced(start, count))];

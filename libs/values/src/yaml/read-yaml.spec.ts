@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { load, YAML11_SCHEMA } from 'js-yaml';
 import { parse } from 'yaml';
 import { cases } from '../../../../test/support/runner/cases';
@@ -123,8 +123,8 @@ describe('YAML', () => {
     }
   });
 
-  it('round-trips every JSON text exactly', () => {
-    fc.assert(
+  it('round-trips every JSON text exactly', async () => {
+    await fc.assert(
       fc.property(jsonTexts, ({ canonical }) => {
         expect(read(yamlText({ value: parseStored(canonical) } as JsonValue))).toBe(`{"value":${canonical}}`);
       }),

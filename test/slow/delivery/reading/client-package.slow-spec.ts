@@ -1,18 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sampleUnlessNightly } from '../../../support/runner/cases';
 import { freePort } from '../../../support/common/free-port';
 import { InstalledPackage } from '../../../support/node/installed-package';
 import { describeUnless, withoutTools } from '../../../support/runner/skip-reasons';
-import { findNodeBinary, supportedReleases } from '../../../support/common/node-release';
 import { sharedWorld } from '../../../support/runner/shared-node';
 import { WatchFixture } from '../../../support/delivery/watch-fixture';
 
 const root = join(__dirname, '..', '..', '..', '..');
 const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
-
-/** CI runs on the newest release, and would have to download the others. */
-const releases = sampleUnlessNightly(supportedReleases, (release) => release === supportedReleases.at(-1));
 
 /** Fails the test if the process does not exit on its own. */
 const withTimeout = 'timeout 250';
@@ -49,41 +44,31 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone
     expect(await type(`node -p "require('@config-guardian/client/package.json').version"`)).toBe(`${version}\n`);
   });
 
-  it.each(releases)(
-    'works on Node %d from ES modules and CommonJS, and lets the process exit after close()',
-    async (release) => {
-      const node = await findNodeBinary(release, installed);
-      writeProgram(
-        'module.mjs',
-        `import { connect } from '@config-guardian/client';${sharedSource}
+  it('works from ES modules and CommonJS, and lets the process exit after close()', async () => {
+    writeProgram(
+      'module.mjs',
+      `import { connect } from '@config-guardian/client';${sharedSource}
       const config = await connect(options); print(config); await config.close();`,
-      );
-      writeProgram(
-        'common.cjs',
-        `const { connect } = require('@config-guardian/client');${sharedSource}
+    );
+    writeProgram(
+      'common.cjs',
+      `const { connect } = require('@config-guardian/client');${sharedSource}
       connect(options).then(async (config) => { print(config); await config.close(); });`,
-      );
-      expect(await type(`${withTimeout} ${node} module.mjs; ${withTimeout} ${node} common.cjs`)).toBe(
-        '80 live\n80 live\n',
-      );
-    },
-  );
+    );
+    expect(await type(`${withTimeout} node module.mjs; ${withTimeout} node common.cjs`)).toBe('80 live\n80 live\n');
+  });
 
-  it.each(releases)(
-    'does not keep an idle process alive on Node %d, whether or not a node is reachable',
-    async (release) => {
-      const node = await findNodeBinary(release, installed);
-      writeProgram(
-        'left.mjs',
-        `import { connect } from '@config-guardian/client';${sharedSource}
+  it('does not keep an idle process alive, whether or not a node is reachable', async () => {
+    writeProgram(
+      'left.mjs',
+      `import { connect } from '@config-guardian/client';${sharedSource}
       const config = await connect({ ...options, defaults: { app: { port: 1 } }, warn: () => {} }); print(config);`,
-      );
-      expect(await type(`${withTimeout} ${node} left.mjs`)).toBe('80 live\n');
-      const unreachableUrl = `http://127.0.0.1:${await freePort()}`;
-      const offlineCommand = `sed 's/60_000/300/' left.mjs > away.mjs\nURL=${unreachableUrl} ${withTimeout} ${node} away.mjs`;
-      expect(await type(offlineCommand)).toBe('1 defaults\n');
-    },
-  );
+    );
+    expect(await type(`${withTimeout} node left.mjs`)).toBe('80 live\n');
+    const unreachableUrl = `http://127.0.0.1:${await freePort()}`;
+    const offlineCommand = `sed 's/60_000/300/' left.mjs > away.mjs\nURL=${unreachableUrl} ${withTimeout} node away.mjs`;
+    expect(await type(offlineCommand)).toBe('1 defaults\n');
+  });
 
   it('has types that accept the example from the guide, and reject misuse', async () => {
     const [, example = ''] = /^```ts\n(.*?)^```/ms.exec(guide) ?? [];

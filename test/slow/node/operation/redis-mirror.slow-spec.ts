@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { Circuits } from '../../../../apps/server/src/common/resilience/circuits';
 import type { MirrorChange } from '../../../../apps/server/src/delivery/mirror/mirror-store';
@@ -44,7 +44,7 @@ describeUnless(withoutRedis, 'MirrorStore', () => {
 
   it('ends with the latest value of each key, however three writers interleave', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(
           fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c'), fc.integer({ min: 1, max: 40 })), { maxLength: 25 }),
           {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../test/support/runner/cases';
 import { metricNameOf, SampleParser } from './sample';
 
@@ -23,7 +23,7 @@ const escape = (text: string): string => text.replace(/["\\]/g, '\\$&').replaceA
 describe('a line of a metrics page', () => {
   const parser = new SampleParser();
 
-  it('gives back the name, labels and value that were written, in any style', () => {
+  it('gives back the name, labels and value that were written, in any style', async () => {
     const property = fc.property(samples, styles, ({ name, labels, value }, style) => {
       const { gap } = style;
       const pairs = [...labels].map(([label, text]) => ['', label, '=', `"${escape(text)}"`, ''].join(gap));
@@ -33,7 +33,7 @@ describe('a line of a metrics page', () => {
       expect([metricNameOf(line), parser.parse(line)]).toEqual([name, { labels, value }]);
       expect(parser.parse(`${name}_sum${braces} 1`)).toEqual({ labels, value: 1 });
     });
-    fc.assert(property, { numRuns: cases(300) });
+    await fc.assert(property, { numRuns: cases(300) });
   });
 
   it.each(['', '# EOF', '# UNIT a_seconds seconds', '# HELP a 1'])('has no metric if it is %j', (line) => {

@@ -1,5 +1,4 @@
 // The output of `cg share add` and `cg link add`. It names each pair if there are few, and summarizes otherwise.
-import { group as groupBy } from 'd3-array';
 import { formatCount } from '@config-guardian/values';
 import { quoteForShell } from '../../terminal/shell-quoting';
 import { hangingIndent } from '../../terminal/terminal-text';
@@ -42,7 +41,7 @@ export const describeProposal = (key: string, pairs: readonly Pair[]): readonly 
   hangingIndent([
     `Each consumer's services would get ${key}, with its secrets:`,
     ...Array.from(
-      groupBy(pairs, ({ owner }) => owner.label),
+      Map.groupBy(pairs, ({ owner }) => owner.label),
       ([owner, group]) => `${owner} → ${listConsumers(group)}`,
     ),
   ]);
@@ -55,7 +54,7 @@ export function printOutcomes(out: Output, outcomes: readonly Outcome[]): void {
       CONSUMER: ({ consumer }) => consumer.label,
       STATE: ({ state }) => state,
     });
-  const groups = groupBy(outcomes, ({ key, owner, state }) => `${key} of ${owner.label} is ${stateLabels[state]}`);
+  const groups = Map.groupBy(outcomes, ({ key, owner, state }) => `${key} of ${owner.label} is ${stateLabels[state]}`);
   out.print(Array.from(groups, ([sentence, { length }]) => `${sentence} ${formatCount(length, 'consumer')}.`));
 }
 
@@ -67,7 +66,7 @@ const stateLabels: Readonly<Record<PairState, string>> = {
 
 /** Reports a problem once if many consumers have it. */
 export function describeUnfinished(outcomes: readonly Outcome[]): readonly string[] {
-  const groups = groupBy(outcomes, ({ owner, consumer, problem = '' }) =>
+  const groups = Map.groupBy(outcomes, ({ owner, consumer, problem = '' }) =>
     [owner.id, ...problem.split(consumer.label)].join(),
   );
   return [...groups.values()].flatMap((group) => {

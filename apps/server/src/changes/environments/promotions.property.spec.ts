@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../test/support/runner/cases';
 import { addSchema, aConfigMachine, root } from '../../../../../test/support/content/config-machine';
 import type { MachineWithLog } from '../../../../../test/support/storage/state-machine';
@@ -261,7 +261,7 @@ const sequences = fc.array(step, { maxLength: 40, size: 'max' });
 
 /** The property: after every update, deletion, rollback and promotion, the implementation agrees with the model. */
 const matchesModel = () =>
-  fc.asyncProperty(sequences, async (steps) => {
+  fc.property(sequences, async (steps) => {
     const [system, model] = [new RealSystem(), new Model()];
     for (const action of steps) {
       await perform(system, model, action);

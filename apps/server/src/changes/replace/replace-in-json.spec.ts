@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { canonicalText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { cases } from '../../../../../test/support/runner/cases';
@@ -135,7 +135,7 @@ describe('replaceInJson', () => {
       );
     };
     await fc.assert(
-      fc.asyncProperty(content, text, text, async (value, find, replace) => {
+      fc.property(content, text, text, async (value, find, replace) => {
         fc.pre(find !== '');
         const stored = canonicalText(value as JsonValue);
         const actual = (await replaceInJson(stored, { find, replace, whole: false }, Infinity)) ?? stored;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../test/support/runner/cases';
 import { jsonTexts } from '../../../../../test/support/common/json-texts';
 import { MalformedJson } from '@config-guardian/values';
@@ -49,7 +49,7 @@ describe('a JSON file', () => {
     const value = fc.record({ name: fc.string({ unit: 'grapheme' }), written: jsonTexts });
     const entries = fc.uniqueArray(value, { selector: ({ name }) => name, maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(entries, fc.integer({ min: 1, max: 40 }), async (configs, size) => {
+      fc.property(entries, fc.integer({ min: 1, max: 40 }), async (configs, size) => {
         const texts = configs.map(({ name, written }) => `${JSON.stringify(name)} :${written.sent}`);
         const text = `{"format" : 1,\r\n "configs":{${texts.join(' , ')} }\n}\n`;
         const parts = await read(text, size);

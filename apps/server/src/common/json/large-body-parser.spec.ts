@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { JsonText, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../problems/rejected';
@@ -27,7 +27,7 @@ describe('a large body', () => {
       { requiredKeys: [] },
     );
     await fc.assert(
-      fc.asyncProperty(bodies, async (body) => {
+      fc.property(bodies, async (body) => {
         const text = JSON.stringify(body);
         const parsed = (await read(text)) as { content?: unknown; items?: { content?: unknown }[] };
         expect(jsonText(parsed)).toBe(jsonText(readBody({ bytes: Buffer.from(text), maxDepth: 10 })));

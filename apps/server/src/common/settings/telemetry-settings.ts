@@ -59,7 +59,7 @@ export const headersFormat = {
 
 /**
  * OpenTelemetry defines these variables, and they are often set for every workload in a cluster, so invalid values are
- * ignored, as its specification requires. The SDK reads others directly (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT).
+ * ignored, as its specification requires. The tracer reads others directly (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT).
  */
 const otelSettings = {
   telemetryDisabled: required({

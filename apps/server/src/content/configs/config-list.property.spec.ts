@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../test/support/runner/cases';
 import { aContext } from '../../../../../test/support/content/config-machine';
 import { matchesSearch } from '../../../../../test/support/content/plain-search';
@@ -35,7 +35,7 @@ function fullScan(rows: Iterable<ConfigEntity>, query: { projectId: string; q: s
 
 describe('ConfigList', () => {
   it('returns the same keys across pages as a full scan, after any sequence of changes', async () => {
-    const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 60 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 1, maxLength: 60 }), async (steps) => {
       const state = new State([configs, schemas] as never, []);
       const list = new ConfigList({ state } as unknown as ConsensusService, parseSettings({}));
       const rows = new Map<string, ConfigEntity>();

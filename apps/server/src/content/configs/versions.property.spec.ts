@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../test/support/runner/cases';
 import { addSchema, aConfigMachine, noPrecondition, root } from '../../../../../test/support/content/config-machine';
 import { closureOf, versionOf } from '../schemas/schema.rules';
@@ -45,8 +45,8 @@ function run(steps: readonly Step[]) {
 }
 
 describe('config versions', () => {
-  it('are consecutive across deletion and recreation, and the newest revision matches the state', () => {
-    fc.assert(
+  it('are consecutive across deletion and recreation, and the newest revision matches the state', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
         const { machine, revisions } = run(steps);
         const newest = new Map<string, ConfigRevisionEntity>();

@@ -1,6 +1,6 @@
 import { canonicalText, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { locateReferences, secretNamesIn, resolveReferences } from './secret-references';
 
 const reference = (name: string): JsonValue => ({ $secret: name });
@@ -19,7 +19,7 @@ describe('secret references', () => {
     [{ text: '{', $secret: 'db' }, []],
   ])('are found in %j', (content, names) => expect(secretNamesIn(canonicalText(content))).toEqual(names));
 
-  it('are resolved only where they occur as values, even among look-alike strings', () => {
+  it('are resolved only where they occur as values, even among look-alike strings', async () => {
     const text = fc.oneof(
       fc.string({ unit: 'grapheme' }),
       fc.constantFrom('{"$secret":"a"}', '{', '"', '\\', '$secret'),
@@ -44,7 +44,7 @@ describe('secret references', () => {
         return valueOf(name);
       return Object.fromEntries(fields.map(([key, inner]) => [key, resolveRecursively(inner)]));
     };
-    fc.assert(
+    await fc.assert(
       fc.property(tree, (value) => {
         const content = canonicalText(value);
         const actual = resolveReferences(content, valueOf);

@@ -1,7 +1,7 @@
 import { canonicalText } from '@config-guardian/values';
 import { readToml } from '@config-guardian/values/formats';
 import { parse as parseYaml } from 'yaml';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { applyFilter, createPlaceholderLookup, resolveTemplates } from './templates';
 
 const anyText = fc.string({
@@ -16,8 +16,8 @@ const resolve = (content: unknown, value: string): unknown =>
   );
 
 describe('filters', () => {
-  it('are reversible, and leave no character that could end the surrounding syntax', () => {
-    fc.assert(
+  it('are reversible, and leave no character that could end the surrounding syntax', async () => {
+    await fc.assert(
       fc.property(anyText, (value) => {
         expect(applyFilter(value, 'url')).toMatch(/^[\w.~%-]*$/);
         expect(decodeURIComponent(applyFilter(value, 'url'))).toBe(value);
@@ -41,8 +41,8 @@ describe('templates', () => {
     },
   );
 
-  it('insert any value between any texts', () => {
-    fc.assert(
+  it('insert any value between any texts', async () => {
+    await fc.assert(
       fc.property(anyText, anyText, (text, value) => {
         expect(resolve([{ $template: `${text} {{secret a}} ${text}` }], value)).toEqual([`${text} ${value} ${text}`]);
       }),

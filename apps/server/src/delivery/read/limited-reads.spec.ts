@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../test/support/runner/cases';
 import { addConfig, addSchema, aConfigMachine, root } from '../../../../../test/support/content/config-machine';
 import type { ReadApp } from '../../../../../test/support/delivery/read-app';
@@ -33,7 +33,7 @@ function readKeys(permitted: PermittedConfigs): readonly string[] {
 }
 
 describe('a read with a limited API key', () => {
-  it('returns each matching config once and in order, however the patterns overlap', () => {
+  it('returns each matching config once and in order, however the patterns overlap', async () => {
     const pattern = fc.stringMatching(/^[abc][-.Bab]{0,2}\*?$/);
     const property = fc.property(fc.array(pattern, { minLength: 1 }), (patterns) => {
       const expected = keys.filter((key) =>
@@ -43,7 +43,7 @@ describe('a read with a limited API key', () => {
       expect(readKeys(permitted)).toEqual(expected);
       expect(keys.filter((key) => permitted.has(key))).toEqual(expected);
     });
-    fc.assert(property, { numRuns: cases(200) });
+    await fc.assert(property, { numRuns: cases(200) });
   });
 
   it('does not visit the other configs', () => {

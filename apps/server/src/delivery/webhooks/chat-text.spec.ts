@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ChatNames } from './chat-text';
 import { escapeChatText, formatChatMessage } from './chat-text';
 import type { WebhookEvent } from './webhook-message';
@@ -72,14 +72,14 @@ describe('escaping user input for chat', () => {
     expect(escapeChatText(input)).toBe(text);
   });
 
-  it('removes all markup from any input without changing how it looks', () => {
+  it('removes all markup from any input without changing how it looks', async () => {
     const input = fc.string({
       unit: fc.oneof(
         fc.constantFrom(...'@#~:.]<>&!|(/`\n ', 'http', 'here'),
         fc.string({ unit: 'grapheme', minLength: 1, maxLength: 1 }),
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(input, (value) => {
         const text = escapeChatText(value);
         expect(text).not.toMatch(/[<>`\n]|&(?!(amp|lt|gt);)/);

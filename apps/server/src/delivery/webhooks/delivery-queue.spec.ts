@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { WebhookProgress } from './commands/record-webhook-progress.command';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
@@ -295,7 +295,7 @@ describe('DeliveryQueue', () => {
       }
       expect([...new Set(receiver.indexes)]).toEqual(upTo(receiver.lastIndex));
     };
-    await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), run), { numRuns: 100 });
+    await fc.assert(fc.property(fc.array(step, { maxLength: 60, size: 'max' }), run), { numRuns: 100 });
   });
 });
 

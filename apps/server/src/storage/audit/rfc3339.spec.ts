@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseRfc3339 } from './rfc3339';
 
 const parseToIso = (text: string): string | undefined => {
@@ -44,13 +44,13 @@ describe('parseRfc3339', () => {
     '',
   ])('rejects %j', (text) => expect(parseRfc3339(text)).toBeUndefined());
 
-  it('agrees with Date.toISOString for every offset', () => {
+  it('agrees with Date.toISOString for every offset', async () => {
     const dates = fc.date({
       min: new Date('0000-01-01T00:00:00Z'),
       max: new Date('9999-12-31T23:59:59.999Z'),
       noInvalidDate: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(dates, fc.integer({ min: -1439, max: 1439 }), (time, offset) => {
         const sign = offset < 0 ? '-' : '+';
         const [hours, minutes] = [Math.floor(Math.abs(offset) / 60), Math.abs(offset) % 60].map((n) =>

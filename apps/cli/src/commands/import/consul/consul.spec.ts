@@ -1,5 +1,5 @@
 import Ajv from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { consulEntries, parseConsulMap } from '@config-guardian/protocols';
 import { findSecretReferences } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
@@ -69,7 +69,7 @@ describe('cutTree', () => {
     });
   });
 
-  it('produces configs and a map from which the agent serves the same keys and bytes', () => {
+  it('produces configs and a map from which the agent serves the same keys and bytes', async () => {
     const part = fc.constantFrom('a', 'A', 'a,b', 'a-b', '0', '1', '', '__proto__', '$secret', 'é', 'x.y');
     const key = fc.array(part, { minLength: 1, maxLength: 4 }).map((parts) => parts.join('/'));
     const value = fc.constantFrom(
@@ -92,7 +92,7 @@ describe('cutTree', () => {
       ),
       { minLength: 1, maxLength: 12, selector: ([name]) => name },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(tree, fc.nat(3), (entries, depth) => {
         const result = cutTree(
           entries.map(([name, text]) => pair(name, text)),

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { findSecretReferences, jsonText } from '@config-guardian/values';
 import { flattenProperties } from '@config-guardian/protocols';
 import { toFolderFiles } from '../folder-files';
@@ -410,10 +410,10 @@ describe('the conversion of a Spring config repository', () => {
     expect(profilesOf('orders-r')).toEqual([]);
   });
 
-  it('nests any property names so that they flatten to the same names, and never to a secret reference', () => {
+  it('nests any property names so that they flatten to the same names, and never to a secret reference', async () => {
     const piece = fc.constantFrom('a', 'b', '.', '.', '[0]', '[1]', '[a.b]', '[', ']', '.$secret', '__proto__');
     const name = fc.array(piece, { minLength: 1, maxLength: 5 }).map((pieces) => pieces.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(name), (names) => {
         const content = nestProperties(new Map(names.map((each) => [each, { value: each }])));
         expect(new Map(flattenProperties(content))).toEqual(new Map(names.map((each) => [each, each])));

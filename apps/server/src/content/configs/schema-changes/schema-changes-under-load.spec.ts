@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { setImmediate } from 'node:timers/promises';
 import { cases } from '../../../../../../test/support/runner/cases';
 import {
@@ -126,5 +126,5 @@ it('never leaves an invalid config or loses a write when schema changes race wit
     },
     { requiredKeys: ['node', 'after', 'content'] },
   );
-  await fc.assert(fc.asyncProperty(fc.array(action, { minLength: 2, maxLength: 25 }), race), { numRuns: cases(15) });
+  await fc.assert(fc.property(fc.array(action, { minLength: 2, maxLength: 25 }), race), { numRuns: cases(15) });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../../test/support/runner/cases';
 import type { VisitedRow } from '../../../storage/consensus/state/row-store';
 import { matchesSearch } from '../../../../../../test/support/content/plain-search';
@@ -59,14 +59,14 @@ describe('TextMatcher', () => {
     expect(isMatch('kelvin', config('a', '"\u212aelvin"'))).toBe(false);
   });
 
-  it('agrees with a plain scan for contents of any size', () => {
+  it('agrees with a plain scan for contents of any size', async () => {
     const letters = fc.constantFrom(...'abABs12.éÉßẞσςΣıİI\u017f\u212aKǅǆ漢{"');
     const text = (maxLength: number) => fc.string({ unit: letters, maxLength });
     const content = fc.oneof(
       text(40),
       text(40).map((part) => part.repeat(60)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text(5), content, text(6), (key, body, query) => {
         const row = config(key, body);
         expect(isMatch(query, row)).toBe(matchesSearch(row, query));

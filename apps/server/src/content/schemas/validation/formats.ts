@@ -1,9 +1,11 @@
 import {
+  isAsciiIdn,
   isDate,
   isDateTime,
   isDuration,
   isEmail,
   isHostname,
+  isIdn,
   isIdnEmail,
   isIPv4,
   isIPv6,
@@ -18,7 +20,6 @@ import {
   isUriTemplate,
   isUuid,
 } from '@hyperjump/json-schema-formats';
-import { isIdnHostname } from 'idn-hostname';
 import type { Draft } from './validation.types';
 
 /** The internal format name for `hostname` in draft-04 and draft-06, which do not allow internationalized host names. */
@@ -35,11 +36,11 @@ const checks: Readonly<Record<string, FormatCheck>> = {
   date: isDate,
   time: (text) => isTime(text) || isLeapSecond(text),
   duration: isDuration,
-  email: isEmail,
-  'idn-email': (text) => isInternationalDomain(text) && isIdnEmail(text),
-  hostname: (text) => isHostname(text) && (!hasPunycodeLabel(text) || isInternationalName(text)),
+  email: nonThrowing(isEmail),
+  'idn-email': nonThrowing(isIdnEmail),
+  hostname: isAsciiIdn,
   [plainHostname]: isHostname,
-  'idn-hostname': isInternationalName,
+  'idn-hostname': isIdn,
   ipv4: isIPv4,
   ipv6: isIPv6,
   uri: nonThrowing(isUri),
@@ -91,24 +92,6 @@ function isLeapSecond(text: string): boolean {
   const local = Number(match[1]) * 60 + Number(match[2]);
   const offset = match[4] === undefined ? 0 : (Number(match[5]) * 60 + Number(match[6])) * (match[4] === '-' ? -1 : 1);
   return (local - offset + 24 * 60) % (24 * 60) === 23 * 60 + 59;
-}
-
-/** A label such as xn--... is valid only if it can be decoded. Other labels are plain host names. */
-function hasPunycodeLabel(text: string): boolean {
-  return /(?:^|\.)..--/.test(text);
-}
-
-/**
- * Rejects a trailing dot (in any of its four Unicode forms), which denotes the DNS root, before calling the library.
- * The library logs the names that it rejects, and config contents must not be logged.
- */
-function isInternationalName(text: string): boolean {
-  return !/[.\uFF0E\u3002\uFF61]$/.test(text) && nonThrowing(isIdnHostname)(text);
-}
-
-/** Checks the host of an email address first, because the library would log an address with an invalid host. */
-function isInternationalDomain(email: string): boolean {
-  return email.endsWith(']') || isInternationalName(email.slice(email.lastIndexOf('@') + 1));
 }
 
 /** Some parsers throw instead of returning false. */

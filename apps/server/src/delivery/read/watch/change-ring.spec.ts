@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Published } from '../../../storage/consensus/domain-event';
 import { DomainEvents } from '../../../storage/consensus/domain-events';
 import { projectDeleted } from '../../../access/projects/project.events';
@@ -79,9 +79,9 @@ describe('ChangeRing', () => {
     expect(changesAfter(ring, 'p', 6).map(({ index }) => index)).toEqual([7, 8]);
   });
 
-  it('returns every change above the floor exactly once and in order', () => {
+  it('returns every change above the floor exactly once and in order', async () => {
     const step = fc.record({ project: fc.integer({ min: 0, max: 3 }), skip: fc.integer({ min: 0, max: 2 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), fc.integer({ min: 1, max: 40 }), (steps, bound) => {
         const ring = new ChangeRing({ changes: bound, bytes: 1e9 });
         const added: [number, string, number][] = [];

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeFrame, FrameReader } from './frames';
 
 describe('FrameReader', () => {
-  it('delivers every message once, complete and in order, however the bytes are split', () => {
+  it('delivers every message once, complete and in order, however the bytes are split', async () => {
     const message = fc.record({ type: fc.string(), text: fc.string({ unit: 'binary' }), list: fc.array(fc.nat()) });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(message),
         fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }),

@@ -103,8 +103,8 @@ describe('NodeProxy', () => {
     const reply = await sendRaw(url, head('GET / HTTP/1.1', 'Host: x', 'Connection: close', ...many));
     const other = request(url, { localAddress: '127.0.0.9', agent: false }).end();
     await once(other, 'response');
-    // Node 20 drops excess headers. Later releases reject the request.
-    expect(seen).toEqual(reply.status === 431 ? ['127.0.0.9'] : ['127.0.0.1', '127.0.0.9']);
+    expect(reply.status).toBe(431);
+    expect(seen).toEqual(['127.0.0.9']);
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { setImmediate as turn } from 'node:timers/promises';
 import {
   addConfig,
@@ -156,11 +156,11 @@ async function catchUp(batches: readonly Batch[]): Promise<void> {
 
 describe('ReadFeed', () => {
   it('catches a worker up to the state that another has served', async () => {
-    await fc.assert(fc.asyncProperty(fc.array(batch, { maxLength: 10 }), catchUp), { numRuns: 30 });
+    await fc.assert(fc.property(fc.array(batch, { maxLength: 10 }), catchUp), { numRuns: 30 });
   });
 
   it('confirms a worker only after all earlier changes, and keeps each index consistent', async () => {
-    await fc.assert(fc.asyncProperty(fc.array(aStep, { maxLength: 40 }), runSteps), { numRuns: 100 });
+    await fc.assert(fc.property(fc.array(aStep, { maxLength: 40 }), runSteps), { numRuns: 100 });
   });
 
   it('does not replay stale changes to a worker that starts after all others died', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { holdsChange } from '../../judging/process.rules';
 import type { Process } from '../../judging/process.rules';
 import { maxRank, rolesOf } from './cuts.rules';
@@ -31,9 +31,9 @@ function cut(previous: readonly AppProgress[], percent: number, processes: reado
 }
 
 describe('the cuts of a stage', () => {
-  it('pick exactly the share of each app, rounded up, and keep earlier holders', () => {
+  it('pick exactly the share of each app, rounded up, and keep earlier holders', async () => {
     const percent = fc.integer({ min: 1, max: 99 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uuid(), fc.integer({ min: 2, max: 60 }), percent, percent, (id, count, one, other) => {
         const [low, high] = [Math.min(one, other), Math.max(one, other)];
         const names = fleet('shop', count, (n) => (n % 3 === 0 ? { startedAt: 0 } : {}));

@@ -1,4 +1,4 @@
-import type { ReadableSpan, SpanExporter } from '@opentelemetry/sdk-trace-base';
+import type { ReadableSpan, SpanExporter } from '@opentelemetry/sdk-trace';
 import type { Circuit } from '../../../common/resilience/circuit';
 
 type ExportCallback = Parameters<SpanExporter['export']>[1];

@@ -32,8 +32,8 @@ const idsOf = ({ traceId, spanId }: SpanContext): TraceIds => ({ trace_id: trace
 const toEpochMs = (at: number): number => performance.timeOrigin + at;
 
 /**
- * Creates spans with the SDK's tracer. An enabled AsyncLocalStorage slows down every promise in the process, especially
- * on Node 20, so only sampled requests that reach the routes use it, and it is disabled while there are none.
+ * Creates spans with the SDK's tracer. An enabled AsyncLocalStorage slows down asynchronous calls,
+ * so only sampled requests that reach the routes use it, and it is disabled while there are none.
  */
 export class OtlpTracer implements Tracer {
   readonly #storage = new AsyncLocalStorage<ActiveSpan>();

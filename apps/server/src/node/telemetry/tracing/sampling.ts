@@ -5,8 +5,8 @@ import {
   AlwaysOnSampler,
   ParentBasedSampler,
   TraceIdRatioBasedSampler,
-} from '@opentelemetry/sdk-trace-base';
-import type { Sampler } from '@opentelemetry/sdk-trace-base';
+} from '@opentelemetry/sdk-trace';
+import type { Sampler } from '@opentelemetry/sdk-trace';
 import type { Settings } from '../../../common/settings/settings';
 
 export type SamplingSettings = Pick<Settings, 'tracesSampler' | 'tracesSamplerArg'>;

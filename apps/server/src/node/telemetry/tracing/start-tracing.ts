@@ -1,6 +1,7 @@
+import { getNumberFromEnv } from '@opentelemetry/core';
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { resourceFromAttributes } from '@opentelemetry/resources';
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
+import { BatchSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Settings } from '../../../common/settings/settings';
 import { release } from '../../../common/release';
@@ -24,8 +25,8 @@ const flushTimeoutMs = 1_000;
 const batchTimeoutMs = 30_000;
 
 /**
- * Loaded only if tracing is enabled. The SDK reads other variables (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT, ...)
- * directly. Its queue is bounded, and excess spans are dropped.
+ * Loaded only if tracing is enabled. The exporter reads other variables, such as OTEL_EXPORTER_OTLP_TIMEOUT, directly.
+ * The queue is bounded, and excess spans are dropped.
  */
 export function startTracing(
   target: OtlpTarget,
@@ -36,10 +37,17 @@ export function startTracing(
   const exporter = new OTLPTraceExporter({ url: target.url, headers: { ...target.headers } });
   const circuit = otlpCircuit(circuits, 'traces', batchTimeoutMs);
   const { sampler, shouldSample } = samplingOf(settings);
-  const provider = new BasicTracerProvider({
+  const processor = new BatchSpanProcessor({
+    exporter: new GuardedExporter(exporter, circuit, logger),
+    scheduledDelayMillis: getNumberFromEnv('OTEL_BSP_SCHEDULE_DELAY'),
+    exportTimeoutMillis: getNumberFromEnv('OTEL_BSP_EXPORT_TIMEOUT'),
+    maxQueueSize: getNumberFromEnv('OTEL_BSP_MAX_QUEUE_SIZE'),
+    maxExportBatchSize: getNumberFromEnv('OTEL_BSP_MAX_EXPORT_BATCH_SIZE'),
+  });
+  const provider = new TracerProvider({
     sampler,
     resource: resourceFromAttributes(resourceOf(settings)),
-    spanProcessors: [new BatchSpanProcessor(new GuardedExporter(exporter, circuit, logger))],
+    spanProcessors: [processor],
   });
   const stopTracingPostgres = tracePostgres();
   return new OtlpTracer(provider.getTracer('config-guardian', release), shouldSample, async () => {

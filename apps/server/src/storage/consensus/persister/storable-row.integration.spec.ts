@@ -84,7 +84,7 @@ describe('rows that the persister accepts', () => {
       fc.integer({ min: -(2 ** 31) + 1, max: 2 ** 31 - 1 }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(rows, { minLength: 1, maxLength: 20 }), async (batch) => {
+      fc.property(fc.array(rows, { minLength: 1, maxLength: 20 }), async (batch) => {
         const changes = batch.map(([text, optional, long, at, flag, number]) => {
           const id = `${++rowCount} ${text}`;
           return {

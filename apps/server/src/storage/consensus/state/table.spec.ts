@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cases } from '../../../../../../test/support/runner/cases';
 import { Table } from './table';
 import type { TableDefinition, VersionedRow } from './table-definition';
@@ -37,7 +37,7 @@ const change = fc.oneof(
 );
 
 describe('Table', () => {
-  it('returns the same rows from an index as from a full scan', () => {
+  it('returns the same rows from an index as from a full scan', async () => {
     const walk = fc.record({
       value: shortString,
       prefix: fc.option(shortString),
@@ -72,7 +72,7 @@ describe('Table', () => {
         expect(table.list('byOwner', owner)).toEqual([...table.byIndex('byOwner', owner)]);
       expect([...table.rows()]).toEqual([...rows].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row));
     });
-    fc.assert(property, { numRuns: cases(100) });
+    await fc.assert(property, { numRuns: cases(100) });
   });
 
   it("keeps a row's memo until the row is replaced or removed", () => {
