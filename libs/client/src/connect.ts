@@ -23,7 +23,6 @@ import { hasJustCrashed, onNormalExit } from './connection/normal-exit';
 import type { AnyConfigs, ConnectOptions, Settings } from './options/options';
 import { parseOptions } from './options/options';
 import { PendingRestarts, toPendingReads } from './restarts/pending-restarts';
-import { sdkChannel, subscribeSafely } from './signals/channels';
 import { ProcessSignals } from './signals/process-signals';
 import { ProjectReads } from './connection/project-reads';
 import { Outcomes } from './signals/outcomes';
@@ -367,10 +366,6 @@ class Session implements ConfigSession {
     if (!this.settings.signals) return undefined;
     const signals = ProcessSignals.acquire(this.runtime.clock);
     this.#shutdown.signal.addEventListener('abort', () => signals.release());
-    if (this.settings.rollouts) {
-      const unsubscribe = subscribeSafely(sdkChannel, () => undefined);
-      this.#shutdown.signal.addEventListener('abort', unsubscribe);
-    }
     return { read: () => ({ ...signals.read(), ...this.outcomes.read() }) };
   }
 

@@ -41,10 +41,6 @@ class Lifecycle:
             _open.add(self)
             call_at_exit(_close_all, self._pid)
 
-    @property
-    def counts_requests(self) -> bool:
-        return self._expects_responses and self._session is not None and self._session.allows_rollouts
-
     def expect_responses(self) -> None:
         """Also applies to the sessions that follow a fork."""
         self._expects_responses = True
@@ -129,11 +125,6 @@ class Lifecycle:
     def _end_session(self) -> None:
         if self._session and self._pid == os.getpid():
             self._session.close(says_goodbye=not self.has_crashed)
-
-
-def counts_requests() -> bool:
-    """The counter of `cg agent` looks this function up by name, so that no request counts twice in a rollout."""
-    return any(lifecycle.counts_requests for lifecycle in _open.copy())
 
 
 def _close_all(has_crashed: bool) -> None:

@@ -37,7 +37,6 @@ CHECK_RETRY_DELAY = 30
 class Session:
     def __init__(self, settings: Settings, store: Store, clock: Clock, pool: Pool | None, takes_part: bool) -> None:
         self.takes_part = takes_part
-        self.allows_rollouts = settings.rollouts
         self.signals = Signals(clock)
         self.transport = transport = Transport(settings, clock)
         self._settings = settings

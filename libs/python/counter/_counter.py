@@ -8,7 +8,6 @@ import _socket
 import atexit
 import json
 import os
-import sys
 from contextlib import suppress
 from typing import Any, Literal
 
@@ -40,7 +39,7 @@ class _SentSignals(Signals):
 
     def begin_request(self, path: str, is_probe: bool, blocks_thread: bool) -> Work:
         work = Signals.begin_request(self, path, is_probe, blocks_thread)
-        # A request may kill the process before the next regular message, so the agent learns of the first one at once.
+        # A request may kill the process before the next regular message, so the agent learns of the first one now.
         if not self._is_busy and not is_probe:
             self.send()
         return work
@@ -52,7 +51,7 @@ class _SentSignals(Signals):
         with self.counts.lock, suppress(OSError):
             unanswered = self.count_unanswered()
             self._is_busy = unanswered > 0
-            message = {"totals": self._totals(), "unanswered": unanswered, "hasSdk": _has_sdk(), "token": self._token}
+            message = {"totals": self._totals(), "unanswered": unanswered, "token": self._token}
             # The first line break ends a line that was only partly sent.
             self._connect().send(f"\n{json.dumps(message)}\n".encode(), SEND_FLAGS)
 
@@ -136,8 +135,3 @@ def wrap_app(app: Any, interface: Literal["wsgi", "asgi"], socket_path: str, tok
 def send_counts() -> None:
     if _process:
         _process.suspend()
-
-
-def _has_sdk() -> bool:
-    counts_requests = getattr(sys.modules.get("config_guardian._lifecycle"), "counts_requests", None)
-    return bool(counts_requests and counts_requests())

@@ -106,15 +106,15 @@ it('loads nothing into a service that has --metrics', async () => {
   await agent.waitForOutput('counted with --metrics');
 });
 
-it('leaves the counting to the SDK of a Node service', async () => {
+it('counts in a Node service with an SDK, which may follow other configs', async () => {
   const script = `require(process.argv[1]).connect({ urls: [process.env.NODE_URL], apiKey: 'cfg_test', app: 'shop' })
     .then(() => require(process.argv[2]))`;
   const modules = [resolve('dist/libs/client/src/index.js'), join(countedApps, 'server.cjs')];
-  await startAgent(['node', '-e', script, ...modules]).waitForOutput('counts its requests with an SDK');
+  await startAgent(['node', '-e', script, ...modules]).waitForOutput('Counting the requests of the service.');
 });
 
-it('leaves the counting to the SDK of a Python service', async () => {
+it('counts in a Python service with an SDK', async () => {
   const gunicorn = join(await installPythonServers(), 'venv/bin/gunicorn');
   const agent = startAgent([gunicorn, '--bind', `127.0.0.1:${port}`, 'shop_with_sdk:wsgi']);
-  await agent.waitForOutput('counts its requests with an SDK');
+  await agent.waitForOutput('Counting the requests of the service.');
 }, 600_000);

@@ -9,9 +9,6 @@ import type { EventEmitter } from 'node:events';
  */
 export type Subscribers = Readonly<Record<string, (message: never) => void>>;
 
-/** Has a subscriber while a client counts requests for rollouts, so that the agent's counter does not count them too. */
-export const sdkChannel = 'config-guardian.counts-requests';
-
 /** Ignores any error that the subscriber throws. Returns a function that unsubscribes. */
 export function subscribeSafely(channel: string, subscriber: Subscribers[string]): () => void {
   const onMessage = (message: unknown): void => {

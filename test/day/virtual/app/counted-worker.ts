@@ -70,6 +70,6 @@ export class CountedWorker {
     const probes = worker.probes.read(this.master.uptimeMs);
     const { probes: _assumed, ...requests } = worker.requests.read();
     const totals = { ...requests, ...(probes && { probes }) };
-    this.agent.after(0, () => this.counts.onMessage(worker, { totals, unanswered: 0, hasSdk: false }));
+    this.agent.after(0, () => this.counts.onMessage(worker, { totals, unanswered: 0 }));
   }
 }

@@ -14,7 +14,7 @@ function setUp({ hasHealthCheck = true } = {}) {
   });
   counts.onStarted();
   const send = (process: object, totals: ProcessTotals, fields: Partial<CounterMessage> = {}): void =>
-    counts.onMessage(process, { totals, unanswered: 0, hasSdk: false, ...fields });
+    counts.onMessage(process, { totals, unanswered: 0, ...fields });
   const pass = (seconds: number, eachSecond = (): void => undefined): void => {
     for (let n = 0; n < seconds; n++) {
       service.nowMs += 1_000;
@@ -72,17 +72,6 @@ it('counts nothing of a process that the agent has asked to stop', () => {
   expect(counts.read()).toMatchObject(responses(3, 2));
 });
 
-it('leaves the requests of a process with an SDK to that SDK', () => {
-  const { counts, warnings, send, pass } = setUp();
-  send(first, responses(7), { hasSdk: true, unanswered: 1 });
-  pass(5);
-  expect(counts.read()).toEqual({});
-  send(second, responses(1));
-  counts.onGone(first);
-  expect(counts.read()).toMatchObject(responses(1));
-  expect(warnings).toEqual([]);
-});
-
 it('warns once and stops claiming counts if a restarted service is healthy without a counter', () => {
   const { service, counts, warnings, send, pass } = setUp();
   send(first, responses(1));
@@ -125,7 +114,7 @@ it('does not take its own pause for a stall of the service', () => {
 });
 
 it('accepts only complete messages with the token of this start', () => {
-  const message = { totals: responses(1), unanswered: 0, hasSdk: false, token: 'new' };
+  const message = { totals: responses(1), unanswered: 0, token: 'new' };
   const line = JSON.stringify(message);
   expect(parseMessage(line, 'new')).toEqual(message);
   const invalid = [line.slice(0, -1), 'null', line.replace('new', 'old'), line.replace('"all":1', '"all":"1"')];

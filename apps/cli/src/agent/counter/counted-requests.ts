@@ -15,7 +15,6 @@ const noCount: Count = { all: 0, bad: 0 };
 
 const statusMessages = {
   counting: 'Counting the requests of the service.',
-  sdk: 'The service counts its requests with an SDK, so the agent does not count them again.',
   missing:
     '--count-requests: no counter has appeared in the service, so failing requests cannot halt a rollout. ' +
     "The counter supports Node 18.7 or later, and Python 3.10 or later under gunicorn, uvicorn, hypercorn, daphne, waitress or Django's runserver. " +
@@ -70,17 +69,16 @@ export class CountedRequests implements SignalSource {
     const isServing = this.#isServing;
     this.#processes.set(process, { message, heardAt: this.service.now(), wasServing: isServing, isSilent: false });
     this.#awaitsCounter = false;
-    const hasOnlySdks = [...this.#processes.values()].every((each) => each.message.hasSdk);
-    this.#setStatus(hasOnlySdks ? 'sdk' : 'counting');
+    this.#setStatus('counting');
     const spansStart = previous?.wasServing === false;
-    if (isServing && !spansStart && !message.hasSdk) this.#addIncrease(previous, message.totals);
+    if (isServing && !spansStart) this.#addIncrease(previous, message.totals);
   }
 
   /** The requests that a process leaves unanswered have failed. */
   onGone(process: object): void {
     const message = this.#processes.get(process)?.message;
     this.#processes.delete(process);
-    if (!message || message.hasSdk || !this.#isServing) return;
+    if (!message || !this.#isServing) return;
     this.#add('responses', { all: message.unanswered, bad: message.unanswered });
   }
 
@@ -110,7 +108,7 @@ export class CountedRequests implements SignalSource {
     const elapsedMs = now - this.#readAt;
     if (elapsedMs > maxReadGapMs) return;
     for (const process of this.#processes.values()) {
-      if (process.message.hasSdk || now - process.heardAt < maxSilenceMs) continue;
+      if (now - process.heardAt < maxSilenceMs) continue;
       process.isSilent = true;
       this.#addSeconds('stalls', { all: elapsedMs / 1_000, bad: elapsedMs / 1_000 });
     }

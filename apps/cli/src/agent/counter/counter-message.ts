@@ -9,8 +9,6 @@ export interface CounterMessage {
   readonly totals: ProcessTotals;
   /** The open requests that fail if the process ends now. */
   readonly unanswered: number;
-  /** Whether an SDK in the process reports the same requests to the cluster. */
-  readonly hasSdk: boolean;
 }
 
 export const countSignals = ['responses', 'refusals', 'calls'] as const;

@@ -1,14 +1,9 @@
 // Runs in a Node process of the service. It counts as the SDK does, and sends the totals to the agent. It must never
 // throw, block, print, or keep the process alive.
-import { hasSubscribers } from 'node:diagnostics_channel';
 import { writeSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { systemClock } from '../../../../../../libs/client/src/common/clock';
-import {
-  prependListenerQuietly,
-  sdkChannel,
-  subscribeSafely,
-} from '../../../../../../libs/client/src/signals/channels';
+import { prependListenerQuietly, subscribeSafely } from '../../../../../../libs/client/src/signals/channels';
 import { ProcessSignals } from '../../../../../../libs/client/src/signals/process-signals';
 import type { CounterMessage } from '../counter-message';
 
@@ -25,7 +20,7 @@ class Counter {
     private readonly token: string,
   ) {}
 
-  /** A request may kill the process before the next regular message, so the agent learns of the first one at once. */
+  /** A request may kill the process before the next regular message, so the agent learns of the first one immediately. */
   onRequest(): void {
     if (!this.#isBusy && this.#signals.countUnanswered() > 0) this.send();
   }
@@ -34,7 +29,7 @@ class Counter {
     try {
       const unanswered = this.#signals.countUnanswered();
       this.#isBusy = unanswered > 0;
-      const message: CounterMessage = { totals: this.#signals.read(), unanswered, hasSdk: hasSubscribers(sdkChannel) };
+      const message: CounterMessage = { totals: this.#signals.read(), unanswered };
       // The first line break ends a line that was only partly written.
       this.#write(`\n${JSON.stringify({ ...message, token: this.token })}\n`);
     } catch {
