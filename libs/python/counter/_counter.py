@@ -113,7 +113,26 @@ class _Process:
         self.signals.abandon()
 
 
+class _WsgiCounter:
+    """Passes the app's attributes through, because hooks such as gunicorn's `post_worker_init` use them."""
+
+    def __init__(self, app: Any, process: _Process) -> None:
+        vars(self).update(_counted_app=app, _middleware=wrap_wsgi(app, process))
+
+    def __call__(self, environ: dict[str, Any], start_response: Any) -> Any:
+        return self._middleware(environ, start_response)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._counted_app, name)
+
+    def __setattr__(self, name: str, value: object) -> None:
+        setattr(self._counted_app, name, value)
+
+
 class _AsgiCounter(AsgiMiddleware):
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self.app, name)
+
     async def _run_lifespan(self, scope: Message, receive: Receive, send: Send) -> None:
         """Unlike the SDK, the counter does not respond in the place of an app without a lifespan."""
         await self.app(scope, receive, send)
@@ -127,7 +146,7 @@ def wrap_app(app: Any, interface: Literal["wsgi", "asgi"], socket_path: str, tok
     _process = _process or _Process(socket_path, token)
     _process.ensure_running()
     if interface == "wsgi":
-        return wrap_wsgi(app, _process)
+        return _WsgiCounter(app, _process)
     # Several uvicorn servers can share one config.
     return app if isinstance(app, _AsgiCounter) else _AsgiCounter(app, _process)
 

@@ -24,6 +24,7 @@ beforeAll(async () => {
 describe('counts each request once, and changes no response and no exit code', () => {
   it.each([
     `${gunicorn} shop:wsgi`,
+    `${gunicorn} --config gunicorn_hooks.py shop:wsgi`,
     `${gunicorn} --preload --workers 2 --threads 2 shop:wsgi`,
     `${gunicorn} --worker-class gevent shop:wsgi`,
     `${gunicorn} --worker-class uvicorn_worker.UvicornWorker shop:asgi`,
