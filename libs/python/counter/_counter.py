@@ -20,11 +20,12 @@ SEND_FLAGS = getattr(_socket, "MSG_NOSIGNAL", 0)
 
 
 class _SentSignals(Signals):
-    def __init__(self, socket_path: str, token: str) -> None:
+    def __init__(self, socket_path: str, token: str, probe_paths: list[str]) -> None:
         super().__init__(Clock())
         self.is_started = False
         self._socket_path = socket_path
         self._token = token
+        self._probe_paths = probe_paths
         # Gevent and eventlet do not patch this class, so it never switches to another greenlet.
         self._socket: _socket.socket | None = None
         self._is_busy = False
@@ -38,6 +39,7 @@ class _SentSignals(Signals):
         self.send()
 
     def begin_request(self, path: str, is_probe: bool, blocks_thread: bool) -> Work:
+        is_probe = is_probe or path in self._probe_paths
         work = Signals.begin_request(self, path, is_probe, blocks_thread)
         # A request may kill the process before the next regular message, so the agent learns of the first one now.
         if not self._is_busy and not is_probe:
@@ -89,9 +91,9 @@ class _Process:
 
     has_crashed = False
 
-    def __init__(self, socket_path: str, token: str) -> None:
-        self._address = (socket_path, token)
-        self.signals = _SentSignals(*self._address)
+    def __init__(self, socket_path: str, token: str, probe_paths: list[str]) -> None:
+        self._settings = (socket_path, token, probe_paths)
+        self.signals = _SentSignals(*self._settings)
         os.register_at_fork(after_in_child=self._note_fork)
         atexit.register(self._exit)
 
@@ -106,7 +108,7 @@ class _Process:
 
     def _note_fork(self) -> None:
         self.signals.abandon()
-        self.signals = _SentSignals(*self._address)
+        self.signals = _SentSignals(*self._settings)
 
     def _exit(self) -> None:
         self.signals.send()
@@ -141,9 +143,9 @@ class _AsgiCounter(AsgiMiddleware):
 _process: _Process | None = None
 
 
-def wrap_app(app: Any, interface: Literal["wsgi", "asgi"], socket_path: str, token: str) -> Any:
+def wrap_app(app: Any, interface: Literal["wsgi", "asgi"], socket_path: str, token: str, probe_paths: list[str]) -> Any:
     global _process
-    _process = _process or _Process(socket_path, token)
+    _process = _process or _Process(socket_path, token, probe_paths)
     _process.ensure_running()
     if interface == "wsgi":
         return _WsgiCounter(app, _process)

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 # The service may change its variables later.
 SOCKET_PATH = os.environ.get("CG_COUNTER_SOCKET", "")
 TOKEN = os.environ.get("CG_COUNTER_TOKEN", "")
+PROBE_PATHS = os.environ.get("CG_COUNTER_PROBE_PATHS", "").split()
 
 # Other workers, such as uvicorn's and aiohttp's, keep an app of another kind in the attribute `wsgi`.
 GUNICORN_WSGI_WORKERS = {"gunicorn.workers.sync", "gunicorn.workers.gthread", "gunicorn.workers.base_async"}
@@ -28,7 +29,7 @@ def _wrap_app(owner: Any, attribute: str, interface: Literal["wsgi", "asgi"]) ->
     try:
         from ._counter import wrap_app
 
-        setattr(owner, attribute, wrap_app(getattr(owner, attribute), interface, SOCKET_PATH, TOKEN))
+        setattr(owner, attribute, wrap_app(getattr(owner, attribute), interface, SOCKET_PATH, TOKEN, PROBE_PATHS))
     except Exception:
         # The service runs without a counter, and the agent warns about it.
         pass

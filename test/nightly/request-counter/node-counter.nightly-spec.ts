@@ -11,6 +11,13 @@ const counts = { responses: { all: 4, bad: 1 }, refusals: { all: 3, bad: 1 }, la
 const withService = (command: string, test: (service: CountedService) => Promise<void>): Promise<void> =>
   runAndClose(CountedService.run(command, createCounter()), test);
 
+it('counts no request for the health URL as work', () =>
+  withService('node server.cjs', async (service) => {
+    await service.waitUntilUp();
+    await service.request('/ready', '/ready', '/fail');
+    expect(await service.waitForCounts(1)).toMatchObject({ responses: { all: 1, bad: 1 } });
+  }));
+
 it.each(['node server.cjs', 'node server.cjs cluster', 'node server.cjs thread'])(
   'counts each request once under %s, and changes no response, output or exit code',
   async (command) => expect(await expectSameBehavior({ command, paths, comparesOutput: true })).toMatchObject(counts),
@@ -23,6 +30,7 @@ it.each([
   [18, true],
   [20, true],
   [22, true],
+  [24, true],
 ])('changes nothing on Node %d (counted: %s)', async (version, isCounted) => {
   const name = `node-${process.platform}-${process.arch}`;
   const folder = await install(
@@ -36,7 +44,7 @@ it.each([
 });
 
 it('changes nothing under the permission model, which keeps the counter out', async () => {
-  const command = 'node --permission --allow-fs-read=. server.cjs';
+  const command = 'node --permission --allow-net --allow-fs-read=. server.cjs';
   expect(await expectSameBehavior({ command, paths, isCounted: false, comparesOutput: true })).toEqual({});
 });
 

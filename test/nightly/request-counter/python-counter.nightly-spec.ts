@@ -52,6 +52,13 @@ it('adds nothing to the output of a server, also for an app without a lifespan',
 const withService = (command: string, test: (service: CountedService) => Promise<void>): Promise<void> =>
   runAndClose(CountedService.run(command, createCounter(), variables), test);
 
+it('counts no request for the health URL as work', () =>
+  withService(`${gunicorn} shop:wsgi`, async (service) => {
+    await service.waitUntilUp();
+    await service.request('/ready', '/ready', '/fail');
+    expect(await service.waitForCounts(1)).toMatchObject({ responses: { all: 1, bad: 1 } });
+  }));
+
 it('reports an idle server with zero responses', () =>
   withService(`${gunicorn} shop:wsgi`, async (service) => {
     expect(await service.waitForCounts(0)).toMatchObject({ responses: { all: 0, bad: 0 } });

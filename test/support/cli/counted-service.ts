@@ -22,7 +22,8 @@ export function createCounter(): RequestCounter {
   files ??= JSON.parse(
     execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' }),
   ) as CounterFiles;
-  return new RequestCounter(files, { log: new AgentLog('text', () => undefined), isRunning: () => true });
+  const health = { isStarting: false, paths: ['/', '/ready'] };
+  return new RequestCounter(files, { log: new AgentLog('text', () => undefined), isRunning: () => true, health });
 }
 
 /** Resolves with the whole response except its date, or with undefined if there is none. */

@@ -73,7 +73,12 @@ export class IncomingRequests {
       // WebSocket libraries answer directly on the socket, so only the bytes written since show that they have.
       const bytesBeforeUpgrade = asksForUpgrade ? socket.bytesWritten : undefined;
       const exchange: Exchange = { protocol: 'http1', response, socket, server, bytesBeforeUpgrade };
-      this.#start(socket, exchange, findHeader(request, 'User-Agent', 'user-agent'));
+      this.#start(
+        socket,
+        exchange,
+        findHeader(request, 'User-Agent', 'user-agent'),
+        this.probePaths.includes(request.url ?? '/'),
+      );
     },
     'http.server.response.finish': ({ response, socket }: HttpMessage) => {
       this.#finish(socket, response);
@@ -81,7 +86,8 @@ export class IncomingRequests {
     'http2.server.stream.start': ({ stream, headers }: { stream: ServerHttp2Stream; headers: IncomingHttpHeaders }) => {
       // In HTTP/2, the streams that a server opens have even IDs.
       const isServerPush = (stream.id ?? 0) % 2 === 0;
-      const isHealthRoute = headers[':path']?.startsWith(grpcHealthPath);
+      const path = headers[':path'] ?? '/';
+      const isHealthRoute = path.startsWith(grpcHealthPath) || this.probePaths.includes(path);
       const exchange: Exchange = { protocol: 'http2', response: stream, timeoutMs: parseGrpcTimeoutMs(headers) };
       // An HTTP/2 stream carries one request, so it acts as both the connection and the response.
       if (!isServerPush) this.#start(stream, exchange, headers['user-agent'], isHealthRoute);
@@ -93,7 +99,11 @@ export class IncomingRequests {
     },
   };
 
-  constructor(private readonly clock: Clock) {}
+  /** Requests for `probePaths` are probes, whoever sends them. */
+  constructor(
+    private readonly clock: Clock,
+    private readonly probePaths: readonly string[] = [],
+  ) {}
 
   read(): SignalTotals {
     const probes = this.#probes.read(this.clock.now());

@@ -25,8 +25,11 @@ export class ProcessSignals implements SignalSource {
   #clientCount = 0;
   #cancelTick: () => void = () => undefined;
 
-  private constructor(private readonly clock: Clock) {
-    this.#requests = new IncomingRequests(clock);
+  private constructor(
+    private readonly clock: Clock,
+    probePaths: readonly string[],
+  ) {
+    this.#requests = new IncomingRequests(clock, probePaths);
     this.#calls = new OutgoingCalls(clock);
     this.#measuredAt = clock.now();
     // Node publishes its HTTP events on the channels of `node:diagnostics_channel`.
@@ -36,8 +39,8 @@ export class ProcessSignals implements SignalSource {
   }
 
   /** All clients of a process share one instance. Each must call `release`. */
-  static acquire(clock: Clock): ProcessSignals {
-    const signals = this.#shared.get(clock) ?? new ProcessSignals(clock);
+  static acquire(clock: Clock, probePaths: readonly string[] = []): ProcessSignals {
+    const signals = this.#shared.get(clock) ?? new ProcessSignals(clock, probePaths);
     this.#shared.set(clock, signals);
     signals.#clientCount++;
     return signals;

@@ -27,7 +27,7 @@ export interface CountedService {
   readonly log: Pick<AgentLog, 'info' | 'warn'>;
   /** Whether the command has been started, and has neither exited nor been asked to. */
   readonly isRunning: () => boolean;
-  readonly health?: { readonly isStarting: boolean } | undefined;
+  readonly health?: { readonly isStarting: boolean; readonly paths?: readonly string[] } | undefined;
 }
 
 interface CountedProcess {

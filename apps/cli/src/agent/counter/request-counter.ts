@@ -49,7 +49,7 @@ export class RequestCounter {
       this.#socket = socket;
       this.#repairTimer = setInterval(() => this.#repair(socket), repairIntervalMs);
       this.service.log.warnIfNew('counter', []);
-      return withCounter(environment, socket);
+      return withCounter(environment, socket, this.service.health?.paths ?? []);
     } catch (error) {
       this.#warn('The service starts without a counter', error as Error);
       return environment;
@@ -77,7 +77,11 @@ export class RequestCounter {
 }
 
 /** The counter comes first, because Python loads only the first `sitecustomize`, which then loads the next. */
-function withCounter(environment: NodeJS.ProcessEnv, { directory, path, token }: CounterSocket): NodeJS.ProcessEnv {
+function withCounter(
+  environment: NodeJS.ProcessEnv,
+  { directory, path, token }: CounterSocket,
+  healthPaths: readonly string[],
+): NodeJS.ProcessEnv {
   const { NODE_OPTIONS: nodeOptions, PYTHONPATH: pythonPath } = environment;
   return {
     ...environment,
@@ -86,5 +90,7 @@ function withCounter(environment: NodeJS.ProcessEnv, { directory, path, token }:
     PYTHONPATH: [join(directory, 'python'), pythonPath].filter(Boolean).join(delimiter),
     CG_COUNTER_SOCKET: path,
     CG_COUNTER_TOKEN: token,
+    // Users request the root too.
+    CG_COUNTER_PROBE_PATHS: healthPaths.filter((each) => each !== '/').join(' '),
   };
 }

@@ -10,7 +10,7 @@ import type { CounterMessage } from '../counter-message';
 const intervalMs = 1_000;
 
 class Counter {
-  readonly #signals = ProcessSignals.acquire(systemClock);
+  readonly #signals: ProcessSignals;
   #socket: Socket | undefined;
   #hasSent = false;
   #isBusy = false;
@@ -18,7 +18,10 @@ class Counter {
   constructor(
     private readonly socketPath: string,
     private readonly token: string,
-  ) {}
+    probePaths: readonly string[],
+  ) {
+    this.#signals = ProcessSignals.acquire(systemClock, probePaths);
+  }
 
   /** A request may kill the process before the next regular message, so the agent learns of the first one immediately. */
   onRequest(): void {
@@ -51,8 +54,8 @@ class Counter {
   }
 }
 
-export function startCounter(socketPath: string, token: string): void {
-  const counter = new Counter(socketPath, token);
+export function startCounter(socketPath: string, token: string, probePaths: readonly string[]): void {
+  const counter = new Counter(socketPath, token, probePaths);
   subscribeSafely('http.server.request.start', () => counter.onRequest());
   subscribeSafely('http2.server.stream.start', () => counter.onRequest());
   setInterval(() => counter.send(), intervalMs).unref();

@@ -19,6 +19,7 @@ function waitForServer() {
   // The service may change its variables later.
   const socketPath = process.env.CG_COUNTER_SOCKET;
   const token = process.env.CG_COUNTER_TOKEN;
+  const probePaths = (process.env.CG_COUNTER_PROBE_PATHS || '').split(' ');
   if (!socketPath || parseInt(process.versions.node, 10) < 18) return;
   const channels = require('node:diagnostics_channel');
   let isStarted = false;
@@ -26,7 +27,7 @@ function waitForServer() {
   function start() {
     if (isStarted) return;
     isStarted = true;
-    ignoreErrors(() => require('./counter.cjs').startCounter(socketPath, token));
+    ignoreErrors(() => require('./counter.cjs').startCounter(socketPath, token, probePaths));
   }
 
   for (const name of requestChannels) channels.subscribe(name, start);
