@@ -7,7 +7,7 @@ import { isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonValue } from '../json/json-value';
 import { scalarToString } from '../json/scalar-text';
 import { isSecretOrTemplate } from '../json/secret-references';
-import { isPasswordName, looksLikePassword, vendorSecret } from './password-patterns';
+import { isCredentialVariable, isPasswordName, looksLikePassword, vendorSecret } from './password-patterns';
 
 export const passwordMask = '********';
 
@@ -66,7 +66,8 @@ function maskText(text: string): string {
 }
 
 /** Whether the field's name makes all of its value a password, whatever else the text contains. */
-const isWholePassword = (name: string, text: string): boolean => isPasswordName(name) && looksLikePassword(name, text);
+const isWholePassword = (name: string, text: string): boolean =>
+  isCredentialVariable(name, text) || (isPasswordName(name) && looksLikePassword(name, text));
 
 function maskValue(value: JsonValue, name: string): JsonValue {
   if (isSecretOrTemplate(value) || name === '$secret') return value;

@@ -30,3 +30,23 @@ describe('a well-known credential under any name', () => {
     'https://hooks.slack.com/services/${SLACK_PATH}',
   ])('is not suspected in %s', (value) => expect(looksLikePassword('value', value)).toBe(false));
 });
+
+describe('a variable for a key, a salt or a DSN', () => {
+  it.each([
+    ['STRIPE_KEY', filler],
+    ['HASH_SALT', `base64:${filler}==`],
+    ['SENTRY_DSN', 'https://abc123@errors.example.com/1'],
+  ])('is recognized and masked as %s=%s', (name, value) => {
+    expect(mayHoldPassword('env', JSON.stringify({ [name]: value }))).toBe(true);
+    expect(looksLikePassword(name, value)).toBe(true);
+    expect(maskPasswords(value, { key: 'env', pointer: `/${name}` })).toBe('********');
+  });
+
+  it.each([
+    ['CACHE_KEY', 'shop-sessions-v2-europe'],
+    ['PARTITION_KEY', 'customerAccountNumber'],
+    ['STRIPE_PUBLISHABLE_KEY', filler],
+    ['TLS_KEY', `/etc/tls/${filler}.pem`],
+    ['DB_DSN', 'postgres://shop@db/shop'],
+  ])('is not suspected as %s=%s', (name, value) => expect(looksLikePassword(name, value)).toBe(false));
+});

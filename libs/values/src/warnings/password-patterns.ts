@@ -24,6 +24,12 @@ const filePath = /^(?:(?:[.~]{0,2}\/|file:|classpath:)[\w./-]*\.\w+|(?:\/var)?\/
 const embeddedSecret =
   /-----BEGIN [A-Z ]*PRIVATE KEY-----|:\/\/[^\s/:@]*:[^\s/@$][^\s/@]*@|[?&;](?:password|pwd)=[^\s&;$]/i;
 
+/** Variables such as `STRIPE_KEY` often hold something harmless, so their values must look like a credential too. */
+const credentialVariable = /^[A-Z\d_]{1,60}_(?:KEY|SALT|DSN)$/;
+const publicVariable = /(?:^|_)(?:PUBLIC|PUBLISHABLE|SITE|VITE|REACT_APP)_/;
+/** A run of 16 characters with both letters and digits, or a URL whose user name is the credential. */
+const credentialValue = /(?=[A-Za-z]{0,15}\d)(?=\d{0,15}[A-Za-z])[A-Za-z\d]{16}|^https?:\/\/\w+@/;
+
 /** The credentials of Stripe, GitHub, GitLab and Slack. The prefix names the kind of credential, and is not secret. */
 const vendorCredentials = [
   { prefix: /[sr]k_live_/, secret: /[A-Za-z\d]{10,}/ },
@@ -74,13 +80,19 @@ const isHarmless = (name: string, text: string): boolean =>
   (credentialsMode.test(text) && wordsOf(name).endsWith('credentials')) ||
   isPasswordLabel(name, text);
 
+export const isCredentialVariable = (name: string, text: string): boolean =>
+  credentialVariable.test(name) && !publicVariable.test(name) && credentialValue.test(text) && !isHarmless(name, text);
+
 /** Judges a field's value by its name and by well-known syntax. */
 export const looksLikePassword = (name: string, text: string): boolean =>
-  (isPasswordName(name) && !isHarmless(name, text)) || embeddedSecret.test(text) || hasVendorCredential(text);
+  (isPasswordName(name) && !isHarmless(name, text)) ||
+  isCredentialVariable(name, text) ||
+  embeddedSecret.test(text) ||
+  hasVendorCredential(text);
 
-/** Matches, in canonical JSON, every field that `passwordEnding` matches and every value that `embeddedSecret` does. */
+/** Matches, in canonical JSON, every field that `passwordEnding` or `credentialVariable` matches, and every `embeddedSecret`. */
 const possiblePassword =
-  /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|(?:api|access|secret|private|encrypt|signing|master|enc|crypto|role|app)[^a-z\d]*key(?:[^a-z\d]*base)?|encryption[^"]{0,40}key)":[^{]|PRIVATE KEY-----|:\/\/[^ /:@]*:[^ /@]+@|(?:password|pwd)=/i;
+  /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|(?:api|access|secret|private|encrypt|signing|master|enc|crypto|role|app)[^a-z\d]*key(?:[^a-z\d]*base)?|encryption[^"]{0,40}key|_(?:key|salt|dsn))":[^{]|PRIVATE KEY-----|:\/\/[^ /:@]*:[^ /@]+@|(?:password|pwd)=/i;
 
 /** Tests a config's canonical JSON without parsing it. A config's key is the name of its whole content. */
 export function mayHoldPassword(key: string, content: string): boolean {
@@ -89,6 +101,6 @@ export function mayHoldPassword(key: string, content: string): boolean {
   return (
     possiblePassword.test(withoutReferences) ||
     vendorPrefix.test(content) ||
-    (!content.startsWith('{') && isPasswordName(key))
+    (!content.startsWith('{') && (isPasswordName(key) || credentialVariable.test(key)))
   );
 }
