@@ -18,6 +18,13 @@ it('selects the passwords by itself, and stores a number as its text', () => {
   ]);
 });
 
+it('selects a value whose field holds a secret, whatever it looks like', () => {
+  const currentReference = { $secret: 'env.PARTNER' };
+  expect(findPasswordFields({ PARTNER: 'abc', HOST: 'db' }, 'env', { PARTNER: currentReference, HOST: 'a' })).toEqual([
+    { path: ['PARTNER'], text: 'abc', currentReference },
+  ]);
+});
+
 it('skips empty values, switches and references', () => {
   expect(pointersOf({ a: '', b: null, c: true, d: { $secret: 'db' } }, '*')).toEqual([]);
 });

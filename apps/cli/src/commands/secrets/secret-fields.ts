@@ -64,9 +64,24 @@ export function findSecretFields(input: JsonValue, patterns: string, current: Ma
   return fields;
 }
 
-/** Returns the values that look like passwords. `name` is the name of the field or config that `input` is stored in. */
+/** Returns the pointers of the values in `input` that would replace a secret. Entries of lists may have moved, and are skipped. */
+function findReplacedSecrets(input: JsonValue, current: MaybeJson, path: FieldPath = []): readonly string[] {
+  if (!isJsonObject(input) || !isJsonObject(current) || isSecretOrTemplate(input)) return [];
+  return Object.entries(input).flatMap(([name, value]) => {
+    const replaced = valueAt(current, [name]) ?? null;
+    if (isJsonObject(value) || isJsonArray(value)) return findReplacedSecrets(value, replaced, [...path, name]);
+    const replacesSecret = holdsSecret(value) && isSecretOrTemplate(replaced) && hasReferences(replaced);
+    return replacesSecret ? [pointerOf([...path, name])] : [];
+  });
+}
+
+/**
+ * Returns the values that look like passwords, or whose fields hold a secret now. `name` is the name of the field or
+ * config that `input` is stored in.
+ */
 export function findPasswordFields(input: JsonValue, name: string, current: MaybeJson): readonly SecretField[] {
-  return findPlainPasswords(input, name).map((pointer) => {
+  const pointers = new Set([...findPlainPasswords(input, name), ...findReplacedSecrets(input, current)]);
+  return [...pointers].map((pointer) => {
     const tokens = tokensOf(pointer) ?? [];
     const path = tokens.map((token, depth) =>
       isJsonArray(valueAt(input, tokens.slice(0, depth))) ? Number(token) : token,
