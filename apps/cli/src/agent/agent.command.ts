@@ -41,7 +41,12 @@ export function agentCommand(): Command {
       '\nEvery option can also be set with an environment variable, such as CG_AGENT_WRITE, or in the --config ' +
         'file.\nThe examples assume that CG_URL, CG_AGENT_API_KEY_FILE and CG_AGENT_APP are set.',
     )
-    .action(async (words: readonly string[], flags: Flags) => {
+    .action(async (words: readonly string[], flags: Flags, self: Command) => {
+      if (self.optsWithGlobals()['project'] !== undefined)
+        abortCommand(
+          'failed',
+          "The API key selects the project of cg agent. Remove --project, and use that project's key or --config file.",
+        );
       const argv = process.argv.slice(2);
       const serviceCommand = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
       const [unexpected] = words.slice(0, words.length - serviceCommand.length);

@@ -128,6 +128,10 @@ describe('cg agent', () => {
       code: 2,
       err: like(/^Unexpected argument "sh"\. Put the command to run after --/),
     });
+    expect(await shell.cg('agent', '-p', 'shop/staging', '--once', '--', 'true')).toMatchObject({
+      code: 2,
+      err: like(/^The API key selects the project/),
+    });
     expect(await shell.cg('agent', '--', 'no-such-program')).toMatchObject({
       code: 127,
       err: like(/Command not found: no-such-program/),
