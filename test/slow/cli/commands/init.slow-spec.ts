@@ -201,6 +201,14 @@ describe('a second run', () => {
     ]);
   });
 
+  it('fails if --secrets names a value that is already readable, until its advice is followed', async () => {
+    const { code, err } = await withoutChanges(() => init('production.env', '--secrets', 'TZ'));
+    expect([code, err]).toEqual([1, like(/^TZ is readable in \S+\/production, and stays in its history/)]);
+    await shell.with({}, 'UTC', 'secret', 'set', 'env.TZ', '-p', `${name}/production`);
+    await cg('set', 'env#/TZ', '{"$secret": "env.TZ"}', '-p', `${name}/production`);
+    expect(await init('production.env', '--secrets', 'TZ')).toMatchObject({ code: 0 });
+  });
+
   it('replaces a missing or empty key file with an additional key', async () => {
     const keyFile = `${name}.production.key`;
     const keys = [shell.read(keyFile)];

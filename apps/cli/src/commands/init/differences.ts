@@ -1,5 +1,5 @@
 // Compares what an earlier run or another user created with the files, by names only.
-import { isJsonObject, isSameJsonValue } from '@config-guardian/values';
+import { isJsonObject, isSameJsonValue, isSecretOrTemplate } from '@config-guardian/values';
 import type { Api } from '../../api/api';
 import { parseResponse } from '../../api/api-error';
 import type { ApiSchemas } from '../../api/api-schemas';
@@ -7,6 +7,7 @@ import { sendRequest } from '../../api/send-request';
 import { toEnvVariables } from '../../files/env-variables';
 import { configKey } from './env-files';
 import type { Target } from './existing-setup';
+import { secretPrefix } from './existing-setup';
 import { readKeyFile } from './local-files';
 
 /** Reads as the service does, because only an API key gets the values of secrets. */
@@ -36,6 +37,19 @@ export async function compareVariables(api: Api, { label, file, keyFile }: Targe
     ...describe(`Only in ${file.path}, not in ${label}`, onlyWritten),
     ...describe(`Only in ${label}, not in ${file.path}`, onlyServed),
   ];
+}
+
+/** An earlier run may have stored a value as plain text, which `--secrets` cannot take back. */
+export function findReadableSecrets({ label, config }: Target, secretNames: ReadonlySet<string>): readonly string[] {
+  const fields = config && isJsonObject(config.content) ? Object.entries(config.content) : [];
+  const readable = fields.filter(
+    ([name, value]) => secretNames.has(name) && value !== '' && !isSecretOrTemplate(value),
+  );
+  return readable.flatMap(([name]) => [
+    `${name} is readable in ${label}, and stays in its history. If it is no secret, add --plain ${name}. Otherwise, store a new value:`,
+    `  cg secret set ${secretPrefix}${name} -p ${label}`,
+    `  cg set '${configKey}#/${name}' '{"$secret": "${secretPrefix}${name}"}' -p ${label}`,
+  ]);
 }
 
 /** Options that the user has added are no differences. */

@@ -15,6 +15,7 @@ describe('the file arguments of cg init', () => {
   it.each([
     [['vars.txt'], /as in production=vars\.txt/],
     [['.env', '.env.production'], /^\.env names no environment, and files are not merged/],
+    [['.env.example', '.env.production'], /^\.env\.example looks like a template/],
     [['qa.env', '.env.QA'], /^qa\.env and \.env\.QA are both for QA/],
     [['my qa.env'], /^"my qa" cannot name the environment/],
   ])('rejects %j', (args, message) => {

@@ -38,6 +38,11 @@ function parseFileArgument(argument: string): FileArgument {
   const fileName = basename(argument);
   if (fileName === '.env') return { path: argument, environment: undefined };
   const match = /^\.env\.(.+)$/.exec(fileName) ?? /^\.?(.+)\.env$/.exec(fileName);
+  if (/^(?:example|sample|template|dist)$/.test(match?.[1] ?? ''))
+    abortCommand(
+      'failed',
+      `${argument} looks like a template. Leave it out, or specify its environment, as in development=${argument}`,
+    );
   if (match) return { path: argument, environment: match[1] };
   return abortCommand(
     'failed',

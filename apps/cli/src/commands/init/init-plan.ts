@@ -25,6 +25,7 @@ export interface Plan {
   readonly newConfigs: ReadonlyMap<Target, Values>;
   /** The contents of all files, including those whose config exists. */
   readonly contents: readonly JsonObject[];
+  readonly secretNames: ReadonlySet<string>;
 }
 
 export async function planInit(context: Context, setup: Setup, options: SecretOptions): Promise<Plan> {
@@ -42,7 +43,14 @@ export async function planInit(context: Context, setup: Setup, options: SecretOp
     contents.push(values.content);
   }
   const needsBase = hasEnvironments && !baseConfig && newConfigs.size > 0;
-  return { setup, schema, baseContent: needsBase ? findCommonValues(contents) : undefined, newConfigs, contents };
+  return {
+    setup,
+    schema,
+    baseContent: needsBase ? findCommonValues(contents) : undefined,
+    newConfigs,
+    contents,
+    secretNames,
+  };
 }
 
 async function findExistingSchema(context: Context, { base, baseConfig }: Setup): Promise<ExistingSchema | undefined> {
@@ -106,10 +114,12 @@ function describeVariables({ setup, newConfigs }: Plan): readonly string[] {
   const unsafe = setup.targets.flatMap(({ file, writtenOptions }) =>
     writtenOptions ? [] : findUnsafeNames(file.variables, []),
   );
+  const expanded = [...newConfigs.keys()].flatMap(({ file }) => file.expanded.map(({ entry }) => entry.name));
   return [
     ...describeNames('Secrets (correct with --plain NAMES):', secrets),
     ...describeNames('Readable by all project members (correct with --secrets NAMES):', readable),
     ...describeNames('Empty in a file, and so not stored as secrets there:', empty),
+    ...describeNames('Expanded once, so change them together with the variables that they refer to:', expanded),
     ...describeNames('Can load code, and the agent will let editors change them (allowEnv):', unsafe),
   ];
 }

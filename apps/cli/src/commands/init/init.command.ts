@@ -10,10 +10,9 @@ import { expandOption, noExpandOption } from '../shared/expand-options';
 import { acceptOption } from '../shared/risky-changes';
 import type { Outcome } from './create-missing';
 import { createMissing, createProject } from './create-missing';
-import { compareAgentFile, compareVariables } from './differences';
+import { compareAgentFile, compareVariables, findReadableSecrets } from './differences';
 import type { EnvFile } from './env-files';
 import { configKey, parseFileArguments, readEnvFile, requirePortableName } from './env-files';
-import type { Setup } from './existing-setup';
 import { findSetup } from './existing-setup';
 import type { Plan } from './init-plan';
 import { describePlan, findPlanRisks, isComplete, planInit } from './init-plan';
@@ -65,7 +64,7 @@ async function init(context: Context, name: string, args: readonly string[], opt
   if (!isComplete(plan)) await confirmPlan(context, plan, options);
 
   const outcome = await carryOut(context, plan);
-  const differences = await findDifferences(context, setup, outcome);
+  const differences = await findDifferences(context, plan, outcome);
   if (outcome === 'awaits-approval')
     abortCommand('differs', [
       ...differences,
@@ -99,9 +98,14 @@ async function carryOut(context: Context, plan: Plan): Promise<Outcome> {
   }
 }
 
-async function findDifferences({ api }: Context, { targets }: Setup, outcome: Outcome): Promise<readonly string[]> {
-  const differences = targets.flatMap(compareAgentFile);
-  for (const target of targets) {
+async function findDifferences(
+  { api }: Context,
+  { setup, secretNames }: Plan,
+  outcome: Outcome,
+): Promise<readonly string[]> {
+  const differences = setup.targets.flatMap(compareAgentFile);
+  for (const target of setup.targets) {
+    differences.push(...findReadableSecrets(target, secretNames));
     // The file may have been edited since an interrupted run stored its secrets.
     const usesEarlierSecrets = outcome === 'published' && target.storedSecrets.length > 0;
     if (target.config || usesEarlierSecrets) differences.push(...(await compareVariables(api, target)));
@@ -117,7 +121,7 @@ function describeResult({ profileFlags }: Context, plan: Plan): readonly string[
   const { label, agentFile } = inOrder.at(-1) ?? {};
   const summary = isComplete(plan)
     ? `${name} already matches the files. Nothing was changed.`
-    : `${name} is ready. The key files are in .gitignore. The .env files are unchanged, and still hold the secrets.`;
+    : `${name} is ready. The key files are in .gitignore. Move the .env files away: they hold the secrets, and an app that loads them can ignore your changes.`;
   return [
     summary,
     'Start the app, with its own health URL and command:',

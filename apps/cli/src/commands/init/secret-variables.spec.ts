@@ -16,6 +16,7 @@ describe('looksSecret', () => {
   it('knows the names of secrets, whatever their values are', () => {
     const names = `SECRET_KEY_BASE APP_KEY RAILS_MASTER_KEY STRIPE_KEY SENTRY_DSN SLACK_WEBHOOK_URL AUTH_SALT PGPASSWORD
       DB_PASS SMTPPASS APIKEY APP_KEYS STRIPE_KEY2 DB_PASSWORD_OLD NEXTAUTH_SECRET BASIC_AUTH DEVISE_PEPPER CARD_PIN
+      MIN_IO_SECRET_KEY ADMIN_PASSCODE
       AZURE_STORAGE_CONNECTION_STRING stripeKey`.split(/\s+/);
     expect(names.filter((name) => !looksSecret(name, 'abc') || !looksSecret(name, '1234'))).toEqual([]);
   });
@@ -24,6 +25,8 @@ describe('looksSecret', () => {
     'postgres://shop:pw@db/shop',
     'redis://:pw@cache:6379',
     'amqp://shop:$a/b@c@queue',
+    'scott/tiger@db:1521/orcl',
+    'https://token@git.example.com/shop',
     'shop:pw@tcp(db:3306)/shop',
     'https://maps.example.com/v1?key=abc',
     'Server=db;User Id=shop;Password=abc',

@@ -12,14 +12,14 @@ export interface SecretOptions {
 
 /** These patterns match a name in lower case, with spaces between its words. */
 const secretWord =
-  /secret|passw|passphrase|token|credential|webhook|conn(?:ection)? ?str|(?:keys?|(?<!by)pass|pwd|dsn|salt)\b|\b(?:pw|pin|creds|pepper|seed|signature|private|license|auth$|authorization$)\b/;
+  /secret|passw|passphrase|passcode|token|credential|webhook|conn(?:ection)? ?str|(?:keys?|(?<!by)pass|pwd|dsn|salt)\b|\b(?:pw|pin|creds|pepper|seed|signature|private|license|auth$|authorization$)\b/;
 /** A setting about a secret, such as `PASSWORD_MIN_LENGTH` or `TLS_KEY_FILE`. */
 const settingName =
-  /^(?:max|min) | (?:length|size|ttl|timeout|lifetime|expiry|expiration|expires in|seconds|minutes|hours|days|rounds|algorithm|file|path|dir|name|prefix|enabled)$/;
+  /^(?:max|min) (?!io )| (?:length|size|ttl|timeout|lifetime|expiry|expiration|expires in|seconds|minutes|hours|days|rounds|algorithm|file|path|dir|name|prefix|enabled)$/;
 
 const switchValue = /^(?:|true|false|yes|no|on|off|none|null|[01])$/i;
-/** `user:password@host`, whatever characters the password has. */
-const loginInUrl = /:(?!\/\/)\S{1,500}@/;
+/** `user:password@host` with any characters in the password, Oracle's `user/password@host`, or `https://token@host`. */
+const loginInUrl = /:(?!\/\/)\S{1,500}@|^\w+\/\w+@[a-z]|https?:\/\/[^\s/]{1,500}@/;
 /** A credential in a query, a connection string, JSON, a header or a program's options. */
 const embeddedCredential =
   /(?:key|secret|token|pass(?:word|wd)?|pwd|\bsig|signature|authorization)["']? ?[=:]|\bbearer /i;
