@@ -144,15 +144,17 @@ export function recordGoodbye(app: AppTurns, client: ClientName, now: number): A
 }
 
 /**
- * Ends at most the turn that the start belongs to, because another holder may have failed on a different machine. Only
- * a start that belongs to no turn can end several.
+ * A restart in turn ends only its own turn, because another holder may have failed on a different machine. A start after
+ * a failure, or one that belongs to no turn, shows that the cause is gone, and can end several.
  */
 function recordHealthy(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   const own = findOwnTurn(app, start, current);
   if (own) {
     // The holder itself restarts with the latest values. A successor may have older ones, as from its cache.
     const isDone = completesTurn(start, own, current) || (isSameClient(own, start) && !hasReportedFailure(own));
-    return isDone ? finish(app, own, start, current, now) : noteReturnWithoutValues(app, own, start);
+    if (!isDone) return noteReturnWithoutValues(app, own, start);
+    const finished = finish(app, own, start, current, now);
+    return hasReportedFailure(own) ? endStops(finished, start, current, now) : finished;
   }
   // `finishers` are the clients whose starts have already ended a turn. One start must not end a second one.
   const isRepeatedReport = app.round.finishers.includes(start.client);
@@ -206,16 +208,22 @@ function noteReturnWithoutValues(app: AppTurns, turn: Turn, { client }: Start): 
  * those values. The other turns for them only note that it may have replaced their holder (`hasSuccessor`).
  */
 function recordStartWithoutTurn(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
+  let next = endStops(app, start, current, now);
+  for (const turn of findTestedTurns(next, start, current))
+    if (!turn.stop && !turn.hasSuccessor) next = replaceTurn(next, turn, { ...turn, hasSuccessor: true });
+  return next;
+}
+
+const findTestedTurns = ({ turns }: AppTurns, start: Start, current: CurrentValues): readonly Turn[] =>
+  turns.filter((turn) => hasStartedSinceGrant(start, turn) && hasValuesOf(start, turn, current));
+
+function endStops(app: AppTurns, start: Start, current: CurrentValues, now: number): AppTurns {
   let next = app;
-  for (const turn of app.turns) {
-    if (!hasStartedSinceGrant(start, turn) || !hasValuesOf(start, turn, current)) continue;
-    if (turn.stop) {
-      // A start from before the failure does not show that its cause is gone.
-      const isOlderThanFailure = hasReportedFailure(turn) && start.startedAt < turn.stop.at;
-      if (!isOlderThanFailure) next = finish(next, turn, start, current, now);
-    } else if (!turn.hasSuccessor) {
-      next = replaceTurn(next, turn, { ...turn, hasSuccessor: true });
-    }
+  for (const turn of findTestedTurns(app, start, current)) {
+    if (!turn.stop) continue;
+    // A start from before the failure does not show that its cause is gone.
+    const isOlderThanFailure = hasReportedFailure(turn) && start.startedAt < turn.stop.at;
+    if (!isOlderThanFailure) next = finish(next, turn, start, current, now);
   }
   return next;
 }

@@ -274,6 +274,16 @@ it('keeps the restarts stopped when another holder is healthy, even if it report
   expect(app.holders).toEqual(['b exit']);
 });
 
+it('ends both stops when one of two failed holders starts healthy', () => {
+  const app = new App().prove();
+  app.askAll('bc');
+  app.report('b', 'failed');
+  app.report('c', 'failed');
+  expect(app.holders).toEqual(['b exit', 'c exit']);
+  app.report('c', 'healthy');
+  expect(app.holders).toEqual([]);
+});
+
 it('blames the values that the holder has started with, although it asked for older ones', () => {
   const app = new App();
   app.ask('a');
