@@ -39,15 +39,14 @@ function checkTurn(day: Timeline, availability: Availability, turn: Turn): reado
   const violation = `${instance} got a turn without ${unavailable.join(', ')}, at a limit of ${limit} in ${count}`;
   const isAllowed = fits || isSpare(day, availability, turn);
   const check = 'A no turn exceeds the limit';
-  if (!isAllowed && unavailable.filter((name) => !seemsReplaced(day, name, at)).length < limit)
-    return [{ check, at, exemption: replacedHolder }];
+  const missedHolder = !fits && unavailable.filter((name) => !seemsReplaced(day, name, at)).length < limit;
+  if (missedHolder && !isAllowed) return [{ check, at, exemption: replacedHolder }];
   const forLimit: Finding = { check, at, violation: isAllowed ? undefined : violation };
   if (unavailable.length === 0) return [forLimit];
   const takesLast = unavailable.length === count - 1 && !fits;
-  return [
-    forLimit,
-    { check: 'C no turn takes the last ready instance', at, violation: takesLast ? violation : undefined },
-  ];
+  const forLast = { check: 'C no turn takes the last ready instance', at } as const;
+  if (takesLast && missedHolder) return [forLimit, { ...forLast, exemption: replacedHolder }];
+  return [forLimit, { ...forLast, violation: takesLast ? violation : undefined }];
 }
 
 const replacedHolder = 'another start looks like the replacement of a holder';
