@@ -98,7 +98,9 @@ export class Release {
   async changedResponses(url: string, exchanges = this.answers, tokens?: Tokens): Promise<object> {
     const userTokens = tokens ?? (await logInAll(url));
     const changed: Record<string, readonly string[]> = {};
-    const queue = exchanges.values();
+    // A stop for which no instance waits ends after 30 s, so the responses that show one are replayed first.
+    const showsStop = ({ text }: RecordedExchange): number => Number(text.includes('"state":"stopped"'));
+    const queue = exchanges.toSorted((a, b) => showsStop(b) - showsStop(a)).values();
     const replayQueue = async (): Promise<void> => {
       for (const exchange of queue) {
         const send = () => sendRequest(url, withReleasedDefaults(exchange), userTokens);
