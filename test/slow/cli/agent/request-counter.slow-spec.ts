@@ -36,12 +36,18 @@ async function startAgent(commandFor: (port: number) => readonly string[]) {
   shell.write('.npmrc', 'update-notifier=false');
   const identity = ['--api-key-file', 'key', '--app', 'shop', '--keys', 'env', '--allow-env', 'PYTHONPATH'];
   const options = ['--restart', '--count-requests', '--health', `http://127.0.0.1:${port}/health`];
-  return { shell, port, agent: Supervisor.start(shell, ['agent', ...identity, ...options, '--', ...commandFor(port)]) };
+  const agent = Supervisor.start(shell, ['agent', ...identity, ...options, '--', ...commandFor(port)]);
+  const isCounted = async (): Promise<boolean> => {
+    const preview = world.asAdmin('post', `/v1/projects/${fixture.project.id}/rollout-previews`);
+    return (await preview.send({ keys: ['env'], unstaged: true }).expect(200)).body.countsWork === true;
+  };
+  return { shell, port, agent, isCounted };
 }
 
 async function expectHalt(commandFor: (port: number) => readonly string[]): Promise<void> {
-  const { shell, port, agent } = await startAgent(commandFor);
+  const { shell, port, agent, isCounted } = await startAgent(commandFor);
   await agent.waitForOutput('Counting the requests of the service.');
+  await eventually('the node knows that requests are counted', isCounted);
   let hasEnded = false;
   const rollout = shell.cg('set', 'env#/MODE', 'broken', '--stages', '100%/60s').finally(() => (hasEnded = true));
   while (!hasEnded) await Promise.all([requestPath(port, '/work'), wait(20)]);
