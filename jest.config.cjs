@@ -45,11 +45,14 @@ const esmOnly = [
   'fast-check',
   'kubernetes-models',
   '@kubernetes-models',
+  'is-cidr',
+  'cidr-regex',
 ];
 const shared = {
   // A shared id gives all projects one transform cache.
   id: 'config-guardian',
   testEnvironment: '<rootDir>/test/support/runner/jest-environment.cjs',
+  resolver: '<rootDir>/test/support/runner/jest-resolver.cjs',
   setupFiles: ['<rootDir>/test/support/runner/low-bcrypt-cost.cjs'],
   transform: { '^.+\\.ts$': swc, '^.+\\.tsx$': swcForReact, '^.+\\.m?js$': swc },
   transformIgnorePatterns: [`/node_modules/(?!(${esmOnly.join('|')})/)`, '<rootDir>/dist/'],

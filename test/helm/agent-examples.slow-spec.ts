@@ -1,5 +1,5 @@
-import { ExternalSecret } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/ExternalSecret';
-import { SecretStore } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/SecretStore';
+import { ExternalSecret } from '@kubernetes-models/external-secrets/external-secrets.io/v1/ExternalSecret';
+import { SecretStore } from '@kubernetes-models/external-secrets/external-secrets.io/v1/SecretStore';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
@@ -142,11 +142,8 @@ describe("the agent in the service's container", () => {
     expect([startupProbe.httpGet, livenessProbe.httpGet]).toEqual([live, live]);
   });
 
-  it('has a fallback Secret with the same configs, which is valid under the v1beta1 schemas', () => {
-    const [store, secret] = objectsIn(join(root, 'helm', 'examples', 'fallback-secret.yaml')).map((object) => ({
-      ...object,
-      apiVersion: 'external-secrets.io/v1beta1',
-    }));
+  it('has a fallback Secret with the same configs, which is valid', () => {
+    const [store, secret] = objectsIn(join(root, 'helm', 'examples', 'fallback-secret.yaml'));
     expect(() => new SecretStore(store as never).validate()).not.toThrow();
     expect(() => new ExternalSecret(secret as never).validate()).not.toThrow();
     expect(secret?.spec).toMatchObject({
@@ -174,12 +171,11 @@ describe('a config as a Secret', () => {
   }
   const { webhook } = (store!.spec as { provider: { webhook: Webhook } }).provider;
 
-  it('has a SecretStore that is valid under the v1beta1 schema', () => {
+  it('has a SecretStore that is valid', () => {
     type StoreInput = ConstructorParameters<typeof SecretStore>[0];
-    const asV1beta1 = (spec: unknown) =>
-      new SecretStore({ ...store, apiVersion: 'external-secrets.io/v1beta1', spec } as unknown as StoreInput);
-    expect(() => asV1beta1(store?.spec).validate()).not.toThrow();
-    expect(() => asV1beta1({ provider: { webhook: { ...webhook, url: 1 } } }).validate()).toThrow();
+    const withSpec = (spec: unknown) => new SecretStore({ ...store, spec } as unknown as StoreInput);
+    expect(() => withSpec(store?.spec).validate()).not.toThrow();
+    expect(() => withSpec({ provider: { webhook: { ...webhook, url: 1 } } }).validate()).toThrow();
   });
 
   it("reads an existing route with the project's API key", () => {

@@ -1,4 +1,4 @@
-import { ExternalSecret } from '@kubernetes-models/external-secrets/external-secrets.io/v1beta1/ExternalSecret';
+import { ExternalSecret } from '@kubernetes-models/external-secrets/external-secrets.io/v1/ExternalSecret';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
@@ -35,13 +35,12 @@ describe('the ExternalSecret', () => {
   }
   const external = example('external-secrets') as ExternalSecretManifest;
 
-  it('is valid under the v1beta1 schema', () => {
+  it('is valid', () => {
     expect(external.apiVersion).toBe('external-secrets.io/v1');
     type SecretInput = ConstructorParameters<typeof ExternalSecret>[0];
-    const asV1beta1 = (spec: object) =>
-      new ExternalSecret({ ...external, apiVersion: 'external-secrets.io/v1beta1', spec } as unknown as SecretInput);
-    expect(() => asV1beta1(external.spec).validate()).not.toThrow();
-    expect(() => asV1beta1({ ...external.spec, data: [{ secretKey: 1 }] }).validate()).toThrow();
+    const withSpec = (spec: object) => new ExternalSecret({ ...external, spec } as unknown as SecretInput);
+    expect(() => withSpec(external.spec).validate()).not.toThrow();
+    expect(() => withSpec({ ...external.spec, data: [{ secretKey: 1 }] }).validate()).toThrow();
   });
 
   it('creates the Secret that the chart needs, with all its keys', () => {

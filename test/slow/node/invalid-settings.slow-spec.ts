@@ -131,7 +131,7 @@ const otherCases: readonly InvalidCase[] = [
   {
     what: 'DATA_DIR that is a file',
     variables: () => ({ DATA_DIR: path('file') }),
-    expectedOutput: () => [`DATA_DIR: got "${path('file')}" (ENOTDIR`, 'expected a directory'],
+    expectedOutput: () => [`DATA_DIR: got "${path('file')}" (EEXIST`, 'expected a directory'],
   },
   {
     what: 'HOST of another machine',
