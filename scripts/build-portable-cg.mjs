@@ -6,7 +6,7 @@ import { basename, join } from 'node:path';
 const libraryPath = '/cg/lib';
 const shell = '/bin/dash';
 /** The packages that the shell and the libraries belong to. */
-const packages = ['dash', 'libc6', 'libgcc-s1', 'libstdc++6'];
+const packages = ['dash', 'libatomic1', 'libc6', 'libgcc-s1', 'libstdc++6'];
 /** The copyright files of those packages refer to these texts. */
 const commonLicences = ['LGPL-2.1', 'GPL-2', 'GPL-3'];
 

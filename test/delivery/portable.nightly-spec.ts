@@ -91,7 +91,8 @@ describeUnless(withoutPortableBuild, 'the portable /cg, as PID 1 and an arbitrar
   it('matches its checksum, and includes the licences of its shell and libraries', () => {
     execFileSync('sha256sum', ['--check', `${build.archive}.sha256`], { cwd: build.directory });
     const licences = readFileSync(join(build.cg, 'LICENSES.txt'), 'utf8');
-    for (const name of ['cg', 'Node', 'dash', 'libc6', 'libstdc++6']) expect(licences.split('\n')).toContain(name);
+    for (const name of ['cg', 'Node', 'dash', 'libatomic1', 'libc6', 'libstdc++6'])
+      expect(licences.split('\n')).toContain(name);
     expect(licences).toMatch(/apt-get source glibc=\d[^]*GNU LESSER GENERAL PUBLIC LICENSE/);
   });
 
