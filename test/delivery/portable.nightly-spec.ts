@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createServer, type Server } from 'node:tls';
@@ -148,6 +148,19 @@ describeUnless(withoutPortableBuild, 'the portable /cg, as PID 1 and an arbitrar
     for (const [n, key] of largeKeys.entries()) await fixture.create(key, Object.fromEntries(fieldsOf(n)));
     await container.waitForOutput('keeps running with its current values. The environment variables are too large');
     expect(await container.stop()).toBe(0);
+  });
+
+  it('loads the request counter into a Node service, although only /dev/shm is writable', async () => {
+    const image = withHostsFile(build.anEmptyImage());
+    // The agent trusts no root directory that other users can change. In the container, root is such a user.
+    chmodSync(image, 0o755);
+    if (!withoutRoot) chownSync(image, arbitraryUid, 0);
+    copyFileSync(process.execPath, join(image, 'node'));
+    const loader = readdirSync(join(build.cg, 'lib')).find((name) => name.startsWith('ld-'));
+    const node = [`/cg/lib/${loader}`, '--library-path', '/cg/lib', '/node'];
+    const server = 'require("node:http").createServer().listen(0, "127.0.0.1")';
+    const container = run(image, ['/cg/cg', 'agent', '--count-requests', '--', ...node, '-e', server]);
+    await container.waitForOutput('Counting the requests of the service.');
   });
 
   it("ignores the libraries on the image's LD_LIBRARY_PATH, and passes the variable on", async () => {

@@ -1,6 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { ConsoleUser, field } from '../../../support/console/console-page';
 import { describeConsole, setUpBrowser } from '../../../support/console/console-suite';
+import { HealthReporter } from '../../../support/delivery/health-reporter';
 import { longStages, Rollouts } from '../../../support/delivery/rollouts';
 import type { TestProject, World } from '../../../support/node/world';
 
@@ -164,6 +165,35 @@ describeConsole('rollouts in the console', () => {
     await user.navigate(configPath());
     await review(1);
     await see(/which was halted. Reason: Halted for a rollback/);
+  });
+
+  it('no longer lists a halted rollout on its config once a later change has set its field', async () => {
+    await rollouts.connectMany(1);
+    const items = [
+      { projectId: project.id, key, operation: 'update', expectedVersion: 1, content: { port: 1, hosts } },
+    ];
+    const { body } = await world.asAdmin('post', '/v1/requests').send({ title: 'New port', items, stages: longStages });
+    await rollouts.start(body.id);
+    await rollouts.control(body.id, 'halt').send({}).expect(200);
+    const page = await signInAsEditor(configPath());
+    const notice = page.locator('.config-requests').getByText('New port');
+    await notice.waitFor();
+    await world
+      .asAdmin('put', `/v1${configPath()}`)
+      .send({ content: { port: 2, hosts }, expectedVersion: 1 })
+      .expect(200);
+    await notice.waitFor({ state: 'detached' });
+  });
+
+  it('says before a change that it restarts instances', async () => {
+    const instance = await HealthReporter.connect(world.url, project.apiKey, { instance: 'web-1', takesTurns: true });
+    try {
+      await signInAsEditor(configPath());
+      await review(1);
+      await see('web: This change restarts or reloads its only instance. No restart has been timed yet.');
+    } finally {
+      instance.stream.close();
+    }
   });
 
   it('warns a reviewer whose approval cannot start the rollout', async () => {
