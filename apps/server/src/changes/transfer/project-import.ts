@@ -98,8 +98,7 @@ export class ProjectImport {
       return await this.#run(projectId, query, fileConfigs, fileSchemas, request.context);
     } finally {
       this.#runningImports -= 1;
-      await upload?.remove();
-      await fileConfigs?.remove();
+      await Promise.all([upload?.remove(), fileConfigs?.remove()]);
     }
   }
 

@@ -50,17 +50,13 @@ export async function unpackBackup(
   registry: KnownTables,
   { directory, clusterId, minIndex = 0 }: UnpackOptions,
 ): Promise<UnpackedBackup> {
-  const current = await open(join(directory, currentFile), 'w');
-  const history = await open(join(directory, historyFile), 'w');
-  try {
-    const files = { current, history };
-    const unpacker = new Unpacker(registry, (kind, text) => files[kind].appendFile(text), clusterId, minIndex);
-    const unpacked = await unpack(source, unpacker);
-    await Promise.all([current.sync(), history.sync()]);
-    return unpacked;
-  } finally {
-    await Promise.all([current.close(), history.close()]);
-  }
+  await using current = await open(join(directory, currentFile), 'w');
+  await using history = await open(join(directory, historyFile), 'w');
+  const files = { current, history };
+  const unpacker = new Unpacker(registry, (kind, text) => files[kind].appendFile(text), clusterId, minIndex);
+  const unpacked = await unpack(source, unpacker);
+  await Promise.all([current.sync(), history.sync()]);
+  return unpacked;
 }
 
 /** Verifies a backup as `unpackBackup` does, without writing anything. */
