@@ -12,6 +12,7 @@ import type { NodeCounts } from './counts';
 import { schemaOf } from './database/tables';
 import { Leader } from './leader';
 import { Nemesis } from './nemesis';
+import { trackOpenFiles } from './open-files';
 import { CorruptionInjector } from './corruption-injector';
 import { aSimulatedRegistry, Commands } from './registry';
 import type { SimulationOptions } from './simulation-context';
@@ -40,6 +41,7 @@ export async function simulate(options: SimulationOptions): Promise<NodeOutcome>
   const parent = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
   const directory = mkdtempSync(join(parent, 'node-simulation-'));
   try {
+    await using _files = trackOpenFiles();
     await runScenario(context, await layouts(), directory);
   } finally {
     rmSync(directory, { recursive: true, force: true });
