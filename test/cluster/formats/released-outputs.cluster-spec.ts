@@ -16,6 +16,12 @@ const jsonInputs = fc.oneof(
   objects.map((value) => JSON.stringify(value)),
 );
 
+/** The release left lists and objects out of a .env file, which now has them as JSON. */
+const isFlat = (json: string): boolean =>
+  Object.values((JSON.parse(json) as object | null) ?? {}).every(
+    (field) => typeof field !== 'object' || field === null,
+  );
+
 /** The release's `cg` is one bundle without exports, so its serializers are bundled separately. */
 const bundle = `
 import { build } from 'rolldown';
@@ -45,7 +51,8 @@ describeUnless(withoutRelease(previousRelease), `a value that the agent of ${pre
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it.each(['json', 'env', 'properties', 'yaml'] as const)('has the same bytes as %s', async (format) => {
-    const inputs = await fc.sample(jsonInputs, { seed, numRuns: 10_000 });
+    const samples = await fc.sample(jsonInputs, { seed, numRuns: 10_000 });
+    const inputs = format === 'env' ? samples.filter(isFlat) : samples;
     const options = { cwd, input: JSON.stringify(inputs), maxBuffer: 2 ** 28 };
     const released = JSON.parse(
       execFileSync(process.execPath, ['-e', program, format], options).toString(),
