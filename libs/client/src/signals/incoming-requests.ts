@@ -99,7 +99,7 @@ export class IncomingRequests {
     },
   };
 
-  /** Requests for `probePaths` are probes, whoever sends them. */
+  /** Requests for `probePaths` count as probes, regardless of their User-Agent. */
   constructor(
     private readonly clock: Clock,
     private readonly probePaths: readonly string[] = [],
