@@ -1,12 +1,18 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 
 /**
  * Closes the files that are opened from now on, when it is disposed. A simulated crash leaves the process's files open,
- * and Node exits if it collects such a handle.
+ * and Node exits if it collects such a handle. Until then, whole files are read and written synchronously, because Node
+ * does not list those operations as active resources, so virtual time would not wait for them.
  */
 export function trackOpenFiles(): AsyncDisposable {
-  const { open } = fs;
+  const { open, readFile, writeFile } = fs;
+  Object.assign(fs, {
+    readFile: async (...args: Parameters<typeof readFileSync>) => readFileSync(...args),
+    writeFile: async (...args: Parameters<typeof writeFileSync>) => writeFileSync(...args),
+  });
   const handles: FileHandle[] = [];
   fs.open = async (...args) => {
     const handle = await open(...args);
@@ -15,7 +21,7 @@ export function trackOpenFiles(): AsyncDisposable {
   };
   return {
     async [Symbol.asyncDispose]() {
-      fs.open = open;
+      Object.assign(fs, { open, readFile, writeFile });
       await Promise.all(handles.map((handle) => handle.close()));
     },
   };
