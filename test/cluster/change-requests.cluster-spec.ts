@@ -13,7 +13,7 @@ import { withCluster } from './processes/cluster-of-processes';
 import { checkProtection } from './change-requests/protection-checker';
 import { SimulatedUsers, readProtectionHistory } from './change-requests/simulated-users';
 import { protectionMutations } from './change-requests/protection-mutations';
-import { sampleBySeed, seed } from './seed';
+import { seed } from './seed';
 
 const keys = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
 const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 20) * 1_000;
@@ -49,7 +49,7 @@ describe('a protected project', () => {
     beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    it.each(sampleBySeed(protectionMutations))('is caught by the checker: $name', ({ expectedFault, ...mutation }) => {
+    it.each(protectionMutations)('is caught by the checker: $name', ({ expectedFault, ...mutation }) => {
       const entry = writeMutatedBuild(directory, mutation);
       return withCluster({ size: 1, entryOf: () => entry }, async (cluster) => {
         const project = await createProject(cluster.admin, 'protected', keys);

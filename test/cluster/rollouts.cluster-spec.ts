@@ -123,22 +123,19 @@ describe('rollouts that race with halts, rejections and emergencies', () => {
     beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    it.each(sampleBySeed(rolloutMutations))(
-      'are caught by the checker: $name',
-      ({ scenario, expectedViolation, ...mutation }) => {
-        const entry = writeMutatedBuild(directory, mutation);
-        return withCluster({ size: 1, entryOf: () => entry }, (cluster) =>
-          withFleet(cluster, async (players) => {
-            let round = 0;
-            // A race reaches the mutated line only if it is won.
-            await eventually(expectedViolation, async (seen) => {
-              const played = await playAll(String(round++), [scenario], players);
-              const violations = seen(await checkRollouts(players.staged, players.fleet, played));
-              return violations.some((violation) => violation.includes(expectedViolation));
-            });
-          }),
-        );
-      },
-    );
+    it.each(rolloutMutations)('are caught by the checker: $name', ({ scenario, expectedViolation, ...mutation }) => {
+      const entry = writeMutatedBuild(directory, mutation);
+      return withCluster({ size: 1, entryOf: () => entry }, (cluster) =>
+        withFleet(cluster, async (players) => {
+          let round = 0;
+          // A race reaches the mutated line only if it is won.
+          await eventually(expectedViolation, async (seen) => {
+            const played = await playAll(String(round++), [scenario], players);
+            const violations = seen(await checkRollouts(players.staged, players.fleet, played));
+            return violations.some((violation) => violation.includes(expectedViolation));
+          });
+        }),
+      );
+    });
   });
 });

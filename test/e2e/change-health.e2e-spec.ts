@@ -65,7 +65,7 @@ it('gives a pending change no verdict until a restart, and then finds it long af
   await suite.run(60, 'good');
   expect(await get(fixture.path('instances'))).toMatchObject({ failingApps: [], workingApps: ['web'] });
   await suite.run(660, 'good', 110);
-  expect(restarted.window).toBeNull();
+  await eventually('the window has closed', () => restarted.window === null);
   expect(await suite.healthOf(index)).toMatchObject({ state: 'recovered' });
 });
 

@@ -20,8 +20,9 @@ export const rolloutMutations: readonly RolloutMutation[] = [
   {
     name: 'halts-are-not-sent',
     file: 'apps/server/src/delivery/rollouts/conductor/candidate-frames.js',
-    original: 'offers.length !== previous.offers.length ||',
-    mutated: '',
+    // Only a change that leaves a running rollout wakes the streams, so the holders of the last one keep its candidates.
+    original: 'if (offers.length !== previous.offers.length || !offers.every(isSame)) return true;',
+    mutated: 'if (offers.some(({ isHalted }) => !isHalted)) return true;',
     scenario: 'rejected',
     expectedViolation: 'does not use the published value after the end',
   },
