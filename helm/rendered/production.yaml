@@ -672,7 +672,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/auth/.+\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)\"}[$__rate_interval])))",
               "legendFormat": "50 %"
             },
             {
@@ -681,7 +681,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.99, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/auth/.+\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.99, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)\"}[$__rate_interval])))",
               "legendFormat": "99 %"
             }
           ]
@@ -689,7 +689,7 @@ data:
         {
           "id": 12,
           "type": "timeseries",
-          "title": "Writes by outcome",
+          "title": "Commands by outcome",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -949,7 +949,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "scalar(max(config_guardian_raft_commit_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})) - config_guardian_raft_applied_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
+              "expr": "scalar(max(config_guardian_raft_commit_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})) - (config_guardian_raft_applied_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} > 0)",
               "legendFormat": "{{instance}}"
             }
           ]
@@ -1051,7 +1051,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "config_guardian_raft_applied_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} - config_guardian_raft_flushed_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
+              "expr": "config_guardian_raft_applied_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} - (config_guardian_raft_flushed_index{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"} > 0)",
               "legendFormat": "{{instance}}"
             }
           ]
@@ -1646,7 +1646,7 @@ data:
         {
           "id": 33,
           "type": "timeseries",
-          "title": "Failing webhooks",
+          "title": "Webhooks that do not deliver",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -1689,8 +1689,17 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "config_guardian_webhooks_failing{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}",
-              "legendFormat": "{{instance}}"
+              "expr": "max(config_guardian_webhooks_failing{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})",
+              "legendFormat": "failing"
+            },
+            {
+              "refId": "B",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(config_guardian_webhooks_without_secret{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"})",
+              "legendFormat": "without a secret"
             }
           ]
         },
@@ -2305,7 +2314,7 @@ data:
         {
           "id": 4,
           "type": "stat",
-          "title": "Changes over 500 ms (30 min)",
+          "title": "Writes over 500 ms (30 min)",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -2409,7 +2418,7 @@ data:
         {
           "id": 6,
           "type": "stat",
-          "title": "Changes",
+          "title": "Writes",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -2451,7 +2460,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "sum(rate(config_guardian_http_request_duration_seconds_count{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/auth/.+\"}[$__rate_interval]))",
+              "expr": "sum(rate(config_guardian_http_request_duration_seconds_count{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)\"}[$__rate_interval]))",
               "legendFormat": ""
             }
           ]
@@ -2706,7 +2715,7 @@ data:
         {
           "id": 13,
           "type": "timeseries",
-          "title": "Config changes by outcome",
+          "title": "Config changes",
           "datasource": {
             "type": "prometheus",
             "uid": "${datasource}"
@@ -2749,8 +2758,8 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "max by (type, outcome) (rate(config_guardian_commands_total{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",type=~\"config.*\"}[$__rate_interval]))",
-              "legendFormat": "{{type}} {{outcome}}"
+              "expr": "max(rate(config_guardian_config_changes_total{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\"}[$__rate_interval]))",
+              "legendFormat": "configs"
             }
           ]
         },
@@ -2902,7 +2911,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/auth/.+\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.5, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)\"}[$__rate_interval])))",
               "legendFormat": "50 %"
             },
             {
@@ -2911,7 +2920,7 @@ data:
                 "type": "prometheus",
                 "uid": "${datasource}"
               },
-              "expr": "histogram_quantile(0.95, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/auth/.+\"}[$__rate_interval])))",
+              "expr": "histogram_quantile(0.95, sum by (le) (rate(config_guardian_http_request_duration_seconds_bucket{job=\"config-guardian\",namespace=\"$namespace\",service=\"$service\",method=~\"POST|PUT|PATCH|DELETE\",route=~\"/v1/.+\",route!~\"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)\"}[$__rate_interval])))",
               "legendFormat": "95 %"
             }
           ]
@@ -3414,31 +3423,32 @@ spec:
               sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[6h]))
               / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[6h])) > 0)
             )
-        # The fraction of writes slower than 500 ms. Excludes inherently slow operations: password hashing, backups,
-        # membership changes, and schema updates, which revalidate configs.
+        # The fraction of writes slower than 500 ms. Reports of services and previews are not writes. Also excludes
+        # inherently slow operations: password hashing, backups, membership changes, and schema updates, which revalidate
+        # configs.
         - record: service:config_guardian_write_slow:ratio_rate5m
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[5m]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[5m])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[5m]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[5m])) > 0)
             )
         - record: service:config_guardian_write_slow:ratio_rate30m
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[30m]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[30m])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[30m]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[30m])) > 0)
             )
         - record: service:config_guardian_write_slow:ratio_rate1h
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[1h]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[1h])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[1h]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[1h])) > 0)
             )
         - record: service:config_guardian_write_slow:ratio_rate6h
           expr: |-
             1 - (
-              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[6h]))
-              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[6h])) > 0)
+              sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[6h]))
+              / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[6h])) > 0)
             )
         # Absolute counts, because a ratio over a few requests is meaningless.
         - record: service:config_guardian_read_slow:increase1h
@@ -3451,12 +3461,12 @@ spec:
               - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[6h]))
         - record: service:config_guardian_write_slow:increase1h
           expr: |-
-            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[1h]))
-              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[1h]))
+            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[1h]))
+              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[1h]))
         - record: service:config_guardian_write_slow:increase6h
           expr: |-
-            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[6h]))
-              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[6h]))
+            sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[6h]))
+              - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[6h]))
 ---
 # Source: config-guardian/templates/prometheusrule.yaml
 apiVersion: monitoring.coreos.com/v1
@@ -3898,6 +3908,14 @@ spec:
             summary: '{{ $value }} webhooks have been failing for an hour.'
             description: 'The leader {{ $labels.instance }} keeps retrying, and disables a webhook after five days of failures. Nothing else is affected.'
             runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianwebhooksfail
+        - alert: ConfigGuardianWebhooksOff
+          expr: max by (namespace, service) (config_guardian_webhooks_without_secret{job="config-guardian"}) > 0
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $value }} webhooks have been off since a restore.'
+            description: 'A backup has no signing secrets, so these webhooks send nothing, not even halts, until they get new ones.'
+            runbook_url: https://git.example.com/config-guardian/blob/main/docs/runbook.md#configguardianwebhooksoff
         - alert: ConfigGuardianOutsideAway
           # Include the half-open state, because a probe call that hangs lasts as long as the open state before it. A
           # circuit closes only on a successful call, so ignore circuits without recent calls.

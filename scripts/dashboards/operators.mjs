@@ -10,8 +10,13 @@ import {
   series,
   latencyQuantile,
   p99PerNode,
+  readMatchers,
   stat,
+  writeMatchers,
 } from './selectors.mjs';
+
+/** A cluster's log starts at a large index, so a joining node, which is at 0 until it has a snapshot, has no lag yet. */
+const logIndex = (name) => `(${series(name)} > 0)`;
 
 export const operators = {
   uid: 'config-guardian-operators',
@@ -39,7 +44,7 @@ export const operators = {
           'Read latency',
           's',
           ...[0.5, 0.99, 0.999].map((q) => ({
-            expr: latencyQuantile(q, 'method="GET",route=~"(/v1/read|/spring/)[^?]*"'),
+            expr: latencyQuantile(q, readMatchers),
             legend: `${q * 100} %`,
           })),
         ),
@@ -47,11 +52,11 @@ export const operators = {
           'Write latency',
           's',
           ...[0.5, 0.99].map((q) => ({
-            expr: latencyQuantile(q, 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"'),
+            expr: latencyQuantile(q, writeMatchers),
             legend: `${q * 100} %`,
           })),
         ),
-        graph('Writes by outcome', 'ops', {
+        graph('Commands by outcome', 'ops', {
           expr: `max by (type, outcome) (${rate(series('commands_total'))})`,
           legend: '{{type}} {{outcome}}',
         }),
@@ -70,12 +75,12 @@ export const operators = {
       panels: [
         graph('Leader', 'short', { expr: series('raft_is_leader'), legend: '{{instance}}' }),
         graph('Apply lag (entries)', 'short', {
-          expr: `scalar(max(${series('raft_commit_index')})) - ${series('raft_applied_index')}`,
+          expr: `scalar(max(${series('raft_commit_index')})) - ${logIndex('raft_applied_index')}`,
           legend: '{{instance}}',
         }),
         graph('Pending proposals', 'short', { expr: series('raft_pending_proposals'), legend: '{{instance}}' }),
         graph('PostgreSQL lag (entries)', 'short', {
-          expr: `${series('raft_applied_index')} - ${series('raft_flushed_index')}`,
+          expr: `${series('raft_applied_index')} - ${logIndex('raft_flushed_index')}`,
           legend: '{{instance}}',
         }),
         graph('PostgreSQL queue size', 'bytes', {
@@ -127,7 +132,12 @@ export const operators = {
           expr: `sum by (to, use, outcome) (${rate(series('outside_calls_total'))})`,
           legend: '{{to}} {{use}} {{outcome}}',
         }),
-        graph('Failing webhooks', 'short', { expr: series('webhooks_failing'), legend: '{{instance}}' }),
+        graph(
+          'Webhooks that do not deliver',
+          'short',
+          { expr: `max(${series('webhooks_failing')})`, legend: 'failing' },
+          { expr: `max(${series('webhooks_without_secret')})`, legend: 'without a secret' },
+        ),
         graph('Webhook deliveries by outcome', 'ops', {
           expr: `sum by (outcome) (${rate(series('webhook_attempts_total'))})`,
           legend: '{{outcome}}',

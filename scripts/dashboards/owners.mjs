@@ -6,11 +6,11 @@ import {
   requestDurationMetric,
   series,
   latencyQuantile,
+  readMatchers,
   stat,
+  writeMatchers,
 } from './selectors.mjs';
 
-const readMatchers = 'method="GET",route=~"(/v1/read|/spring/)[^?]*"';
-const writeMatchers = 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"';
 const totalRate = (name, matchers) => `sum(${rate(series(name, matchers))})`;
 
 // The service owners' dashboard: SLOs, reads and writes.
@@ -26,12 +26,12 @@ export const owners = {
           unit: 'percentunit',
           redWhen: { from: 0.001 },
         }),
-        stat('Changes over 500 ms (30 min)', recordingRule('write_slow:ratio_rate30m'), {
+        stat('Writes over 500 ms (30 min)', recordingRule('write_slow:ratio_rate30m'), {
           unit: 'percentunit',
           redWhen: { from: 0.01 },
         }),
         stat('Reads', totalRate(`${requestDurationMetric}_count`, readMatchers), { unit: 'reqps' }),
-        stat('Changes', totalRate(`${requestDurationMetric}_count`, writeMatchers), { unit: 'reqps' }),
+        stat('Writes', totalRate(`${requestDurationMetric}_count`, writeMatchers), { unit: 'reqps' }),
         stat('Open streams', `sum(${series('watchers', 'kind="stream"')})`),
       ],
     },
@@ -56,10 +56,8 @@ export const owners = {
     {
       title: 'Changes',
       panels: [
-        graph('Config changes by outcome', 'ops', {
-          expr: `max by (type, outcome) (${rate(series('commands_total', 'type=~"config.*"'))})`,
-          legend: '{{type}} {{outcome}}',
-        }),
+        // Every node counts every change.
+        graph('Config changes', 'ops', { expr: `max(${rate(series('config_changes_total'))})`, legend: 'configs' }),
         graph('Version conflicts', 'ops', {
           expr: totalRate('http_problems_total', 'code="version-conflict"'),
           legend: 'version-conflict',

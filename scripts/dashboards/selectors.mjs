@@ -6,6 +6,10 @@ export const series = (name, matchers = '') => `config_guardian_${name}{${cluste
 export const processMetric = (name) => `${name}{${clusterLabels}}`;
 export const requestDurationMetric = 'http_request_duration_seconds';
 export const clientRoutes = 'route!~"/health|/ready|/metrics|/v1/watch.*"';
+// These select the same requests as the SLOs in the chart's recording rules.
+export const readMatchers = 'method="GET",route=~"(/v1/read|/spring/)[^?]*"';
+export const writeMatchers =
+  'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"';
 export const rate = (selector) => `rate(${selector}[$__rate_interval])`;
 export const latencyQuantile = (q, matchers) =>
   `histogram_quantile(${q}, sum by (le) (${rate(series(`${requestDurationMetric}_bucket`, matchers))}))`;

@@ -510,6 +510,24 @@ tests:
               summary: '2 webhooks have been failing for an hour.'
               description: 'The leader a keeps retrying, and disables a webhook after five days of failures. Nothing else is affected.'
               runbook_url: docs/runbook.md#configguardianwebhooksfail
+  - name: 'fires once per cluster for webhooks that a restore turned off, until they have new secrets'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_webhooks_without_secret{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '2x4 0x5'
+      - series: 'config_guardian_webhooks_without_secret{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '2x4 0x5'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ConfigGuardianWebhooksOff
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, severity: warning }
+            exp_annotations:
+              summary: '2 webhooks have been off since a restore.'
+              description: 'A backup has no signing secrets, so these webhooks send nothing, not even halts, until they get new ones.'
+              runbook_url: docs/runbook.md#configguardianwebhooksoff
+      - eval_time: 6m
+        alertname: ConfigGuardianWebhooksOff
   - name: 'fires when the Redis mirror lags and a circuit breaker is open'
     interval: 1m
     input_series:

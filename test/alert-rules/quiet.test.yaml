@@ -223,6 +223,8 @@ tests:
       - eval_time: 80m
         alertname: ConfigGuardianWebhooksFail
       - eval_time: 80m
+        alertname: ConfigGuardianWebhooksOff
+      - eval_time: 80m
         alertname: ConfigGuardianOutsideAway
       - eval_time: 80m
         alertname: ConfigGuardianBackupOverdue

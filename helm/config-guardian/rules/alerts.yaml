@@ -425,6 +425,14 @@ groups:
           summary: '{{ $value }} webhooks have been failing for an hour.'
           description: 'The leader {{ $labels.instance }} keeps retrying, and disables a webhook after five days of failures. Nothing else is affected.'
           runbook_url: docs/runbook.md#configguardianwebhooksfail
+      - alert: ConfigGuardianWebhooksOff
+        expr: max by (namespace, service) (config_guardian_webhooks_without_secret{job="config-guardian"}) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $value }} webhooks have been off since a restore.'
+          description: 'A backup has no signing secrets, so these webhooks send nothing, not even halts, until they get new ones.'
+          runbook_url: docs/runbook.md#configguardianwebhooksoff
       - alert: ConfigGuardianOutsideAway
         # Include the half-open state, because a probe call that hangs lasts as long as the open state before it. A
         # circuit closes only on a successful call, so ignore circuits without recent calls.

@@ -67,31 +67,32 @@ groups:
             sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[6h]))
             / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*"}[6h])) > 0)
           )
-      # The fraction of writes slower than 500 ms. Excludes inherently slow operations: password hashing, backups,
-      # membership changes, and schema updates, which revalidate configs.
+      # The fraction of writes slower than 500 ms. Reports of services and previews are not writes. Also excludes
+      # inherently slow operations: password hashing, backups, membership changes, and schema updates, which revalidate
+      # configs.
       - record: service:config_guardian_write_slow:ratio_rate5m
         expr: |-
           1 - (
-            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[5m]))
-            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[5m])) > 0)
+            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[5m]))
+            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[5m])) > 0)
           )
       - record: service:config_guardian_write_slow:ratio_rate30m
         expr: |-
           1 - (
-            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[30m]))
-            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[30m])) > 0)
+            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[30m]))
+            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[30m])) > 0)
           )
       - record: service:config_guardian_write_slow:ratio_rate1h
         expr: |-
           1 - (
-            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[1h]))
-            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[1h])) > 0)
+            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[1h]))
+            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[1h])) > 0)
           )
       - record: service:config_guardian_write_slow:ratio_rate6h
         expr: |-
           1 - (
-            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[6h]))
-            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[6h])) > 0)
+            sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[6h]))
+            / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[6h])) > 0)
           )
       # Absolute counts, because a ratio over a few requests is meaningless.
       - record: service:config_guardian_read_slow:increase1h
@@ -104,9 +105,9 @@ groups:
             - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"(/v1/read|/spring/)[^?]*",le="0.1"}[6h]))
       - record: service:config_guardian_write_slow:increase1h
         expr: |-
-          sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[1h]))
-            - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[1h]))
+          sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[1h]))
+            - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[1h]))
       - record: service:config_guardian_write_slow:increase6h
         expr: |-
-          sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[6h]))
-            - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[6h]))
+          sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)"}[6h]))
+            - sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/(watch|auth|cluster|schemas)/.+|/v1/users.*|.*/(validate|rollout-previews|approvers)",le="0.5"}[6h]))

@@ -11,7 +11,6 @@ import { Mirror } from '../../delivery/mirror/mirror';
 import { Watchers } from '../../delivery/read/watch/watchers';
 import { ReadWorkers } from '../../delivery/read/workers/read-workers';
 import { countTokens } from '../../access/tokens/token.rules';
-import { attemptOutcomes, WebhookSender } from '../../delivery/webhooks/webhook-sender';
 import { Metrics } from './metrics';
 
 const roles: readonly LogRole[] = ['leader', 'follower', 'candidate', 'learner'];
@@ -30,7 +29,6 @@ export class StateMetrics {
     mirror: Mirror,
     workers: ReadWorkers,
     watchers: Watchers,
-    webhooks: WebhookSender,
   ) {
     this.#registerLog();
     this.#registerPersister();
@@ -40,7 +38,6 @@ export class StateMetrics {
     this.#registerMirror(mirror);
     this.#registerWorkers(workers);
     this.#registerWatchers(watchers);
-    this.#registerWebhooks(webhooks);
     this.#registerTokens();
     this.#gaugeAfterStart(
       'expiries_failing',
@@ -196,17 +193,6 @@ export class StateMetrics {
       'watchers_cut_off_total',
       'Watch streams closed because the client was not reading fast enough.',
       () => watchers.slowClientCloses,
-    );
-  }
-
-  #registerWebhooks(webhooks: WebhookSender): void {
-    this.#gaugeAfterStart(
-      'webhooks_failing',
-      'Webhooks with no successful delivery since their last failure. Reported by the leader.',
-      () => webhooks.failingCount,
-    );
-    this.metrics.counterBy('webhook_attempts_total', 'Webhook delivery attempts, by outcome.', ['outcome'], () =>
-      attemptOutcomes.map((outcome) => [{ outcome }, webhooks.attempts[outcome]]),
     );
   }
 

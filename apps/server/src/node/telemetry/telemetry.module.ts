@@ -6,6 +6,7 @@ import { ReadModule } from '../../delivery/read/read.module';
 import { WebhooksModule } from '../../delivery/webhooks/webhooks.module';
 import { BackupMetrics } from './backup-metrics';
 import { CommandMetrics } from './command-metrics';
+import { ConfigMetrics } from './config-metrics';
 import { EncryptionMetrics } from './encryption-metrics';
 import { HttpMetrics } from './http-metrics';
 import { ChangeHealthMetrics } from './change-health-metrics';
@@ -17,6 +18,7 @@ import { NodeMetrics } from './node-metrics';
 import { RolloutMetrics } from './rollout-metrics';
 import { StateMetrics } from './state-metrics';
 import { TracingShutdown } from './tracing/tracing-shutdown';
+import { WebhookMetrics } from './webhook-metrics';
 
 @Module({
   imports: [BackupModule, ClusterModule, MirrorModule, ReadModule, WebhooksModule],
@@ -26,6 +28,8 @@ import { TracingShutdown } from './tracing/tracing-shutdown';
     HttpMetrics,
     StateMetrics,
     CommandMetrics,
+    ConfigMetrics,
+    WebhookMetrics,
     TracingShutdown,
     NodeMetrics,
     ClusterMetrics,

@@ -24,6 +24,7 @@ import { HttpMetrics } from './http-metrics';
 import { Metrics } from './metrics';
 import { MetricsController } from './metrics.controller';
 import { StateMetrics } from './state-metrics';
+import { WebhookMetrics } from './webhook-metrics';
 
 const apiKey = `cfg_${'k'.repeat(43)}`;
 
@@ -69,6 +70,7 @@ async function createTestApp(): Promise<NestExpressApplication> {
       CommandMetrics,
       HttpMetrics,
       StateMetrics,
+      WebhookMetrics,
       { provide: ConsensusNode, useValue: node },
       { provide: PeerNetwork, useValue: { stats: () => ({ refused: { secret: 2 } }) } },
       { provide: StateComparison, useValue: { divergedNodes: ['node-3'] } },
